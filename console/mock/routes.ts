@@ -97,6 +97,7 @@ const TABLE: readonly [string, string, Handler][] = [
   ["GET", `${SELF}/certificates`, certificates.list],
   ["POST", `${SELF}/certificates:rotate`, certificates.rotate],
   ["GET", `${SELF}/events`, work.listEvents],
+  ["DELETE", SELF, fleet.deleteSelf],
   // After what is below this cluster, whose path looks the same.
   ["PATCH", "/v1/clusters/*/*", elastic.changeCluster],
   ["DELETE", "/v1/clusters/*/*", fleet.letGo],

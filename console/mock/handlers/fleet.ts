@@ -82,3 +82,26 @@ export const letGo: Handler = ({ world, query }, _, id) => {
   }
   return { status: 204 };
 };
+
+/** Plans the deletion of the cluster itself, or starts it and waits for the code. */
+export const deleteSelf: Handler = ({ world, query, actor }) => {
+  if (query.get("plan") === "true") {
+    return ok({
+      removes: world.rows("nodes").map(({ id, name }) => ({ kind: "node", id, name })),
+      effects: ["A final backup is written to /var/backups/covey."],
+    });
+  }
+  const until = new Date(world.now().getTime() + 600_000).toISOString();
+  const operation = world.create("operations", {
+    name: `cluster-delete-${world.revision}`,
+    type: "cluster-delete",
+    subject: world.rows("clusters")[0]?.name,
+    actor,
+    attempt: 1,
+    cancelled: false,
+    parameters: {},
+    confirmation: { until, triesLeft: 5, given: false },
+    status: { state: "AwaitingCode", attempt: 1, stages: [], log: [], result: "" },
+  });
+  return { status: 202, body: operation };
+};

@@ -183,6 +183,7 @@ export interface Cluster {
     online: number;
   };
   link?: LinkOfCluster;
+  deletion?: Deletion;
   elastic?: Elastic;
 }
 
@@ -382,6 +383,16 @@ export interface CreateTokenRequest {
 
 export interface DecideJoinRequest {
   request: string;
+}
+
+export interface Deletion {
+  at: string;
+  by: string;
+  backup: string;
+  node: string;
+  endpoint: string;
+  region: string;
+  restoreCommand: string;
 }
 
 export interface Domain {

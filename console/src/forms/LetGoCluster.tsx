@@ -5,7 +5,7 @@ import { RemoveDialog } from "./RemoveDialog";
 /** Lets go of a linked cluster, which goes on: its card stays, archived, or goes as well. */
 export default function LetGoCluster(props: { item: Cluster; forget: boolean; onClose(): void }) {
   const { item, forget, onClose } = props;
-  const path = `${paths.linkedCluster(item.id)}?forget=${forget}`;
+  const path = `${paths.linkedCluster(item.id)}?unlink=true&forget=${forget}`;
   return (
     <RemoveDialog
       kind="clusters"

@@ -3,6 +3,7 @@ import { pagesOf } from "~/api/paths";
 import type { Cluster, ClusterLink } from "~/api/types/cluster";
 import { useDialog } from "~/app/useDialog";
 import { useWriteReason } from "~/app/useWriteReason";
+import { CopyLine } from "~/ui/Copy";
 import { IconButton } from "~/ui/IconButton";
 import { Menu, MenuItem } from "~/ui/Menu";
 import { Notice } from "~/ui/Notice";
@@ -41,6 +42,11 @@ export function LinkedCard(props: { cluster: Cluster; link: ClusterLink }) {
       {status.why ? (
         <div className={styles["notice"]}>
           <Notice tone={archived ? "info" : "warn"}>{status.why}</Notice>
+        </div>
+      ) : null}
+      {cluster.deletion ? (
+        <div className={styles["notice"]}>
+          <CopyLine text={cluster.deletion.restoreCommand} name="Copy the restore command" wrap />
         </div>
       ) : null}
       {link.seenAt === null ? null : (

@@ -11,6 +11,9 @@ export function operationTitle(
   if (type === NODE_CONNECT) {
     return `Connect ${parameters["name"] || parameters["host"] || subjectName(subject)}`;
   }
+  if (type === "cluster-delete") {
+    return `Delete cluster ${subject}`;
+  }
   return `${sentence(type.replaceAll("-", " "))} ${subjectName(subject)}`.trim();
 }
 

@@ -93,3 +93,11 @@ test("the audit says who did what", async ({ page, enter }) => {
     "Token billing",
   );
 });
+
+test("deleting the cluster shows the plan and then asks for the code", async ({ page, enter }) => {
+  await enter("/settings/cluster");
+  await page.getByRole("button", { name: "Delete cluster…" }).click();
+  await expect(page.getByText(/A final backup is written/)).toBeVisible();
+  await page.getByRole("button", { name: "Request the code" }).click();
+  await expect(page.getByLabel("Code", { exact: true })).toBeVisible();
+});

@@ -10,6 +10,7 @@ import { Backups } from "./Backups";
 import { Certificates } from "./Certificates";
 import { Clouds } from "./Clouds";
 import { ClusterSettings } from "./ClusterSettings";
+import { DeleteCluster } from "./DeleteCluster";
 import { Flavors } from "./Flavors";
 import { Images } from "./Images";
 import { JoinStrings } from "./JoinStrings";
@@ -73,6 +74,7 @@ export default function SettingsPage() {
               <ClusterSettings />
               <Address />
               <Backups />
+              <DeleteCluster />
             </>
           }
         />

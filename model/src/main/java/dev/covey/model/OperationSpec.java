@@ -32,6 +32,9 @@ public record OperationSpec(
     /** The type of operation that replaces a lost master with a worker. It locks the topology. */
     public static final String MASTER_STAND_IN = "master-stand-in";
 
+    /** The type of operation that deletes the cluster itself. */
+    public static final String CLUSTER_DELETE = "cluster-delete";
+
     private static final Set<String> OF_MASTERS = Set.of(MASTER_SWAP, MASTER_STAND_IN);
 
     private static final String SUCCESSOR = "node";

@@ -9,9 +9,13 @@ import java.util.Optional;
  * @param addresses API addresses of its masters, 1-8; the first that responds is used
  * @param caDigest SHA-256 of its DER-encoded CA certificate, 64 lowercase hexadecimal digits
  * @param token the sealed API token; absent once the cluster is archived and no longer contacted
+ * @param tombstone present if it is archived because it was deleted
  */
 public record RemoteCluster(
-        List<HostPort> addresses, String caDigest, Optional<SealedSecret> token) {
+        List<HostPort> addresses,
+        String caDigest,
+        Optional<SealedSecret> token,
+        Optional<ClusterTombstone> tombstone) {
 
     private static final int MAX_ADDRESSES = 8;
 
@@ -32,7 +36,7 @@ public record RemoteCluster(
     }
 
     /** Returns an archived copy, without the token. */
-    public RemoteCluster archive() {
-        return new RemoteCluster(addresses, caDigest, Optional.empty());
+    public RemoteCluster archive(Optional<ClusterTombstone> deleted) {
+        return new RemoteCluster(addresses, caDigest, Optional.empty(), deleted);
     }
 }

@@ -74,8 +74,8 @@ public final class MasterConnector implements StepLoop.Step {
     /** Notified once when the cluster permanently removes this node. Must not block. */
     @FunctionalInterface
     public interface RemovalListener {
-        /** Handles the removal; {@code message} explains it to the user. */
-        void removed(String message);
+        /** Handles the removal, given the refusal's code and its explanation for the user. */
+        void removed(String code, String message);
     }
 
     private record InboxEntry(long connection, Optional<FromMaster> message, String why) {}
@@ -161,14 +161,14 @@ public final class MasterConnector implements StepLoop.Step {
                 LOG.error("{} {}", why, DUPLICATE_REMEDY);
                 yield Duration.ZERO;
             }
-            case SessionOutcome.Removed(String why) -> {
+            case SessionOutcome.Removed(String code, String why) -> {
                 end(why, now);
                 removed = true;
                 // A removed node never learns of revoked users, so it must not serve after a
                 // restart.
                 dependencies.desired().replace(Map.of(), SetHash.EMPTY);
                 LOG.error("this node was removed from its cluster: {}", why);
-                removal.removed(why);
+                removal.removed(code, why);
                 yield FOR_EVER;
             }
         };

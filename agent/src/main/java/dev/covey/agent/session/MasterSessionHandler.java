@@ -237,7 +237,7 @@ public final class MasterSessionHandler {
 
     private SessionOutcome refused(Refused refused) {
         if (refused.getForEver()) {
-            return new SessionOutcome.Removed(refused.getMessage());
+            return new SessionOutcome.Removed(refused.getCode(), refused.getMessage());
         }
         if (refused.getCode().equals(RefusalCodes.DUPLICATE_NODE)) {
             return new SessionOutcome.Duplicate(refused.getMessage());

@@ -14,7 +14,7 @@ sealed interface SessionOutcome {
     record Redirect(String why) implements SessionOutcome {}
 
     /** The node was removed from the cluster; never reconnect. */
-    record Removed(String why) implements SessionOutcome {}
+    record Removed(String code, String why) implements SessionOutcome {}
 
     /** Another machine runs as this node; wait a long time before reconnecting. */
     record Duplicate(String why) implements SessionOutcome {}

@@ -321,7 +321,7 @@ final class MasterConnectorTest {
                         time,
                         new SingletonLeases(clock::nanos, new FakeWatchdog()),
                         Optional.empty());
-        return new MasterConnector(masters, book, dependencies, removals::add);
+        return new MasterConnector(masters, book, dependencies, (_, why) -> removals.add(why));
     }
 
     @SuppressWarnings("NullAway") // made by the set-up method before each test

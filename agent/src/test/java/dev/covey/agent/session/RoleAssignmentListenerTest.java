@@ -56,7 +56,7 @@ final class RoleAssignmentListenerTest {
                         new SingletonLeases(clock::nanos, new FakeWatchdog()),
                         Optional.empty());
         MasterAddressBook book = new MasterAddressBook(file, certificates, Optional.empty());
-        return new MasterConnector(masters, book, dependencies, why -> {});
+        return new MasterConnector(masters, book, dependencies, (_, _) -> {});
     }
 
     private void pass(MasterConnector connector, Duration time) {

@@ -66,7 +66,8 @@ public final class ApiClient {
         for (JsonNode each : list(CLUSTERS).path("items")) {
             String id = each.path("id").asString("");
             if (id.equals(nameOrId) || each.path("name").asString("").equals(nameOrId)) {
-                return each.path("self").asBoolean(false)
+                // With --cluster, the alias would lead to that cluster instead of the named one.
+                return each.path("self").asBoolean(false) && cluster.equals(SELF)
                         ? SELF
                         : CLUSTERS
                                 + "/"

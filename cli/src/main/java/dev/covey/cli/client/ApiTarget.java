@@ -122,6 +122,13 @@ public record ApiTarget(String server, String token, Optional<Path> caFile, Opti
     }
 
     private static CliException noTargetError(Path dataDirectory) {
+        Path notice = dataDirectory.resolve("cluster-deleted");
+        if (Files.exists(notice)) {
+            return new CliException(
+                    ExitCode.UNAVAILABLE,
+                    "This machine's cluster was deleted. %s says how to restore it."
+                            .formatted(notice));
+        }
         if (Files.exists(dataDirectory.resolve("node.json"))) {
             return new CliException(
                     ExitCode.UNAVAILABLE,

@@ -19,7 +19,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The {@code covey cluster} commands, for this cluster and for linked and elastic ones. */
-@Command(name = "cluster", description = "Manages this cluster, linked and elastic clusters.")
+@Command(
+        name = "cluster",
+        subcommands = ClusterDeleteCommand.class,
+        description = "Manages this cluster, linked and elastic clusters.")
 public final class ClusterCommands {
 
     private final InstantSource clock;
@@ -262,12 +265,9 @@ public final class ClusterCommands {
     }
 
     @Command(
-            name = "delete",
-            aliases = "unlink",
-            description =
-                    "Deletes an elastic cluster or unlinks a linked one. An unlinked cluster keeps"
-                            + " running and stays listed as archived.")
-    void delete(
+            name = "unlink",
+            description = "Unlinks a cluster. It keeps running and stays listed as archived.")
+    void unlink(
             @Mixin GlobalOptions options,
             @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.")
@@ -279,23 +279,22 @@ public final class ClusterCommands {
             @Option(names = "--forget", description = "Also remove the archived entry.")
                     boolean forget) {
         String of = options.client().cluster(cluster);
-        String path = of + "?forget=" + forget;
+        if (!options.client().get(of).json().has("link")) {
+            throw new CliException(
+                    ExitCode.CONFLICT, "Cluster '%s' is not a linked cluster.".formatted(cluster));
+        }
+        String path = of + "?unlink=true&forget=" + forget;
         if (plan) {
             options.output().show(options.client().delete(path + "&plan=true").json());
             return;
         }
-        if (options.client().get(of).json().has("elastic")) {
-            confirm.ask("Delete cluster '" + cluster + "' with its instances and their disks");
-            options.client().delete(path);
-            options.output().deleted(cluster, "Cluster '%s' deleted.".formatted(cluster));
-            return;
-        }
-        confirm.ask("Unlink cluster '" + cluster + "', which keeps running");
+
+        confirm.ask("Unlink cluster '" + cluster + "' from this one");
         options.client().delete(path);
         options.output()
                 .deleted(
                         cluster,
-                        "Cluster '%s' keeps running and is %s here."
+                        "Cluster '%s' is %s here; nothing changed on its nodes."
                                 .formatted(cluster, forget ? "forgotten" : "archived"));
     }
 

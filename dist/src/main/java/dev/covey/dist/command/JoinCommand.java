@@ -76,7 +76,7 @@ class JoinCommand implements Runnable {
                     .output()
                     .note("The previous node's data is kept in " + directory.moveAside());
         }
-        if (directory.unfinished()) {
+        if (directory.unfinished() && !directory.isRetired()) {
             connection.output().note("Resuming an interrupted join.");
         }
         NodeFile node = joined(joiner, parsed, directory, plan);

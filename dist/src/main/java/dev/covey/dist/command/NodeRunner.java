@@ -8,6 +8,7 @@ import dev.covey.dist.bootstrap.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.directory.NodeFile;
+import dev.covey.dist.node.NodeRetirement;
 import dev.covey.dist.node.RunningNode;
 import dev.covey.dist.preflight.PreflightChecks;
 import dev.covey.dist.program.InstallDirectory;
@@ -22,6 +23,8 @@ import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import org.slf4j.LoggerFactory;
 
 /** Runs the node of a data directory, in this process or as a service. */
 final class NodeRunner {
@@ -45,33 +48,54 @@ final class NodeRunner {
     }
 
     private static void run(DataDirectory directory, Runnable whenReady, boolean restartable) {
+        boolean witness = directory.isRetired() || requireNode(directory).witness();
+        ShutdownHook exit = new ShutdownHook(MAX_END);
+        try (DirectoryLock _ = directory.lock();
+                OtherClusters _ =
+                        witness ? OtherClusters.start(directory, InstallDirectory.find()) : null) {
+            if (directory.deletionNotice().isEmpty()) {
+                runNode(directory, whenReady, restartable, exit.requested());
+            }
+            if (NodeRetirement.finishIfDue(directory)) {
+                endService(directory, exit.requested());
+            }
+        } finally {
+            exit.done();
+        }
+    }
+
+    private static void runNode(
+            DataDirectory directory, Runnable whenReady, boolean restartable, CountDownLatch end) {
         NodeFile file = requireNode(directory);
         if (file.mayVote()) {
             NodePlan.check(PreflightChecks.freeSpace(directory.root()));
         }
         boolean stopDaemons = !restartable;
-        ShutdownHook exit = new ShutdownHook(MAX_END);
-        try (DirectoryLock _ = directory.lock()) {
-            try (RunningNode node = start(directory, file);
-                    OtherClusters _ =
-                            file.witness()
-                                    ? OtherClusters.start(directory, InstallDirectory.find())
-                                    : null) {
-                if (stopDaemons) {
-                    node.stopCoreOnClose();
-                }
-                node.serve(whenReady, exit.requested());
-            } catch (ProblemException e) {
-                stopDaemons |= e.problem().code().equals("removed");
-                throw e;
-            } finally {
-                if (stopDaemons) {
-                    directory.stopDaemons();
-                }
+        try (RunningNode node = start(directory, file)) {
+            if (stopDaemons) {
+                node.stopCoreOnClose();
             }
+            node.serve(whenReady, end);
+        } catch (ProblemException e) {
+            stopDaemons |= e.problem().code().equals("removed");
+            throw e;
         } finally {
-            exit.done();
+            if (stopDaemons) {
+                directory.stopDaemons();
+            }
         }
+    }
+
+    /** Disables a retired node's service once the machine is no longer a witness of any cluster. */
+    private static void endService(DataDirectory directory, CountDownLatch end) {
+        LoggerFactory.getLogger(NodeRunner.class).warn("{}", directory.deletionNotice().orElse(""));
+        while (!directory.others().isEmpty()) {
+            if (end.getCount() == 0) {
+                return;
+            }
+            TaskRunner.pause(Duration.ofSeconds(1));
+        }
+        SystemService.of(InstallDirectory.find(), directory.root()).disable();
     }
 
     private static RunningNode start(DataDirectory directory, NodeFile file) {
@@ -148,7 +172,9 @@ final class NodeRunner {
                         : "Expected a node in %s, but there is none. Create one with 'covey up',"
                                 + " 'covey create' or 'covey join'.";
         return new ProblemException(
-                new Problem.Conflict("no_node", message.formatted(directory.root())));
+                new Problem.Conflict(
+                        "no_node",
+                        directory.deletionNotice().orElse(message.formatted(directory.root()))));
     }
 
     /** Refuses a directory that holds a node. */

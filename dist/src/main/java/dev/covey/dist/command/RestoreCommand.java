@@ -68,7 +68,9 @@ final class RestoreCommand implements Runnable {
     public void run() {
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
         NodeRunner.requireNoNode(directory);
-        directory.checkEmpty();
+        if (!directory.isRetired()) {
+            directory.checkEmpty();
+        }
         OutputPrinter output = connection.output();
         BackupArchive archive = archive(directory, output);
         BackupRestorer restorer = new BackupRestorer(directory, clock, IdGenerator.secure());

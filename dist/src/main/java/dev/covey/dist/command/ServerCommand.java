@@ -40,9 +40,11 @@ final class ServerCommand implements Runnable {
         if (!noPage && UnjoinedMachine.is(directory) && !joined(directory)) {
             return;
         }
-        NodeRunner.requireNode(directory);
-        directory.lock().close(); // refuses while a node runs from it
-        options.change(directory);
+        if (!directory.isRetired()) {
+            NodeRunner.requireNode(directory);
+            directory.lock().close(); // refuses while a node runs from it
+            options.change(directory);
+        }
         NodeRunner.runRestartable(directory, () -> ready(directory));
     }
 

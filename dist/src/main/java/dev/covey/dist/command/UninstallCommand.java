@@ -4,6 +4,7 @@ import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.dist.directory.DataDirectory;
+import dev.covey.dist.node.NodeRetirement;
 import dev.covey.dist.program.InstallDirectory;
 import dev.covey.dist.program.InstalledProgram;
 import dev.covey.dist.service.SystemService;
@@ -42,7 +43,7 @@ final class UninstallCommand implements Runnable {
                 .ifPresent(
                         node -> {
                             directory.lock().close(); // refuses while a node runs from it
-                            directory.stopDaemons();
+                            NodeRetirement.stopWorkloads(directory, node);
                             directory.others().forEach(DataDirectory::stopDaemons);
                             connection
                                     .output()
@@ -55,6 +56,11 @@ final class UninstallCommand implements Runnable {
                                 directory.erase();
                             }
                         });
+        if (directory.isRetired() && !keepData) {
+            directory.lock().close();
+            directory.others().forEach(DataDirectory::stopDaemons);
+            directory.erase();
+        }
         connection.output().deleted(directory.root().toString(), removeProgram(home));
     }
 

@@ -146,9 +146,65 @@ public final class DataDirectory {
         return Files.exists(root.resolve("node.json"), LinkOption.NOFOLLOW_LINKS);
     }
 
-    /** Returns whether the directory holds an unfinished join. */
+    /**
+     * Returns whether the directory holds a key to join with: from an unfinished join or a deleted
+     * cluster.
+     */
     public boolean unfinished() {
-        return Files.exists(joining(), LinkOption.NOFOLLOW_LINKS) && !inUse();
+        return isRetired() || (Files.exists(joining(), LinkOption.NOFOLLOW_LINKS) && !inUse());
+    }
+
+    /** Durably records that the cluster was deleted, with a notice for the machine's operator. */
+    public void markDeleted(String notice) {
+        SecretFile.write(deleted(), notice + "\n");
+    }
+
+    /**
+     * Returns the notice if the node's cluster was deleted and the machine has not joined one
+     * since.
+     */
+    public Optional<String> deletionNotice() {
+        return SecretFile.readText(deleted(), 1 << 16).map(String::strip);
+    }
+
+    private Path deleted() {
+        return root.resolve("cluster-deleted");
+    }
+
+    /** Returns whether {@link #retire} has finished and the directory is free for another node. */
+    public boolean isRetired() {
+        return Files.exists(deleted()) && !inUse();
+    }
+
+    /**
+     * Deletes the certificates and the masters' keys, and moves the node's state to {@code
+     * archive/}. The images and the node's own key stay in place, so that a restored cluster finds
+     * its images and recognizes its workers. Idempotent; the node must be stopped.
+     */
+    public void retire() {
+        io(
+                "archive the node's state",
+                () -> {
+                    try (Stream<Path> files = Files.list(pki())) {
+                        files.filter(file -> !file.endsWith("node.key")).forEach(this::erase);
+                    }
+                    SecretFile.delete(adminPassword());
+                    Path archive = Files.createDirectories(root.resolve("archive"), OWNER_ONLY);
+                    // node.json goes last: until then, a restarted node repeats the retirement.
+                    for (Path path :
+                            List.of(
+                                    store(),
+                                    agent(),
+                                    vpnCore(),
+                                    masters(),
+                                    root.resolve("node.json"))) {
+                        if (Files.exists(path)) {
+                            erase(archive.resolve(path.getFileName()));
+                            Files.move(path, archive.resolve(path.getFileName()));
+                        }
+                    }
+                    return root;
+                });
     }
 
     private Path joining() {
@@ -180,6 +236,13 @@ public final class DataDirectory {
      * files.
      */
     public void checkEmpty() {
+        if (isRetired()) {
+            throw new ProblemException(
+                    new Problem.Conflict(
+                            "data_directory_not_empty",
+                            "%s holds the files of a deleted cluster. Remove the directory, or choose another --data-dir."
+                                    .formatted(root)));
+        }
         boolean empty =
                 io(
                         "list the data directory",
@@ -274,6 +337,9 @@ public final class DataDirectory {
 
     /** Writes {@code node.json} and marks the join as finished. */
     public void write(NodeFile node) {
+        if (isRetired()) {
+            SecretFile.delete(deleted());
+        }
         SecretFile.write(root.resolve("node.json"), Json.text(node) + "\n");
         SecretFile.delete(joining());
     }

@@ -39,11 +39,11 @@ import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.health.HealthServer;
 import dev.covey.dist.health.NodeHealth;
 import dev.covey.dist.program.BuildVersion;
-import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.store.EtcdStore;
+import dev.covey.wire.RefusalCodes;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.Metrics;
 import java.io.IOException;
@@ -99,12 +99,12 @@ final class AgentComponent implements AutoCloseable {
         TrafficMeter meter = new TrafficMeter(driver, journal, metrics, vitals(), report);
         AgentCertificateAdapter certificates =
                 new AgentCertificateAdapter(context, manager::shouldBeMaster);
-        HostsFiles files = new HostsFiles(context.node().nodeId(), directory.resolve("names"));
+        HostsFiles files = DriverFactory.hostsFiles(context.directory(), context.node());
         DockerEngine engine = stack.add(docker(files));
         RestartRequests restarts = new RestartRequests();
         leases = createLeases();
         proxy = haproxy(directory);
-        tunnels = wireGuard(directory);
+        tunnels = DriverFactory.tunnels(context.directory(), context.node(), context.ids());
         sampler =
                 new InstanceLoadSampler(
                         new ControlGroups(Path.of("/sys/fs/cgroup")), context.clock());
@@ -124,7 +124,9 @@ final class AgentComponent implements AutoCloseable {
         MasterAddressBook book =
                 new MasterAddressBook(
                         context.directory().masters(), certificates, Optional.of(own()));
-        connector = new MasterConnector(links, book, dependencies, why -> end.accept(removed(why)));
+        connector =
+                new MasterConnector(
+                        links, book, dependencies, (code, why) -> end.accept(removed(code, why)));
         monitor(report, manager);
         VpnReconciler reconciler = new VpnReconciler(desired, log, driver, time, report);
         // Closed in reverse order: the meter takes a final reading once nothing else uses the
@@ -208,34 +210,23 @@ final class AgentComponent implements AutoCloseable {
     }
 
     private DockerEngine docker(HostsFiles files) {
-        Path socket = context.directory().ready().resolveSibling("podman.sock");
+
         if (System.getenv("COVEY_TRAIN") != null) {
-            Path own = socket.resolveSibling("rehearsal.sock");
+            Path own = context.directory().ready().resolveSibling("rehearsal.sock");
             context.tasks()
                     .execute(
                             () ->
                                     DockerClientWarmup.run(
                                             own, files, context.tasks(), context.clock()));
         }
-        LogArchive logs =
-                new LogArchive(
-                        context.directory().agent().resolve("instance-logs"), context.clock());
+        LogArchive logs = DriverFactory.instanceLogs(context.directory(), context.clock());
         loop("instance-logs", logs).start();
-        return new DockerEngine(
-                context.node().nodeId(), socket, files, logs, System.getenv(), context.clock());
+        return DriverFactory.containers(
+                context.directory(), context.node(), files, logs, context.clock());
     }
 
     private HaproxyDriver haproxy(Path directory) {
         return new HaproxyDriver(directory.resolve("balancers"), System.getenv(), context.clock());
-    }
-
-    private WireGuardDriver wireGuard(Path directory) throws IOException {
-        return new WireGuardDriver(
-                context.node().nodeId(),
-                directory.resolve("tunnel.key"),
-                NodePorts.tunnels(context.node().ports()),
-                System.getenv().getOrDefault("PATH", ""),
-                context.ids()::secret);
     }
 
     private HostMetricsReader vitals() {
@@ -296,7 +287,10 @@ final class AgentComponent implements AutoCloseable {
                 node.nodeId(), node.localEndpoint(node.ports().agents()));
     }
 
-    private static Problem removed(String why) {
+    private static Problem removed(String code, String why) {
+        if (code.equals(RefusalCodes.CLUSTER_DELETED)) {
+            return new Problem.Forbidden(code, why);
+        }
         return new Problem.Forbidden(
                 "removed",
                 "This node was removed from its cluster: %s Run 'covey uninstall' or join again with"

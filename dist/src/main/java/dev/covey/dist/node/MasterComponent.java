@@ -4,6 +4,7 @@ import dev.covey.dist.bundle.PackageBuilder;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.preflight.AddressDetector;
 import dev.covey.master.addresses.ZoneServer;
+import dev.covey.master.backups.BackupJob;
 import dev.covey.master.certificates.AuthorityRotation;
 import dev.covey.master.certificates.DomainCertificateJob;
 import dev.covey.master.certificates.KeyRotation;
@@ -11,6 +12,7 @@ import dev.covey.master.certificates.NextKeys;
 import dev.covey.master.certificates.PublicCertificateJob;
 import dev.covey.master.certificates.RotationDependencies;
 import dev.covey.master.certificates.SuccessorCaFactory;
+import dev.covey.master.deletion.ClusterDeletionJob;
 import dev.covey.master.dispatch.MasterListBuilder;
 import dev.covey.master.elastic.ElasticWorkerJoinJob;
 import dev.covey.master.elastic.ElasticWorkerLeaveJob;
@@ -192,6 +194,7 @@ final class MasterComponent implements MemberComponent {
         var receiver =
                 new ImageReceiver(
                         broker, new JobCommandRunner(commands()), context.images().blobs());
+        BackupJob backups = new BackupSource(context, store, time::now).job(keys);
         return new MasterContext(
                 context.node().nodeId(),
                 new MasterContext.Storage(store, cache, store.quorum()),
@@ -236,7 +239,13 @@ final class MasterComponent implements MemberComponent {
                                 new ElasticWorkerLeaveJob(new JobCommandRunner(commands())),
                                 new LinkCheckJob(
                                         new RemoteClient(time::now, context.tasks()), keys),
-                                new BackupSource(context, store, time::now).job(keys))),
+                                backups,
+                                new ClusterDeletionJob(
+                                        new JobCommandRunner(commands()),
+                                        backups,
+                                        metrics,
+                                        context.clock(),
+                                        TaskRunner::pause))),
                 context.tasks(),
                 addresses);
     }

@@ -2,6 +2,8 @@ package dev.covey.dist.node;
 
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
+import dev.covey.master.deletion.DeletionRecord;
+import dev.covey.model.ClusterTombstone;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.secretfile.SecretFile;
@@ -10,9 +12,11 @@ import dev.covey.runtime.store.LeadershipState;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.store.EtcdStore;
+import dev.covey.wire.RefusalCodes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,10 +31,17 @@ final class NodeProcess implements RunningNode {
     /** How often a starting node logs why it is not ready. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
+    /**
+     * How long a deleted cluster's masters stay up, so that linked clusters and late nodes notice.
+     */
+    private static final Duration DELETION_LINGER = Duration.ofSeconds(20);
+
     private final NodeContext context;
     private final NodeRoleManager manager;
     private final AgentComponent agent;
     private final AtomicReference<@Nullable Problem> ended = new AtomicReference<>();
+    private final AtomicBoolean retired = new AtomicBoolean();
+    private boolean lingering;
 
     NodeProcess(DataDirectory directory, NodeFile node, Path home) {
         SecretFile.delete(directory.ready());
@@ -71,7 +82,7 @@ final class NodeProcess implements RunningNode {
     public void serve(Runnable whenReady, CountDownLatch end) {
         long asked = context.clock().nanos();
         boolean told = false;
-        while (end.getCount() > 0) {
+        while (end.getCount() > 0 && !retired.get()) {
             look();
             if (!told && ready()) {
                 told = true;
@@ -107,10 +118,24 @@ final class NodeProcess implements RunningNode {
                         .orElse("no master leads: is a majority of the masters running?");
     }
 
+    private void linger(ClusterTombstone tombstone) {
+        lingering = true;
+        context.directory().markDeleted(tombstone.notice());
+        context.tasks().after(DELETION_LINGER, () -> retired.set(true));
+    }
+
     private void look() {
         manager.reconcile();
+        if (!lingering) {
+            manager.store()
+                    .flatMap(store -> DeletionRecord.finished(store.view()))
+                    .ifPresent(this::linger);
+        }
         Problem why = ended.get();
-        if (why != null) {
+        if (why != null && why.code().equals(RefusalCodes.CLUSTER_DELETED)) {
+            context.directory().markDeleted(why.message());
+            retired.set(true);
+        } else if (why != null) {
             throw new ProblemException(why);
         }
     }

@@ -38,9 +38,12 @@ import java.util.Set;
  */
 public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGenerator ids) {
 
-    /** Restores the backup; erases the directory on failure. */
+    /** Restores the backup; undoes its work on failure. A deleted cluster's directory is reused. */
     public NodeFile restore(BackupArchive archive, NodePlan plan) {
-        directory.checkEmpty();
+        boolean retired = directory.isRetired();
+        if (!retired) {
+            directory.checkEmpty();
+        }
         try {
             directory.prepare();
             Resource<NodeSpec, NodeStatus> old =
@@ -53,7 +56,11 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
             directory.write(node);
             return node;
         } catch (RuntimeException e) {
-            directory.erase();
+            if (retired) {
+                directory.eraseMaster();
+            } else {
+                directory.erase();
+            }
             throw e;
         }
     }

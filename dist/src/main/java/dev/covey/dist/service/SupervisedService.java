@@ -2,6 +2,7 @@ package dev.covey.dist.service;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -186,5 +187,15 @@ final class SupervisedService implements SystemService {
                 ? "It runs in the background, also after a reboot."
                 : "It runs in the background. No systemd and no cron here: start it again after a"
                         + " reboot with 'covey up --service'.";
+    }
+
+    @Override
+    public void disable() {
+        supervisor()
+                .ifPresent(
+                        supervisor -> {
+                            SecretFile.delete(cron());
+                            supervisor.destroy();
+                        });
     }
 }

@@ -100,4 +100,11 @@ final class SystemdService implements SystemService {
     public String remark() {
         return "It runs as systemd unit " + unit + ".";
     }
+
+    @Override
+    public void disable() {
+        if (installed()) {
+            SystemCommands.run("systemctl", "disable", "--now", "--no-block", "--quiet", unit);
+        }
+    }
 }

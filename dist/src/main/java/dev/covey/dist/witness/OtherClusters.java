@@ -3,6 +3,7 @@ package dev.covey.dist.witness;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.directory.NodeFile;
+import dev.covey.dist.node.NodeRetirement;
 import dev.covey.dist.node.RunningNode;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.task.TaskRunner;
@@ -76,9 +77,14 @@ public final class OtherClusters implements AutoCloseable {
     /** Runs the witness until it stops; returns false if it should be retried. */
     private boolean isOver(DataDirectory directory) {
         NodeFile file = directory.node().orElseThrow();
-        try (DirectoryLock _ = directory.lock();
-                RunningNode node = RunningNode.start(directory, file, home)) {
-            node.serve(() -> LOG.info("votes in cluster '{}', too", file.clusterName()), end);
+        try (DirectoryLock _ = directory.lock()) {
+            if (directory.deletionNotice().isEmpty()) {
+                try (RunningNode node = RunningNode.start(directory, file, home)) {
+                    node.serve(
+                            () -> LOG.info("votes in cluster '{}', too", file.clusterName()), end);
+                }
+            }
+            NodeRetirement.finishIfDue(directory);
             return true;
         } catch (ProblemException e) {
             LOG.error(

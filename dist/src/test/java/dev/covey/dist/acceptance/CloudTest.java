@@ -12,6 +12,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -84,6 +85,32 @@ final class CloudTest {
             until(
                     "nothing is left",
                     () -> covey.tried("cloud delete north --yes").contains("is removed"));
+        }
+    }
+
+    @Test
+    void deletingTheWholeClusterDeletesItsServers(@TempDir Path folder, @TempDir Path backups)
+            throws IOException {
+        assumeThat(System.getenv("OS_AUTH_URL")).as("a cloud's variables").isNotNull();
+        Path passphrase = Files.writeString(backups.resolve("passphrase"), "an iron, often");
+        try (LocalTestNode covey = new LocalTestNode(folder)) {
+            covey.start("create lab --no-worker");
+            covey.run("cloud add north --network backend --public-network public");
+            covey.run(
+                    "cluster create doomed --cloud north --image app-v1 --flavor m1.tiny --min 1"
+                            + " --port 80");
+            covey.run(
+                    "backup schedule --to %s --passphrase-file %s".formatted(backups, passphrase));
+            assertThat(all()).contains("doomed");
+            assertThat(covey.run("cluster delete lab --plan")).contains("OpenStack (1)");
+            String id =
+                    Json.readTree(Json.utf8(covey.run("cluster delete lab --yes -o json")))
+                            .path("id")
+                            .asString();
+            covey.run(
+                    "operation confirm %s %s"
+                            .formatted(id, covey.run("operation show --code " + id).strip()));
+            assertThat(all()).doesNotContain("doomed");
         }
     }
 

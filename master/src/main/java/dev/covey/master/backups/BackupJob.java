@@ -4,13 +4,14 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.BackupSchedule;
+import dev.covey.model.BackupSchedule.BucketAccess;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
 import dev.covey.pki.RandomSource;
+import dev.covey.runtime.resource.Resources;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpTimeoutException;
@@ -82,43 +83,107 @@ public final class BackupJob implements OperationJob {
     }
 
     private String save(JobContext context) throws InterruptedException {
-        Resource<OwnClusterSpec, ClusterStatus> cluster =
-                context.resources().list(Type.OWN_CLUSTER).stream().findFirst().orElseThrow();
-        BackupSchedule schedule = cluster.spec().backups().orElseThrow(BackupJob::notScheduled);
-        String row = cluster.key().specRow();
         Optional<String> elsewhere =
                 Optional.ofNullable(context.spec().parameters().get(BackupHistory.ELSEWHERE));
-        String to = elsewhere.orElse(schedule.to());
-        BackupTarget target = dependencies.places().at(to, schedule, row, dependencies.seals());
-        String passphrase =
-                dependencies.seals().open(row + BackupSchedule.PASSPHRASE, schedule.passphrase());
+        Destination destination = destination(context.resources(), elsewhere);
         context.stage(WRITE);
-        BackupArchive archive = dependencies.contents().get();
-        ArchiveName name = ArchiveName.of(archive.origin().cluster(), archive.origin().savedAt());
         Path file = dependencies.disk().resolve("backup.new");
         try {
-            write(archive, file, passphrase);
+            ArchiveName name = name(write(file, destination.passphrase()));
             long bytes = Files.size(file);
             context.stage(STORE);
-            target.put(name.toString(), file);
+            destination.target().put(name.toString(), file);
             context.stage(TIDY);
             if (elsewhere.isEmpty()) {
-                tidy(context, target, name, schedule.keep());
+                tidy(context, destination.target(), name, destination.schedule().keep());
             }
-            return "%s in %s, %d bytes".formatted(name, to, bytes);
+            return "%s in %s, %d bytes".formatted(name, destination.to(), bytes);
         } catch (IOException e) {
-            throw failed(to, e);
+            throw failed(destination.to(), e);
         } finally {
             delete(file);
         }
     }
 
-    private void write(BackupArchive archive, Path file, String passphrase) throws IOException {
+    /**
+     * A backup that was stored and read back.
+     *
+     * @param location path or S3 URL of the file
+     * @param bucket the S3 service; empty for a path
+     */
+    public record VerifiedBackup(
+            BackupArchive.Origin origin, String location, Optional<BucketAccess> bucket) {}
+
+    /**
+     * Writes a backup to the configured destination and reads it back. Blocks.
+     *
+     * @throws ProblemException if it cannot be stored, or the stored file differs
+     */
+    public VerifiedBackup saveVerified(Resources resources) throws InterruptedException {
+        Destination destination = destination(resources, Optional.empty());
+        String to = destination.to();
+        Path file = dependencies.disk().resolve("backup.new");
+        Path copy = dependencies.disk().resolve("backup.check");
+        turn.acquire();
+        try {
+            BackupArchive.Origin origin = write(file, destination.passphrase());
+            String name = name(origin).toString();
+            destination.target().put(name, file);
+            destination.target().get(name, createPrivate(copy));
+            if (Files.mismatch(file, copy) >= 0) {
+                throw new IOException("the stored file differs from what was written");
+            }
+            return new VerifiedBackup(
+                    origin,
+                    to.replaceFirst("/*$", "/") + name,
+                    destination
+                            .schedule()
+                            .access()
+                            .filter(_ -> to.startsWith(BackupSchedule.BUCKET)));
+        } catch (IOException e) {
+            throw failed(to, e);
+        } finally {
+            delete(file);
+            delete(copy);
+            turn.release();
+        }
+    }
+
+    private record Destination(
+            BackupSchedule schedule, String to, BackupTarget target, String passphrase) {
+        @Override
+        public String toString() {
+            return to;
+        }
+    }
+
+    private Destination destination(Resources resources, Optional<String> elsewhere) {
+        Resource<OwnClusterSpec, ClusterStatus> cluster = resources.needOwnCluster();
+        BackupSchedule schedule = cluster.spec().backups().orElseThrow(BackupJob::notScheduled);
+        String row = cluster.key().specRow();
+        String to = elsewhere.orElse(schedule.to());
+        return new Destination(
+                schedule,
+                to,
+                dependencies.places().at(to, schedule, row, dependencies.seals()),
+                dependencies.seals().open(row + BackupSchedule.PASSPHRASE, schedule.passphrase()));
+    }
+
+    private static ArchiveName name(BackupArchive.Origin origin) {
+        return ArchiveName.of(origin.cluster(), origin.savedAt());
+    }
+
+    private BackupArchive.Origin write(Path file, String passphrase) throws IOException {
+        BackupArchive archive = dependencies.contents().get();
+        archive.write(createPrivate(file), passphrase, dependencies.random());
+        return archive.origin();
+    }
+
+    private static Path createPrivate(Path file) throws IOException {
         Files.deleteIfExists(file);
-        Files.createFile(
+        return Files.createFile(
                 file,
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        archive.write(file, passphrase, dependencies.random());
     }
 
     /** Deletes old backups. A failure here does not fail the new backup. */

@@ -4,6 +4,9 @@ import dev.covey.master.platform.operations.DueOperation;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.OperationSpec;
+import dev.covey.model.OperationStatus;
+import dev.covey.model.Type;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.ReconcileContext;
@@ -55,7 +58,11 @@ public final class BackupsController implements Controller {
 
     @Override
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
-        BackupHistory saved = BackupHistory.of(new Resources(context.untrackedView()));
+        Resources resources = new Resources(context.untrackedView());
+        if (isBeingDeleted(resources)) {
+            return ReconcilePlan.later(OFTEN);
+        }
+        BackupHistory saved = BackupHistory.of(resources);
         Duration left =
                 saved.next().map(due -> Duration.between(context.time(), due)).orElse(OFTEN);
         if (left.isPositive()) {
@@ -70,5 +77,17 @@ public final class BackupsController implements Controller {
             BackupSchedule schedule, Instant due, ReconcileContext context) {
         return new DueOperation(BackupSchedule.OPERATION, schedule.to(), Map.of())
                 .begin(context, "due " + due);
+    }
+
+    /** The final backup of a deleted cluster must stay the newest, and must not be pruned. */
+    private static boolean isBeingDeleted(Resources resources) {
+        return resources.list(Type.OPERATION).stream()
+                .filter(each -> each.spec().type().equals(OperationSpec.CLUSTER_DELETE))
+                .flatMap(each -> each.status().stream())
+                .map(OperationStatus::state)
+                .anyMatch(
+                        state ->
+                                state == OperationStatus.State.RUNNING
+                                        || state == OperationStatus.State.SUCCEEDED);
     }
 }

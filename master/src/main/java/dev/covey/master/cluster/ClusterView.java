@@ -6,6 +6,7 @@ import dev.covey.kv.KeyRange;
 import dev.covey.master.addresses.AddressView;
 import dev.covey.master.certificates.AcmeView;
 import dev.covey.master.certificates.PublicOrderHistory;
+import dev.covey.master.deletion.DeletionRecord;
 import dev.covey.master.elastic.ElasticView;
 import dev.covey.master.elastic.state.ElasticState;
 import dev.covey.master.fleet.LinkOfClusterView;
@@ -18,6 +19,7 @@ import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
+import dev.covey.model.ClusterTombstone;
 import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -52,7 +54,15 @@ public record ClusterView(
         ClusterStatus status,
         LinkedClusterSnapshot.Counts counts,
         @OmittedIfEmpty Optional<LinkOfClusterView> link,
+        @OmittedIfEmpty Optional<DeletionView> deletion,
         @OmittedIfEmpty Optional<ElasticView> elastic) {
+    /**
+     * The deletion of a cluster.
+     *
+     * @param restoreCommand The shell command that restores the cluster.
+     */
+    public record DeletionView(@JsonUnwrapped ClusterTombstone tombstone, String restoreCommand) {}
+
     private record Summary(ClusterStatus status, LinkedClusterSnapshot.Counts counts) {}
 
     /**
@@ -84,6 +94,10 @@ public record ClusterView(
                     case LinkedClusterSpec _ -> summarize(spec.remote().orElseThrow(), health);
                     case ElasticClusterSpec _ -> summarize(state.orElseThrow());
                 };
+        Optional<ClusterTombstone> tombstone =
+                self
+                        ? DeletionRecord.committed(view)
+                        : spec.remote().flatMap(RemoteCluster::tombstone);
         return new ClusterView(
                 ResourceHeader.of(resource),
                 self,
@@ -97,9 +111,17 @@ public record ClusterView(
                 settings.address().map(address -> AddressView.of(address, view)),
                 settings.acme()
                         .map(acme -> AcmeView.of(acme, PublicOrderHistory.of(context.resources()))),
-                summary.status(),
+                tombstone
+                        .map(
+                                deleted ->
+                                        new ClusterStatus(
+                                                ClusterStatus.State.ARCHIVED,
+                                                deleted.summary(),
+                                                List.of()))
+                        .orElse(summary.status()),
                 summary.counts(),
                 spec.remote().map(remote -> LinkOfClusterView.of(remote, health)),
+                tombstone.map(deleted -> new DeletionView(deleted, deleted.restoreCommand())),
                 spec.elastic()
                         .map(
                                 elastic ->

@@ -11,6 +11,7 @@ import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.LinkedClusterForwarder;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
@@ -21,6 +22,7 @@ import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
+import dev.covey.model.ClusterTombstone;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
@@ -39,6 +41,7 @@ public final class FleetEndpoints {
 
     private final CommandExecutor executor;
     private final ClusterLinkHandler handler;
+    private final LinkedClusterForwarder forwarder;
     private final SshConnectHandler connectHandler;
     private final ElasticClusterHandler elastic;
 
@@ -46,10 +49,12 @@ public final class FleetEndpoints {
     public FleetEndpoints(
             CommandExecutor executor,
             ClusterLinkHandler handler,
+            LinkedClusterForwarder forwarder,
             SshConnectHandler connectHandler,
             ElasticClusterHandler elastic) {
         this.executor = executor;
         this.handler = handler;
+        this.forwarder = forwarder;
         this.connectHandler = connectHandler;
         this.elastic = elastic;
     }
@@ -105,9 +110,10 @@ public final class FleetEndpoints {
                         AccessLevel.ADMIN,
                         EndpointDoc.noContent(
                                 TAG,
-                                "Deletes an elastic cluster and its instances, or unlinks a linked"
-                                    + " cluster. An unlinked cluster keeps running and stays listed"
-                                    + " as archived, unless ?forget=true."),
+                                "Deletes an elastic cluster, or asks a linked cluster to delete"
+                                    + " itself (202 and its operation). With ?unlink=true, a linked"
+                                    + " cluster keeps running and is archived here; ?forget=true"
+                                    + " also removes its entry."),
                         this::delete));
     }
 
@@ -157,6 +163,10 @@ public final class FleetEndpoints {
             return elastic.delete(call, executor.reader().local().require(Type.CLUSTER, id(call)));
         }
         boolean forget = call.request().target().flag("forget");
+        if (!forget && !call.request().target().flag("unlink")) {
+            return forwarder.forward(
+                    call, executor.reader().local().require(Type.CLUSTER, id(call)));
+        }
         if (call.request().target().flag("plan")) {
             return ApiResponse.json(
                     plan(executor.reader().local().require(Type.CLUSTER, id(call)), forget));
@@ -183,7 +193,11 @@ public final class FleetEndpoints {
                     .put("name", cluster.name());
         }
         ArrayNode effects = plan.putArray("effects");
-        effects.add("Its nodes, users and console keep running unchanged.");
+        effects.add(
+                UnlinkCluster.linked(cluster)
+                        .tombstone()
+                        .map(ClusterTombstone::notice)
+                        .orElse("Its nodes, users and console keep running unchanged."));
         if (!archived) {
             effects.add(
                     "This console discards its token and disconnects from it. Also delete the token"

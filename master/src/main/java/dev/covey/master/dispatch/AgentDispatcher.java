@@ -1,7 +1,9 @@
 package dev.covey.master.dispatch;
 
+import dev.covey.master.deletion.DeletionRecord;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.model.ClusterTombstone;
 import dev.covey.model.Epoch;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -13,6 +15,7 @@ import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreWatch;
 import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.task.StepLoop;
+import dev.covey.wire.RefusalCodes;
 import dev.covey.wire.server.AgentStream;
 import dev.covey.wire.server.AgentStreamAcceptor;
 import dev.covey.wire.v1.FromAgent;
@@ -304,6 +307,8 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
             context.sessions().all().forEach(this::closeIdleSessions);
             sender.sendChanges();
             trusts.sendChanges();
+            DeletionRecord.committed(context.ports().store().view())
+                    .ifPresent(this::dismissWorkers);
         }
     }
 
@@ -312,6 +317,17 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
         long since = session.isOpen() ? session.heard : session.opened;
         if (session.state != AgentSession.State.CLOSED && now - since > most.toNanos()) {
             session.end();
+        }
+    }
+
+    /**
+     * Masters and witnesses stay to keep the quorum; they find the tombstone in their own replica.
+     */
+    private void dismissWorkers(ClusterTombstone tombstone) {
+        for (AgentSession session : List.copyOf(context.sessions().open())) {
+            if (context.member(session.node()).filter(node -> node.spec().mayVote()).isEmpty()) {
+                session.refuse(RefusalCodes.CLUSTER_DELETED, tombstone.notice(), true, null);
+            }
         }
     }
 

@@ -94,7 +94,7 @@ public final class HttpsLinkedClusterForwarder implements LinkedClusterForwarder
         String query = call.request().target().rawQuery();
         return new RemoteRequest(
                 call.request().method().name(),
-                ApiEndpoint.SELF + "/" + below(call) + (query.isEmpty() ? "" : "?" + query),
+                ApiEndpoint.SELF + below(call) + (query.isEmpty() ? "" : "?" + query),
                 headers,
                 call.request().body(),
                 call.requestId());
@@ -102,7 +102,8 @@ public final class HttpsLinkedClusterForwarder implements LinkedClusterForwarder
 
     /** Returns the raw path after the cluster prefix. */
     private static String below(ApiCall call) {
-        return call.request().target().path().split("/", SEGMENTS_BEFORE + 1)[SEGMENTS_BEFORE];
+        String[] parts = call.request().target().path().split("/", SEGMENTS_BEFORE + 1);
+        return parts.length > SEGMENTS_BEFORE ? "/" + parts[SEGMENTS_BEFORE] : "";
     }
 
     private static String type(RemoteResponse remoteResponse, Resource<?, ?> cluster) {
@@ -141,7 +142,7 @@ public final class HttpsLinkedClusterForwarder implements LinkedClusterForwarder
     private static ProblemException unexpectedResponse(Resource<?, ?> cluster, int status) {
         String why =
                 status == 401
-                        ? "it no longer accepts the token. Create a new token there, then delete"
+                        ? "it no longer accepts the token. Create a new token there, then unlink"
                                 + " the cluster here and link it again."
                         : "it returned HTTP status " + status + " with unexpected content.";
         return new ProblemException(

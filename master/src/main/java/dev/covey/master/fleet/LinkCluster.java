@@ -90,7 +90,8 @@ public record LinkCluster(
                         .builder();
         String row = new Key(Kind.CLUSTER, cluster).specRow();
         RemoteCluster remote =
-                new RemoteCluster(addresses, caDigest, Optional.of(seals.seal(row, token)));
+                new RemoteCluster(
+                        addresses, caDigest, Optional.of(seals.seal(row, token)), Optional.empty());
         ClusterSpec spec = new LinkedClusterSpec(remote);
         old.ifPresentOrElse(
                 was -> builder.update(was, was.meta().named(name).next(), spec),
@@ -110,7 +111,7 @@ public record LinkCluster(
         if (old.spec().remote().filter(RemoteCluster::archived).isEmpty()) {
             throw CommandPreconditions.conflict(
                     "already_linked",
-                    "Expected a cluster that is not linked yet, but it is linked as '%s'. To change its token, delete it here first; it keeps running."
+                    "Expected a cluster that is not linked yet, but it is linked as '%s'. To change its token, unlink it here first; it keeps running."
                             .formatted(old.name()));
         }
     }

@@ -1,12 +1,18 @@
 package dev.covey.master.fleet;
 
+import dev.covey.master.platform.command.CommandActor;
+import dev.covey.master.platform.command.CommandRunner;
+import dev.covey.master.platform.command.IdempotencyKey;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.model.AccessRole;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
+import dev.covey.model.ClusterTombstone;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.task.TaskRunner;
 import java.time.Duration;
@@ -30,6 +36,7 @@ public final class LinkedClusterPoller {
     private final StoreSealer seals;
     private final LinkedClusterCache cache;
     private final InstantSource time;
+    private final CommandRunner commands;
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
 
     /** Creates a poller that caches the state of the linked clusters in {@code resources}. */
@@ -38,7 +45,9 @@ public final class LinkedClusterPoller {
             RemoteClient client,
             StoreSealer seals,
             LinkedClusterCache cache,
-            InstantSource time) {
+            InstantSource time,
+            CommandRunner commands) {
+        this.commands = commands;
         this.resources = resources;
         this.client = client;
         this.seals = seals;
@@ -78,10 +87,21 @@ public final class LinkedClusterPoller {
                         new Problem.Failed("another_cluster", "Another cluster answers there."));
             }
             cache.seen(cluster.id(), snapshot);
+            snapshot.tombstone().ifPresent(tombstone -> archive(cluster, tombstone));
         } catch (ProblemException e) {
             cache.missed(cluster.id(), e.problem().message(), time.instant());
         } finally {
             busy.remove(cluster.id());
         }
+    }
+
+    /** Succeeds only on the active master. After a failure, the next poll tries again. */
+    private void archive(Resource<?, ?> cluster, ClusterTombstone tombstone) {
+        var key = new IdempotencyKey("archive " + cluster.revision(), Json.bytes(tombstone));
+        var _ =
+                commands.run(
+                        new CommandActor("cluster:" + cluster.name(), AccessRole.ADMIN),
+                        key,
+                        new ArchiveDeletedCluster(cluster.id(), tombstone));
     }
 }

@@ -2,22 +2,31 @@ package dev.covey.master.fleet;
 
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ClusterStatus.State;
+import dev.covey.model.ClusterTombstone;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.EnumNames;
+import dev.covey.model.json.Json;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
  * The status that a linked cluster last reported.
  *
  * @param cluster its id
+ * @param tombstone present if it is deleted
  * @param at cluster time of this cluster
  */
 public record LinkedClusterSnapshot(
-        String cluster, String name, ClusterStatus status, Counts counts, Instant at) {
+        String cluster,
+        String name,
+        ClusterStatus status,
+        Counts counts,
+        Optional<ClusterTombstone> tombstone,
+        Instant at) {
 
     private static final int MAX_WARNINGS = 20;
     private static final int LONGEST = 300;
@@ -54,6 +63,8 @@ public record LinkedClusterSnapshot(
                         count(counts, "routes"),
                         count(counts, "users"),
                         count(counts, "online")),
+                Optional.ofNullable(cluster.get("deletion"))
+                        .map(json -> Json.read(json, ClusterTombstone.class)),
                 at);
     }
 

@@ -12,6 +12,7 @@ import dev.covey.model.RemoteCluster;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -44,7 +45,7 @@ public record UnlinkCluster(String cluster, OptionalLong revision, boolean forge
         if (forget) {
             builder.delete(old);
         } else if (!remote.archived()) {
-            builder.update(old, new LinkedClusterSpec(remote.archive()));
+            builder.update(old, new LinkedClusterSpec(remote.archive(Optional.empty())));
         }
         return CommandPlan.of(builder, old.key(), "name " + old.name());
     }
@@ -59,7 +60,6 @@ public record UnlinkCluster(String cluster, OptionalLong revision, boolean forge
                                         "own_cluster",
                                         "Expected a linked cluster, but '%s' is this cluster."
                                                         .formatted(cluster.name())
-                                                + " To remove it, run 'covey uninstall' on its"
-                                                + " machines."));
+                                                + " To delete it, run 'covey cluster delete'."));
     }
 }

@@ -133,6 +133,9 @@ public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joine
             return meta;
         }
         Resource<NodeSpec, NodeStatus> node = earlier.get();
+        if (ValidatedJoinString.isRestoredWorker(context.resources(), node)) {
+            return node.meta(); // it keeps the name, addresses and settings from the backup
+        }
         ResourceMeta meta =
                 joiner.name().isEmpty()
                         ? node.meta().next()

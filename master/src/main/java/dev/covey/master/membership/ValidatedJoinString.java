@@ -20,7 +20,7 @@ import java.util.Optional;
  * A join string that has been validated for a joining machine.
  *
  * @param earlier the node from an interrupted earlier join by this machine, which never reported
- *     and may get its credentials again
+ *     and may get its credentials again; or its worker in a restored cluster
  */
 record ValidatedJoinString(
         Resource<JoinStringSpec, JoinStringStatus> string,
@@ -48,8 +48,17 @@ record ValidatedJoinString(
         return resources.list(Type.NODE).stream()
                 .filter(node -> node.spec().keyPin().equals(candidate.keyPin()))
                 .filter(node -> node.spec().roles().equals(candidate.roles()))
-                .filter(ValidatedJoinString::neverHeard)
+                .filter(node -> neverHeard(node) || isRestoredWorker(resources, node))
                 .findFirst();
+    }
+
+    /**
+     * The workers of a deleted cluster keep their keys but need new certificates after a restore.
+     */
+    static boolean isRestoredWorker(Resources resources, Resource<NodeSpec, NodeStatus> node) {
+        return !node.spec().mayVote()
+                && RecoveryRecord.all(resources.view()).stream()
+                        .anyMatch(recovery -> recovery.at().isAfter(node.meta().createdAt()));
     }
 
     private static boolean neverHeard(Resource<NodeSpec, NodeStatus> node) {

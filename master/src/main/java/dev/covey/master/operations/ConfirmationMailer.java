@@ -94,30 +94,37 @@ record ConfirmationMailer(
     private EmailMessage letter() {
         ConfirmationCode code = operation.spec().confirmation().orElseThrow();
         String name = cluster().map(Resource::name).orElse("");
+        boolean deletion = operation.spec().type().equals(OperationSpec.CLUSTER_DELETE);
+        String request =
+                deletion
+                        ? "DELETE cluster '%s' and stop all its nodes".formatted(name)
+                        : "change the active master of '%s' from %s"
+                                .formatted(name, operation.spec().subject());
         String text =
                 """
-                The management of cluster '%s' is to move from %s.
-                %s asked for it. It begins when the code below is given, in the console or with
+                %s asked to %s.
+
+                To confirm, enter the code below in the console, or run
 
                     covey operation confirm %s CODE
 
-                If it must not begin, do nothing, or say so at once with
+                To refuse, do nothing, or run
 
                     covey operation cancel %s
 
-                The code is worth something until %s:\
+                The code is valid until %s:\
                 """
                         .formatted(
-                                name,
-                                operation.spec().subject(),
                                 operation.spec().actor(),
+                                request,
                                 operation.name(),
                                 operation.name(),
                                 DateTimeFormatter.ISO_INSTANT.format(code.until()));
         return new EmailMessage(
                 "code-" + operation.id(),
                 operation.meta().createdAt(),
-                "Covey: confirmation code to change the active master of '%s'".formatted(name),
+                "Covey: confirmation code to %s '%s'"
+                        .formatted(deletion ? "delete" : "change the active master of", name),
                 text,
                 Optional.of(new Code(operation.key().specRow(), code.code())));
     }

@@ -8,6 +8,7 @@ import dev.covey.master.fleet.RemoteClient;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.LinkedClusterForwarder;
 import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.forwarding.EventStreamRelay;
 import dev.covey.runtime.task.TaskRunner;
@@ -43,8 +44,9 @@ final class LinkedClusterWiring {
         return new ClusterLinkHandler(executor, client, cache, seals, machine.ids());
     }
 
-    TaskRunner.Cancel startPolling(TaskRunner tasks) {
-        return new LinkedClusterPoller(reader::local, client, seals, cache, machine.time())
+    TaskRunner.Cancel startPolling(TaskRunner tasks, CommandRunner commands) {
+        return new LinkedClusterPoller(
+                        reader::local, client, seals, cache, machine.time(), commands)
                 .start(tasks);
     }
 }

@@ -15,6 +15,7 @@ import dev.covey.master.cluster.MasterMetricsExporter;
 import dev.covey.master.cluster.OverviewEndpoints;
 import dev.covey.master.cluster.StatusEndpoint;
 import dev.covey.master.cluster.SystemEndpoints;
+import dev.covey.master.deletion.ClusterDeletionEndpoints;
 import dev.covey.master.elastic.DomainEndpoints;
 import dev.covey.master.elastic.ElasticClusterHandler;
 import dev.covey.master.elastic.LoadBalancerEndpoints;
@@ -121,7 +122,7 @@ public final class MasterApi implements AutoCloseable {
         backgroundTasks =
                 List.of(
                         wiring.mirror().start(tasks),
-                        wiring.linkedClusters.startPolling(tasks),
+                        wiring.linkedClusters.startPolling(tasks, wiring.commands),
                         wiring.failedLogins.start(tasks));
     }
 
@@ -164,6 +165,7 @@ public final class MasterApi implements AutoCloseable {
         private final ApiDependencies ports;
         private final StoreReader reader;
         private final LiveState live;
+        private final CommandRunner commands;
         private final CommandExecutor executor;
         private final ListHandler lists;
         private final RequestAuthenticator authenticator;
@@ -187,8 +189,7 @@ public final class MasterApi implements AutoCloseable {
                             state.store().leadership(),
                             new ResourceViews(linkedClusters.sights()),
                             () -> X509Fingerprint.of(ports.trust().authorities().get().current()));
-            CommandRunner commands =
-                    new CommandRunner(state.store(), machine.time(), machine.ids(), cache);
+            this.commands = new CommandRunner(state.store(), machine.time(), machine.ids(), cache);
             this.executor = new CommandExecutor(reader, live, commands);
             this.authenticator = new RequestAuthenticator(machine.time(), ports.trust().root());
             this.lists =
@@ -239,6 +240,7 @@ public final class MasterApi implements AutoCloseable {
                     new FleetEndpoints(
                                     executor,
                                     linkedClusters.linking(executor),
+                                    linkedClusters.forwarder(),
                                     connecting(),
                                     elastic)
                             .endpoints());
@@ -258,8 +260,12 @@ public final class MasterApi implements AutoCloseable {
                                     () -> formatter.here(reader.local()))
                             .endpoints());
             all.addAll(new EpochEndpoint(ports.self(), reader, live).endpoints());
+            var deletion =
+                    new ClusterDeletionEndpoints(
+                            executor, ports.trust().seals(), ports.machine().ids());
+            all.addAll(deletion.endpoints());
             all.add(OpenApiEndpoint.create());
-            return List.copyOf(all);
+            return all.stream().map(deletion::guard).toList();
         }
 
         private SshConnectHandler connecting() {

@@ -111,13 +111,13 @@ final class FleetTest {
     @Test
     void lettingGoLeavesItAloneAndKeepsTheCard() {
         link();
-        JsonNode plan = root.delete(OTHER + "?plan=true").json();
+        JsonNode plan = root.delete(OTHER + "?unlink=true&plan=true").json();
         assertThat(plan.path("removes")).isEmpty();
         assertThat(plan.path("effects").toString())
                 .contains("Its nodes, users and console keep running");
         assertThat(root.get(OTHER + "/nodes").status()).isEqualTo(200);
 
-        assertThat(root.delete(OTHER).status()).isEqualTo(204);
+        assertThat(root.delete(OTHER + "?unlink=true").status()).isEqualTo(204);
         assertThat(root.get(OTHER).json().at("/status/state").asString()).isEqualTo("Archived");
         assertThat(root.get(OTHER + "/nodes").code()).isEqualTo("cluster_archived");
         assertThat(other.root().get("/v1/clusters/self").status()).isEqualTo(200);
@@ -126,7 +126,8 @@ final class FleetTest {
         assertThat(root.get(OTHER + "/nodes").status()).isEqualTo(200);
         assertThat(root.delete(OTHER + "?forget=true").status()).isEqualTo(204);
         assertThat(root.get(OTHER).status()).isEqualTo(404);
-        assertThat(root.delete(ALL + "/x/" + ApiFixture.CLUSTER).status()).isEqualTo(405);
+        assertThat(root.delete(ALL + "/x/" + ApiFixture.CLUSTER).code())
+                .isEqualTo("no_backup_place");
     }
 
     @Test

@@ -104,7 +104,10 @@ public final class SimulatedAgent {
                         Optional.empty());
         this.connector =
                 new MasterConnector(
-                        dialer, book(roles.contains(NodeRole.MASTER)), dependencies, this::removed);
+                        dialer,
+                        book(roles.contains(NodeRole.MASTER)),
+                        dependencies,
+                        (_, why) -> removed(why));
         DesiredStateLog log = open(opener -> new DesiredStateLog(opener, desired), "desired");
         StepScheduler.StepHandle talking = process.start("session", watched(connector));
         connector.onWork(talking::wake);

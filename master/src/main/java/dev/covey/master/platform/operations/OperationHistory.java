@@ -28,6 +28,13 @@ public record OperationHistory(Optional<Resource<OperationSpec, OperationStatus>
                         .max(Comparator.comparing(OperationHistory::begun)));
     }
 
+    /** Returns an operation of this type that is pending, waiting for its code, or running. */
+    public static Optional<Resource<OperationSpec, OperationStatus>> unfinished(
+            Resources resources, String type) {
+        return of(resources, each -> each.spec().type().equals(type) && !state(each).ended())
+                .newest();
+    }
+
     /** The id of the newest; empty if there was none. */
     public String before() {
         return newest.map(Resource::id).orElse("");

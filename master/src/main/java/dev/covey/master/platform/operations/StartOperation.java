@@ -3,10 +3,18 @@ package dev.covey.master.platform.operations;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.model.ConfirmationCode;
+import dev.covey.model.EventSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.ResourceMeta;
+import dev.covey.model.SealedSecret;
+import dev.covey.pki.RandomText;
+import dev.covey.runtime.resource.TimeOrderedIds;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.time.Duration;
 import java.util.Map;
 
 /**
@@ -19,6 +27,9 @@ import java.util.Map;
  */
 public record StartOperation(String id, String type, String subject, Map<String, String> parameters)
         implements Command {
+
+    private static final Duration CODE_LIFETIME = Duration.ofMinutes(10);
+    private static final int CODE_LENGTH = 8;
 
     public StartOperation {
         parameters = Map.copyOf(parameters);
@@ -36,11 +47,45 @@ public record StartOperation(String id, String type, String subject, Map<String,
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        ResourceMeta meta = ResourceMeta.first(id, type + "-" + id.substring(0, 8), context.now());
+
         OperationSpec spec = OperationSpec.of(type, subject, context.actor().name(), parameters);
         return CommandPlan.of(
-                context.newTransaction().create(meta, spec),
+                context.newTransaction().create(meta(context), spec),
                 new Key(Kind.OPERATION, id),
                 type + " " + subject);
+    }
+
+    /**
+     * Plans an operation that waits for a confirmation code, and a warning event that announces it.
+     * The plan conflicts with any concurrent change to operations.
+     *
+     * @param reason the event's reason
+     * @param announcement the event's first sentence
+     */
+    public CommandPlan planWithCode(
+            CommandContext context, StoreSealer seals, String reason, String announcement) {
+        Key key = new Key(Kind.OPERATION, id);
+        ResourceMeta meta = meta(context);
+        SealedSecret code =
+                seals.seal(
+                        key.specRow(),
+                        RandomText.of(context.ids()::secret, "0123456789", CODE_LENGTH));
+        OperationSpec spec =
+                OperationSpec.of(type, subject, context.actor().name(), parameters)
+                        .with(ConfirmationCode.of(code, context.now().plus(CODE_LIFETIME)));
+        String text = "%s Operation '%s' waits for its code.".formatted(announcement, meta.name());
+        TransactionBuilder builder =
+                context.newTransaction()
+                        .create(meta, spec)
+                        .expectUnchanged(Key.specPrefix(Kind.OPERATION));
+        builder.event(
+                TimeOrderedIds.id(context.now(), context.ids()),
+                context.now(),
+                new EventSpec(EventSpec.Severity.WARNING, reason, key.toString(), text));
+        return CommandPlan.of(builder, key, subject);
+    }
+
+    private ResourceMeta meta(CommandContext context) {
+        return ResourceMeta.first(id, type + "-" + id.substring(0, 8), context.now());
     }
 }

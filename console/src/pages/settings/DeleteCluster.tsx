@@ -1,0 +1,84 @@
+import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import { call } from "~/api/client";
+import { paths } from "~/api/paths";
+import { asProblem } from "~/api/problem";
+import type { Meta, Plan } from "~/api/types/shared";
+import { useDialog } from "~/app/useDialog";
+import { useWriteReason } from "~/app/useWriteReason";
+import { FormDialog } from "~/forms/FormDialog";
+import { PlanView } from "~/forms/PlanView";
+import { useAction } from "~/forms/useAction";
+import { useItems } from "~/live/hooks";
+import { Button } from "~/ui/Button";
+import { Card, CardHead } from "~/ui/Card";
+import { Notice } from "~/ui/Notice";
+import { Skeleton } from "~/ui/Skeleton";
+import { Switch } from "~/ui/Switch";
+import styles from "./SettingsPage.module.css";
+
+/** The button that deletes the cluster these pages belong to. */
+export function DeleteCluster() {
+  const self = useItems("clusters").items.find((c) => c.self);
+  const [open, setOpen] = useState(false);
+  const reason = useWriteReason();
+  return (
+    <Card>
+      <CardHead
+        title="Delete this cluster"
+        text="Writes a final backup and stops Covey on every node. The machines keep running."
+      />
+      <div className={styles["form"]}>
+        <Button
+          look="danger"
+          reason={reason}
+          className={styles["submit"]}
+          onClick={() => setOpen(true)}
+        >
+          Delete cluster…
+        </Button>
+      </div>
+      {open && self ? <PlanDialog name={self.name} onClose={() => setOpen(false)} /> : null}
+    </Card>
+  );
+}
+
+/** Shows the plan, then starts the operation that asks for the confirmation code. */
+function PlanDialog(props: { name: string; onClose(): void }) {
+  const { show } = useDialog();
+  const [force, setForce] = useState(false);
+  const path = `${paths.cluster}?force=${force}`;
+  const plan = useQuery({
+    queryKey: ["plan", path],
+    queryFn: ({ signal }) => call<Plan>(`${path}&plan=true`, { method: "DELETE", signal }),
+    gcTime: 0,
+    retry: false,
+  });
+  const action = useAction(
+    (_: undefined, requestId: string) => call<Meta>(path, { method: "DELETE", requestId }),
+    (operation) => {
+      props.onClose();
+      show("operation", operation.id);
+    },
+  );
+  const refusal = plan.data?.refusal;
+  return (
+    <FormDialog
+      title={`Delete ${props.name}`}
+      description="Nothing is deleted until you enter the confirmation code."
+      submit="Request the code"
+      action={action}
+      fields={[]}
+      reason={plan.data ? refusal?.detail : "The plan has not loaded."}
+      onSubmit={() => void action.run(undefined)}
+      onClose={props.onClose}
+    >
+      {plan.isPending ? <Skeleton rows={2} /> : null}
+      {plan.isError ? <Notice tone="bad">{asProblem(plan.error).detail}</Notice> : null}
+      {plan.data ? <PlanView plan={plan.data} /> : null}
+      {force || refusal?.code === "nodes_unreachable" ? (
+        <Switch label="Proceed without the unreachable nodes" checked={force} onChange={setForce} />
+      ) : null}
+    </FormDialog>
+  );
+}

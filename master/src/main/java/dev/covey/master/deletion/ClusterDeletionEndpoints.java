@@ -1,0 +1,99 @@
+package dev.covey.master.deletion;
+
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ForwardingPolicy;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.operations.OperationView;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.Resources;
+import java.util.List;
+
+/**
+ * Serves {@code DELETE /v1/clusters/self}, and rejects other changes during a deletion.
+ * Thread-safe.
+ */
+public record ClusterDeletionEndpoints(
+        CommandExecutor executor, StoreSealer seals, IdGenerator ids) {
+
+    /** Returns the endpoint. */
+    public List<ApiEndpoint> endpoints() {
+        return List.of(
+                ApiEndpoint.writes(
+                        RequestMethod.DELETE,
+                        ApiEndpoint.SELF,
+                        AccessLevel.ADMIN,
+                        new EndpointDoc(
+                                "clusters",
+                                "Starts an operation that deletes this cluster after a confirmation"
+                                    + " code and a final backup. ?plan=true only returns the plan;"
+                                    + " ?force=true ignores unreachable nodes and clouds.",
+                                EndpointDoc.Payload.NONE,
+                                202,
+                                EndpointDoc.Payload.of(OperationView.class)),
+                        this::delete));
+    }
+
+    private ApiResponse delete(ApiCall call) {
+        boolean force = call.request().target().flag("force");
+        return call.request().target().flag("plan")
+                ? ApiResponse.json(
+                        ClusterDeletionPlanView.of(executor.reading(call).resources(), force))
+                : executor.accept(call, new StartClusterDeletion(ids.id(), force, seals));
+    }
+
+    /**
+     * Makes an endpoint reject changes after a deletion is confirmed, because the final backup
+     * would miss them. People can still log in, and cancel the operation until the point of no
+     * return.
+     */
+    public ApiEndpoint guard(ApiEndpoint endpoint) {
+        if (endpoint.reach() != ForwardingPolicy.ACTIVE) {
+            return endpoint;
+        }
+        return new ApiEndpoint(
+                endpoint.route(),
+                endpoint.access(),
+                endpoint.reach(),
+                endpoint.doc(),
+                call -> {
+                    if (!call.request().method().safe()
+                            && !call.request().target().path().equals("/v1/session")) {
+                        checkWritable(endpoint);
+                    }
+                    return endpoint.handler().handle(call);
+                });
+    }
+
+    private void checkWritable(ApiEndpoint endpoint) {
+        Resources resources = executor.reader().local();
+        DeletionRecord.committed(resources.view())
+                .ifPresent(
+                        tombstone -> {
+                            throw CommandPreconditions.conflict(
+                                    "cluster_deleted",
+                                    "The cluster is deleted, and its nodes are stopping.");
+                        });
+        StartClusterDeletion.pending(resources)
+                .filter(
+                        deletion ->
+                                !deletion.spec().awaitsCode()
+                                        && !endpoint.doc().tag().equals("operations"))
+                .ifPresent(
+                        deletion -> {
+                            throw new ProblemException(
+                                    new Problem.Locked(
+                                            deletion.id(),
+                                            "The cluster is being deleted. To keep it, run 'covey operation cancel %s'."
+                                                    .formatted(deletion.name())));
+                        });
+    }
+}
