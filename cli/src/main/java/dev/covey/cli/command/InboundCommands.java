@@ -83,8 +83,7 @@ public final class InboundCommands {
                             names = "--port",
                             paramLabel = "P",
                             description =
-                                    "Port to listen on. Defaults to 443, or another port if that is"
-                                            + " taken.")
+                                    "Port to listen on. Defaults to the first free port from 8446.")
                     @Nullable Integer port,
             @Option(
                             names = "--route",
