@@ -178,7 +178,7 @@ test("a viewer sees everything, changes nothing, and is told why", async () => {
   await dialog.getByRole("button", { name: "Create" }).click();
   await expect(dialog).toContainText(`Password of ${VIEWER.name}`);
   const first = (await dialog.locator("code").textContent()) ?? "";
-  await dialog.getByRole("button", { name: "I have it" }).click();
+  await dialog.getByRole("button", { name: "I have saved it" }).click();
   await expect(page.getByRole("cell", { name: VIEWER.name, exact: true })).toBeVisible();
   await logOut(/^admin/i);
 

@@ -4,7 +4,7 @@ import type { Row, World } from "../world.ts";
 
 const TO = "s3://aurora-backups/covey";
 const DAY = 86_400_000;
-const STAGES = ["Write the backup", "Store it", "Delete old ones"];
+const STAGES = ["Write the backup", "Store the backup", "Delete old ones"];
 
 /** One of each night, and those that were made here. */
 export const list: Handler = ({ world }) => {

@@ -44,7 +44,7 @@ export const addCluster: Handler = (call) => {
     status: {
       state: "Succeeded",
       attempt: 1,
-      stages: [stage("Look", "Succeeded", "")],
+      stages: [stage("Check the connection", "Succeeded", "")],
       log: [],
       result: "",
     },

@@ -4,11 +4,11 @@ import { view } from "../views.ts";
 import type { Row, World } from "../world.ts";
 
 const STAGES = [
-  "The new master gets its copy of the database",
-  "It gets a vote",
-  "It takes the lead",
-  "The other nodes follow it",
-  "The old master goes on as a worker",
+  "Copy the database to the new master",
+  "Promote it to a voter",
+  "Transfer leadership",
+  "Wait for the nodes to reconnect",
+  "Demote the old master to a worker",
 ];
 const CODE = "12345678";
 

@@ -27,7 +27,7 @@ const EditNode = lazy(() => import("~/forms/EditNode"));
 const EditRoute = lazy(() => import("~/forms/EditRoute"));
 const EditUser = lazy(() => import("~/forms/EditUser"));
 const InstanceLog = lazy(() => import("~/pages/instances/InstanceLog"));
-const LetGoCluster = lazy(() => import("~/forms/LetGoCluster"));
+const UnlinkCluster = lazy(() => import("~/forms/UnlinkCluster"));
 const MakeMaster = lazy(() => import("~/forms/MakeMaster"));
 const RevokeUser = lazy(() => import("~/forms/RevokeUser"));
 const RolloutCluster = lazy(() => import("~/forms/RolloutCluster"));
@@ -116,7 +116,7 @@ function About(props: { open: OpenDialog; onClose(): void }) {
     case "delete-cluster":
     case "forget-cluster":
       return (
-        <LetGoCluster
+        <UnlinkCluster
           item={item as Kinds["clusters"]}
           forget={open.kind === "forget-cluster"}
           onClose={onClose}

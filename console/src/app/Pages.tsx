@@ -34,7 +34,7 @@ export function Pages() {
         path="*"
         element={
           <Empty title="Page not found" action={<FleetLink>Go to the fleet</FleetLink>}>
-            The address may be mistyped, or what it named has been removed.
+            The address may be mistyped, or the resource was deleted.
           </Empty>
         }
       />

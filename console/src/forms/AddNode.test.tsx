@@ -29,7 +29,7 @@ test("a machine waits, is compared by its key, approved, and arrives", async ({ 
   await make(page, "1 machine");
   const dialog = dialogOf(page);
   await expect(dialog).toContainText("From 192.0.2.0/24 only.");
-  await expect(dialog.getByText("Waiting for the worker to ask to be let in…")).toBeVisible();
+  await expect(dialog.getByText("Waiting for the worker to request approval…")).toBeVisible();
   const machine = asking(page, "node-9");
   await expect(machine).toContainText("Worker, asks from 192.0.2.210");
   await expect(machine.getByText(/^([0-9a-f]{4} ){4}[0-9a-f]{4}$/)).toBeVisible();
@@ -136,7 +136,7 @@ test("a line that is revoked meanwhile says so", async ({ page, enter, network }
   await make(page, "1 machine");
   await expect(asking(page, "node-9")).toBeVisible();
   await revokeAll(network.api);
-  await expect(dialogOf(page)).toContainText("This line is revoked");
+  await expect(dialogOf(page)).toContainText("This command is revoked");
 });
 
 test("what is revoked while the page is cut off is told when it is back", async ({
@@ -151,7 +151,7 @@ test("what is revoked while the page is cut off is told when it is back", async 
   await bend({ noStreams: true });
   await revokeAll(network.api);
   await bend({ noStreams: false });
-  await expect(dialogOf(page)).toContainText("This line is revoked");
+  await expect(dialogOf(page)).toContainText("This command is revoked");
 });
 
 test("without quorum nothing is decided, and the button says why", async ({

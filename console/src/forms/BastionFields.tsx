@@ -49,7 +49,7 @@ export function noBastion(
   cloud: Cloud | undefined,
 ): string | undefined {
   if (cloud?.publicNetwork === "") {
-    return `${cloud.name} was added without a public network, where it would be reached.`;
+    return `${cloud.name} has no public network, which a bastion needs.`;
   }
   // In a cloud they are in a network in any case.
   return fields.keypair === "" || (cloud === undefined && fields.backendNetwork === "")

@@ -25,7 +25,7 @@ export function FormProblem(props: {
           </Button>
         }
       >
-        It may have been done. Asking again is safe: it is applied at most once.
+        The change may have been applied. Retrying is safe: it is applied at most once.
       </Notice>
     );
   }

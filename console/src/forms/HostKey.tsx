@@ -28,8 +28,7 @@ export function HostKey(props: {
             <code>{props.hostKey}</code>
           </div>
           <p className={styles["text"]}>
-            Compare it with what the server itself says, for example in your provider's rescue
-            console:
+            Compare it with the key on the server, for example in your provider's rescue console:
           </p>
           <CopyLine name="Copy command" text="ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub" />
           <Notice tone="info">

@@ -34,7 +34,7 @@ export function JoinCommand(props: { made: NewJoinString; onClose(): void }) {
         <FieldStack>
           <CopyLine name="Copy command" text={made.command} wrap />
           {string === undefined ? (
-            <Notice tone="warn">This line is revoked: no machine can join with it.</Notice>
+            <Notice tone="warn">This command is revoked: no machine can join with it.</Notice>
           ) : (
             <Arrivals string={string} come={come} asked={asked} />
           )}
@@ -95,6 +95,6 @@ function waitsFor(string: JoinString, come: number, more: number): string {
     return `Up to ${more} more may come…`;
   }
   return string.approval
-    ? `Waiting for the ${roles} to ask to be let in…`
+    ? `Waiting for the ${roles} to request approval…`
     : `Waiting for the ${roles}…`;
 }

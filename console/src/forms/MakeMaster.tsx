@@ -45,21 +45,21 @@ export default function MakeMaster(props: { item: Node; onClose(): void }) {
       <DialogBody>
         <FieldStack>
           <p>
-            The management moves from {present} to {item.name}.{" "}
+            Leadership moves from {present} to {item.name}.{" "}
             {swap
-              ? `Then ${present} goes on as a worker.`
+              ? `Then ${present} becomes a worker.`
               : `The other masters stand by, ${present} included.`}{" "}
-            It can be moved back at any time.
+            You can move it back at any time.
           </p>
           {swap ? (
             <p>
-              It begins when a code is given, which only root on {present} can read. Until it has
-              ended nobody changes servers, inbounds, routes or masters.
+              The swap starts when you enter a code that root on {present} can read. Servers,
+              inbounds, routes and masters are locked until it finishes.
             </p>
           ) : null}
           <Notice tone="info">
-            Users notice nothing: workers go on and subscriptions keep answering. Changes wait for
-            about a second.
+            Users are not affected: workers and subscriptions keep working. Changes wait for about a
+            second.
           </Notice>
           {lag !== undefined && lag > 1000 ? (
             <Notice tone="warn">
@@ -77,7 +77,7 @@ export default function MakeMaster(props: { item: Node; onClose(): void }) {
           reason={locked}
           onClick={() => void action.run(undefined)}
         >
-          {swap ? "Ask for the code" : `Make ${item.name} the master`}
+          {swap ? "Request the code" : `Make ${item.name} the master`}
         </Button>
       </DialogFooter>
     </Dialog>

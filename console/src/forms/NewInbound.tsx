@@ -134,6 +134,6 @@ function preview(
 ): string {
   const place = `${name.trim() || "The inbound"} opens on ${address ?? "the server"}:${port}`;
   return route === undefined
-    ? `${place}. No user is sent there until it stands in a route.`
+    ? `${place}. It gets no users until you add it to a route.`
     : `${place}. Users of route ${route} may be sent there at once; nobody is disconnected.`;
 }

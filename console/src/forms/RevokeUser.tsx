@@ -37,8 +37,8 @@ export default function RevokeUser(props: { item: User; onClose(): void }) {
       onClose={onClose}
     >
       <Notice tone="warn">
-        The present subscription link and everything fetched with it stop working at once, for
-        whoever has them. You then give {item.name} the new link.
+        The current subscription link and its server credentials stop working immediately. Then give{" "}
+        {item.name} the new link.
       </Notice>
     </FormDialog>
   );

@@ -35,8 +35,7 @@ export default function UserLink(props: { item: User; onClose(): void }) {
         <FieldStack>
           {item.status.state === "active" ? null : (
             <Notice tone="warn">
-              This user is {item.status.state}: the app gets a line that says why instead of
-              servers.
+              This user is {item.status.state}: their app shows the reason instead of servers.
             </Notice>
           )}
           <Segments<"subscription" | "link">
@@ -63,8 +62,7 @@ export default function UserLink(props: { item: User; onClose(): void }) {
             <div>
               <CopyLine name="Copy subscription link" text={data.subscriptionUrl} wrap />
               <p className={styles["hint"]}>
-                One link for all servers. The app fetches it again by itself, so later changes need
-                nothing from the user.
+                One link for all servers. The app refreshes it automatically.
               </p>
             </div>
           ) : null}
@@ -88,7 +86,7 @@ function SingleLinks(props: { links: Link["links"] }) {
         </li>
       ))}
       <li className={styles["hint"]}>
-        A single link stays as it is: it does not follow changes. The QR code is the first one.
+        Single-server links do not update. The QR code shows the first link.
       </li>
     </ul>
   );

@@ -27,7 +27,7 @@ export function ScalingChart(props: { name: string; elastic: Elastic }) {
           ))}
           <path d={line} className={styles["line"]} />
         </svg>
-        <div role="toolbar" aria-label={`Changes of the size of ${props.name}`}>
+        <div role="toolbar" aria-label={`Scaling history of ${props.name}`}>
           {points.map(({ decision, x, y }) => (
             <button
               key={decision.at}

@@ -17,7 +17,7 @@ export function ChangePassword(props: {
     [session, onDone],
   );
   return (
-    <Frame title="Choose a password" text={`Your first one, ${session.admin}, was made for you.`}>
+    <Frame title="Choose a password" text={`The password of ${session.admin} is temporary.`}>
       <PasswordForm
         name={session.admin}
         className={styles["form"]}

@@ -50,7 +50,7 @@ export function LogIn(props: { onDone(session: Session): void }) {
           Log in
         </Button>
         <p className={styles["foot"]}>
-          The first password was printed when the cluster was created, or stands in the file{" "}
+          The first password was printed when the cluster was created, and is in the file{" "}
           <code>admin-password</code> of its data directory.
         </p>
       </form>

@@ -8,7 +8,7 @@ test("a standby becomes the active master", async ({ page, enter }) => {
   await enter("/clusters/self");
   await page.getByRole("button", { name: "hel-1", exact: true }).click();
   await page.getByRole("button", { name: "Make this the master…" }).click();
-  await expect(page.getByText("Users notice nothing")).toBeVisible();
+  await expect(page.getByText("Users are not affected")).toBeVisible();
   await page.getByRole("button", { name: "Make hel-1 the master" }).click();
   const card = page.locator(".react-flow__node-master").filter({ hasText: "hel-1" });
   await expect(card).toContainText("Active master");

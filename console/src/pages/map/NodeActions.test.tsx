@@ -7,8 +7,8 @@ test("the management moves to a worker when the code is given", async ({ page, e
   await enter("/clusters/self?view=list");
   await open(page, "par-1");
   await page.getByRole("button", { name: "Make this the master…" }).click();
-  await expect(dialogOf(page)).toContainText("goes on as a worker");
-  await page.getByRole("button", { name: "Ask for the code" }).click();
+  await expect(dialogOf(page)).toContainText("becomes a worker");
+  await page.getByRole("button", { name: "Request the code" }).click();
   await expect(page).toHaveURL(/dialog=operation/);
   const code = dialogOf(page).getByLabel("Code");
   await code.fill("00000000");

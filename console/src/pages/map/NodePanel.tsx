@@ -54,8 +54,8 @@ function Warnings(props: { node: Node }) {
       ) : null}
       {availability === "drained" ? (
         <Notice tone="warn">
-          Drained: connected users stay, new ones are sent elsewhere. So are instances that can
-          move.
+          Drained: connected users stay, new ones are sent elsewhere. Movable instances are
+          rescheduled.
         </Notice>
       ) : null}
       {warnings.map((warning) => (

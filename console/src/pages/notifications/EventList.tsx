@@ -18,7 +18,7 @@ export function EventList(props: { events: readonly Event[]; newerThan?: string 
   if (props.events.length === 0) {
     return (
       <Empty title="Nothing has happened" icon={<Bell size={18} />}>
-        Joins, losses, limits and everything else worth knowing is told here as it happens.
+        Events appear here when nodes join or fail, or users reach their limits.
       </Empty>
     );
   }

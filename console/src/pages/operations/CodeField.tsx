@@ -39,7 +39,7 @@ export function CodeField(props: { item: Operation }) {
         <TextField
           label="Code"
           hint={
-            `Eight digits, by mail where that is set up, until ` +
+            `Eight digits, emailed if mail is set up. Valid until ` +
             `${exact(item.confirmation?.until ?? item.createdAt)}. As root on the ` +
             `active master: covey operation show ${item.id} --code`
           }

@@ -42,7 +42,7 @@ export default function OperationsPage() {
             </Button>
           }
         >
-          Connecting a server is one: its stages are shown here while they run and afterwards.
+          Long-running tasks, such as connecting a server, appear here with their stages.
         </Empty>
       ) : null}
       {sorted.length > 0 ? (

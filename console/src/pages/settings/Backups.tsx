@@ -32,7 +32,7 @@ export function Backups() {
     placeholderData: (before) => before,
     staleTime: 0,
   });
-  const save = useAction(start, () => tell("A backup has begun"));
+  const save = useAction(start, () => tell("Backup started"));
   const reason = useWriteReason();
   const shown = asked.data;
   const unset = shown?.to === undefined ? UNSET : undefined;

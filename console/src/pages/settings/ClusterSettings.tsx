@@ -51,7 +51,7 @@ function Form(props: { self: Cluster }) {
       <form className={styles["form"]} onSubmit={submit}>
         <TextField
           label="Name"
-          hint="A label: it may change at any time."
+          hint="You can rename the cluster at any time."
           value={fields.name}
           onChange={set("name")}
           error={fieldError(problem, "name")}

@@ -24,7 +24,7 @@ export function Once(props: {
       </DialogBody>
       <DialogFooter>
         <Button look="primary" onClick={props.onClose}>
-          I have it
+          I have saved it
         </Button>
       </DialogFooter>
     </Dialog>

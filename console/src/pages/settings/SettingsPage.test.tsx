@@ -9,7 +9,7 @@ test("an administrator is added with a password that is made, then removed", asy
   await page.getByLabel("Name").fill("noor");
   await page.getByRole("button", { name: "Create", exact: true }).click();
   await expect(page.getByRole("heading", { name: "Password of noor" })).toBeVisible();
-  await page.getByRole("button", { name: "I have it" }).click();
+  await page.getByRole("button", { name: "I have saved it" }).click();
   await page.getByRole("button", { name: "Actions for noor" }).click();
   await page.getByRole("menuitem", { name: "Remove" }).click();
   await expect(page.getByRole("cell", { name: "noor", exact: true })).toHaveCount(0);
@@ -49,7 +49,7 @@ test("a backup is made now and is the last one then", async ({ page, enter }) =>
   const kept = page.getByText(/, the newest of 2.4 MB/);
   await expect(kept).toHaveText(/^3,/);
   await page.getByRole("button", { name: "Back up now" }).click();
-  await expect(page.getByText("A backup has begun")).toBeVisible();
+  await expect(page.getByText("Backup started")).toBeVisible();
   await expect(kept).toHaveText(/^4,/);
 });
 
@@ -79,7 +79,7 @@ test("events are sent to an address, whose secret is shown once", async ({ page,
   await address.fill("https://alerts.example.org/covey");
   await page.getByRole("button", { name: "Save the address" }).click();
   await expect(dialogOf(page)).toContainText("whsec_");
-  await dialogOf(page).getByRole("button", { name: "I have it" }).click();
+  await dialogOf(page).getByRole("button", { name: "I have saved it" }).click();
   await expect(page.getByText("Events go to alerts.example.org.")).toBeVisible();
   await send.click();
   await expect(page.getByText("HTTP status 204")).toBeVisible();

@@ -94,7 +94,10 @@ export function Tokens() {
             setAdding(false);
             again();
             if (token === undefined) {
-              warn(`${name} is made, but its secret is lost`, "Revoke it and make another one.");
+              warn(
+                `${name} was created, but its secret was lost`,
+                "Revoke it and make another one.",
+              );
             } else {
               setSecret({ name, token });
             }

@@ -67,8 +67,8 @@ export function BulkBar(props: {
       {deleting ? (
         <Dialog title={`Delete ${plural(users.length, "user")}`} onClose={() => setDeleting(false)}>
           <DialogBody>
-            They are cut off at once and their subscription links stop working. This cannot be taken
-            back.
+            They are disconnected immediately and their subscription links stop working. This cannot
+            be undone.
           </DialogBody>
           <DialogFooter>
             <Button onClick={() => setDeleting(false)}>Keep them</Button>

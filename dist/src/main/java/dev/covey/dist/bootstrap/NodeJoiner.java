@@ -215,11 +215,11 @@ public final class NodeJoiner {
 
     private static String waiting(NodePlan plan, P256Key key) {
         return """
-        Waiting for an administrator to let this machine in. Its key is
+        Waiting for an administrator to approve this machine. Its key is
 
           %s
 
-        Compare it with what 'covey join-info --pending' shows on a master, then let it in there \
+        Compare it with what 'covey join-info --pending' shows on a master, then approve it there \
         with 'covey node approve %s'.\
         """
                 .formatted(X509Fingerprint.brief(key.pin()), plan.name());

@@ -38,10 +38,10 @@ final class SupervisedService implements SystemService {
             trap 'kill $! 2>/dev/null && wait $!; exit 0' TERM INT
             while :; do
                 started=$(date +%s)
-                # What it logs goes to its log; this is what Java itself says last.
+                # covey.out catches what the JVM prints outside the log.
                 "$home/bin/covey" server --no-page --data-dir "$data" >"$data/log/covey.out" 2>&1 &
                 wait $!
-                # After a minute of work whatever was wrong is no longer in the way.
+                # Reset the backoff after a minute of uptime.
                 [ $(($(date +%s) - started)) -lt 60 ] || pause=1
                 sleep $pause &
                 wait $!

@@ -109,8 +109,7 @@ public final class UnjoinedMachine {
 
         whose certificate has the SHA-256 fingerprint
         %s
-        and give a join string there. Who has this address can take over this machine: show it to \
-        nobody.%s
+        and enter a join string. Keep this URL secret: it gives control of this machine.%s
         Without a browser: 'covey join STRING'.\
         """
                 .formatted(here, code.text(), port.fingerprint(), kept);

@@ -32,7 +32,12 @@ final class MasterSwapTest {
 
     /** Beginnings of the stages' names. */
     private static final List<String> STAGES =
-            List.of("The new master", "It gets a vote", "It takes", "The other nodes", "The old");
+            List.of(
+                    "The new master",
+                    "Promote it to a voter",
+                    "It takes",
+                    "The other nodes",
+                    "The old");
 
     @Test
     void aSwapGoesUnnoticedAndSurvivesACrashInEachStage() {

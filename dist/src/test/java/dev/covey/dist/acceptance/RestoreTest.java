@@ -43,7 +43,8 @@ final class RestoreTest {
         String schedule = "backup schedule --to /root/backups --every 0h";
         assertThat(one.tried(BOUND, PASSPHRASE + machines.command(schedule)))
                 .contains("Schedule saved");
-        assertThat(machines.covey(one, "backup save")).contains("Write the backup", "Store it");
+        assertThat(machines.covey(one, "backup save"))
+                .contains("Write the backup", "Store the backup");
         String list = machines.covey(one, "backup list");
         String file = list.lines().filter(l -> l.contains(".backup")).findFirst().orElseThrow();
         String name = file.substring(file.indexOf("covey-")).strip();

@@ -31,7 +31,7 @@ import java.util.function.Supplier;
 public final class BackupJob implements OperationJob {
 
     private static final String WRITE = "Write the backup";
-    private static final String STORE = "Store it";
+    private static final String STORE = "Store the backup";
     private static final String TIDY = "Delete old backups";
 
     private final Dependencies dependencies;

@@ -21,7 +21,7 @@ public record PublicCertificateJob(JobCommandRunner steps, StoreSealer seals, Cl
 
     private static final String ASK = "Request a certificate";
     private static final String PROVE = "Validate the names";
-    private static final String TAKE = "Take it";
+    private static final String TAKE = "Store the certificate";
 
     @Override
     public String type() {

@@ -46,9 +46,9 @@ public record ElasticWorkerJoinJob(
         Consumer<Duration> pause)
         implements OperationJob {
 
-    private static final String INVITE = "Give it a join string";
-    private static final String JOIN = "It joins";
-    private static final String SERVE = "It serves";
+    private static final String INVITE = "Create a join string";
+    private static final String JOIN = "Wait for the worker to join";
+    private static final String SERVE = "Wait for its inbound";
     private static final Duration JOIN_TIMEOUT = Duration.ofMinutes(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 

@@ -19,7 +19,7 @@ import java.util.OptionalLong;
 /** Drains the worker of a leaving VPN instance, and removes it once the instance is gone. */
 public record ElasticWorkerLeaveJob(JobCommandRunner steps) implements OperationJob {
 
-    private static final String LEAVE = "It leaves";
+    private static final String LEAVE = "Remove the worker";
 
     @Override
     public String type() {

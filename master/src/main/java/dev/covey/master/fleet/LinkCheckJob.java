@@ -14,7 +14,7 @@ import java.util.Objects;
 /** Checks a newly linked cluster and reports its status. */
 public final class LinkCheckJob implements OperationJob {
 
-    private static final String LOOK = "Look";
+    private static final String LOOK = "Check the connection";
 
     private final RemoteClient client;
     private final StoreSealer seals;

@@ -2,6 +2,7 @@ package dev.covey.master.fleet;
 
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.ClusterSpec;
+import dev.covey.model.ClusterTombstone;
 import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -27,16 +28,18 @@ public record RemoteClusterAccess(List<HostPort> addresses, String caDigest, Str
         String token =
                 remote.token()
                         .map(stored -> seals.open(cluster.key().specRow(), stored))
-                        .orElseThrow(() -> archived(cluster.name()));
+                        .orElseThrow(() -> archived(cluster.name(), remote));
         return new RemoteClusterAccess(remote.addresses(), remote.caDigest(), token);
     }
 
-    private static ProblemException archived(String name) {
+    private static ProblemException archived(String name, RemoteCluster remote) {
         return new ProblemException(
                 new Problem.Conflict(
                         "cluster_archived",
-                        "Expected a linked cluster, but '%s' is archived.".formatted(name)
-                                + " Link it again with 'covey cluster link'."));
+                        "Expected a linked cluster, but '%s' is archived. ".formatted(name)
+                                + remote.tombstone()
+                                        .map(ClusterTombstone::notice)
+                                        .orElse("Link it again with 'covey cluster link'.")));
     }
 
     /** Omits the token. */

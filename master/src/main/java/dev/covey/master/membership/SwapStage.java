@@ -2,12 +2,12 @@ package dev.covey.master.membership;
 
 /** The stages of a master swap or stand-in, in order. */
 enum SwapStage {
-    JOIN("The new master gets its copy of the database"),
-    VOTE("It gets a vote"),
-    LEAD("It takes the lead"),
-    FOLLOW("The other nodes follow it"),
-    RETIRE("The old master goes on as a worker"),
-    REPLACE("The lost master gives up its vote, and is a worker when it returns");
+    JOIN("Copy the database to the new master"),
+    VOTE("Promote it to a voter"),
+    LEAD("Transfer leadership"),
+    FOLLOW("Wait for the nodes to reconnect"),
+    RETIRE("Demote the old master to a worker"),
+    REPLACE("Demote the lost master to a worker");
 
     private final String title;
 

@@ -2,8 +2,8 @@ import { paths } from "~/api/paths";
 import type { Cluster } from "~/api/types/cluster";
 import { RemoveDialog } from "./RemoveDialog";
 
-/** Lets go of a linked cluster, which goes on: its card stays, archived, or goes as well. */
-export default function LetGoCluster(props: { item: Cluster; forget: boolean; onClose(): void }) {
+/** Unlinks a cluster, which keeps running. Its card is archived or removed. */
+export default function UnlinkCluster(props: { item: Cluster; forget: boolean; onClose(): void }) {
   const { item, forget, onClose } = props;
   const path = `${paths.linkedCluster(item.id)}?unlink=true&forget=${forget}`;
   return (
