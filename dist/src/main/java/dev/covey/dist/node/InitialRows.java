@@ -1,6 +1,7 @@
 package dev.covey.dist.node;
 
 import dev.covey.dist.directory.NodeFile;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.AccessRole;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.AuditSpec;
@@ -43,6 +44,7 @@ final class InitialRows {
         builder.create(
                 ResourceMeta.first(ids.id(), "admin", now),
                 new AdminSpec(AccessRole.ADMIN, passwordHash, false));
+        builder.put(FeatureLevel.latest().row());
         builder.audit(
                 TimeOrderedIds.id(now, ids),
                 now,

@@ -1,5 +1,6 @@
 package dev.covey.master.membership;
 
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Problem;
@@ -11,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Checks that a joining node is within one minor version of the masters, which allows rolling
- * upgrades.
+ * Checks that a joining node supports the feature level and is within one minor version of the
+ * masters, which allows rolling upgrades.
  */
 public final class VersionSkewPolicy {
 
@@ -25,6 +26,10 @@ public final class VersionSkewPolicy {
      * Returns a problem if the joiner's version is incompatible. Unnumbered versions always pass.
      */
     public static Optional<Problem> fault(String joiner, Resources resources) {
+        return FeatureLevel.of(resources.view()).refusal(joiner).or(() -> skew(joiner, resources));
+    }
+
+    private static Optional<Problem> skew(String joiner, Resources resources) {
         return resources.list(Type.NODE).stream()
                 .filter(node -> node.spec().master())
                 .filter(node -> apart(joiner, version(node)))
@@ -42,7 +47,7 @@ public final class VersionSkewPolicy {
     }
 
     /** True if both are numbered and more than one minor version apart. */
-    static boolean apart(String one, String other) {
+    public static boolean apart(String one, String other) {
         Matcher a = NUMBERED.matcher(one);
         Matcher b = NUMBERED.matcher(other);
         if (!a.matches() || !b.matches()) {

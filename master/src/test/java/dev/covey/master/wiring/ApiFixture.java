@@ -11,6 +11,7 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.vpn.SiteProbe;
 import dev.covey.model.AccessRole;
 import dev.covey.model.AdminSpec;
@@ -139,6 +140,7 @@ public final class ApiFixture implements AutoCloseable {
         builder.create(
                 ResourceMeta.first("a2", "victor", time.instant()),
                 new AdminSpec(AccessRole.VIEWER, HASH, false));
+        builder.put(FeatureLevel.latest().row());
         seed.commit(builder);
         return this;
     }
