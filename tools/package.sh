@@ -19,8 +19,17 @@ dev_package() {
             say "Expected a Java runtime and etcd for arm64, but could not get both:" \
                 "its package is left out. Install pip3, or run ./dev package on an arm64 machine."
     fi
-    (cd "$out" && sha256sum ./*.tar.gz ./*.deb 2>/dev/null | sed 's: \./: :' | tee SHA256SUMS)
+    index_release "$out" "$version"
 }
+
+# index_release FOLDER VERSION: writes the files that 'covey upgrade' reads. COVEY_SIGNING_KEY names
+# the GnuPG key that signs them.
+index_release() (
+    cd "$1" && echo "$2" >VERSION || exit 1
+    sha256sum VERSION ./*.tar.gz ./*.deb 2>/dev/null | sed 's: \./: :' | tee SHA256SUMS
+    [ -z "${COVEY_SIGNING_KEY:-}" ] ||
+        gpg --yes --local-user "$COVEY_SIGNING_KEY" --output SHA256SUMS.gpg --detach-sign SHA256SUMS
+)
 
 # xray_for ARCHITECTURE: the core for another kind of machine; without it the package has none.
 xray_for() {
@@ -60,7 +69,7 @@ Architecture: $2
 Maintainer: The Covey authors <authors@covey.dev>
 Installed-Size: $size
 Depends: libc6, iproute2, nftables
-Recommends: openssh-client, wireguard-tools
+Recommends: gpgv, openssh-client, wireguard-tools
 Section: admin
 Priority: optional
 Description: turns separate servers into one cluster

@@ -1464,6 +1464,46 @@ export interface UpdateRouteRequest {
   labels?: Record<string, string | null>;
 }
 
+export interface Upgrade {
+  items: {
+    name: string;
+    role: "standby" | "worker" | "active";
+    state: "Joining" | "Ready" | "Lost" | "Removed";
+    version: string;
+  }[];
+  featureLevel: number;
+  minVersion: string;
+  next?: {
+    level: number;
+    minVersion: string;
+    features: string;
+    waitingFor: string[];
+  };
+  source?: string;
+  operation?: string;
+}
+
+export interface UpgradePlan {
+  version: string;
+  steps: {
+    node: string;
+    name: string;
+    role: "standby" | "worker" | "active";
+    version: string;
+  }[];
+  obstacles: string[];
+  notes: string[];
+}
+
+export interface UpgradeRequest {
+  source?: string | null;
+  version?: string | null;
+  back?: boolean | null;
+  nodes?: string[] | null;
+  skip?: string[] | null;
+  nodeTimeoutSeconds?: number | null;
+}
+
 export interface User {
   id: string;
   name: string;

@@ -25,6 +25,7 @@ import dev.covey.cli.command.QuorumCommands;
 import dev.covey.cli.command.RootCommand;
 import dev.covey.cli.command.RouteCommands;
 import dev.covey.cli.command.StandbyCommands;
+import dev.covey.cli.command.UpgradeCommands;
 import dev.covey.cli.command.UserCommands;
 import dev.covey.cli.command.WebhookCommands;
 import dev.covey.cli.output.CellFormatter;
@@ -91,6 +92,7 @@ public final class CliFactory {
         commands.put("operation", () -> new CommandLine(new OperationCommands(clock)));
         commands.put("backup", () -> new CommandLine(new BackupCommands(clock)));
         commands.put("cert", () -> new CommandLine(new CertCommands(clock)));
+        commands.put("upgrade", () -> new CommandLine(new UpgradeCommands(clock)));
         commands.put("admin", () -> new CommandLine(new AccountCommands.Admins()));
         commands.put("token", () -> new CommandLine(new AccountCommands.Tokens(clock)));
         commands.put("audit", () -> new CommandLine(new AccountCommands.Audit()));

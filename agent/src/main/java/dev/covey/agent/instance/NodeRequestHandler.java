@@ -93,7 +93,8 @@ public final class NodeRequestHandler implements NodeRequestListener {
                     images.pull(errand.getPull(), reply);
                     reply.exited(0);
                 }
-                case TASK_NOT_SET -> reply.failed("The worker runs an older version of Covey.");
+                case UPGRADE, TASK_NOT_SET ->
+                        reply.failed("The worker runs an older version of Covey.");
             }
         } catch (ContainerException e) {
             reply.failed(String.valueOf(e.getMessage()));

@@ -70,6 +70,11 @@ public final class GlobalOptions {
         return client;
     }
 
+    /** Discards the client, because a master that restarts has a new local token. */
+    void reconnect() {
+        client = null;
+    }
+
     /**
      * Returns the local node as the status source, unless options or a saved login select a server.
      */

@@ -4,10 +4,13 @@ import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Mixin;
 import tools.jackson.databind.JsonNode;
 
@@ -18,6 +21,12 @@ final class OperationFollower {
 
     private final Set<String> begun = new HashSet<>();
     private List<String> logged = List.of();
+    private Duration restartTimeout = Duration.ZERO;
+
+    /** Keeps following while the master is away for up to this long. */
+    void tolerateRestarts(Duration timeout) {
+        restartTimeout = timeout;
+    }
 
     /** Follows an operation unless {@code --no-wait} is set; throws if it does not succeed. */
     void await(GlobalOptions globalOptions, JsonNode operation, InstantSource clock) {
@@ -28,7 +37,10 @@ final class OperationFollower {
             return;
         }
         logged = lines(operation.path("status"));
-        JsonNode last = follow(globalOptions, id, clock);
+        JsonNode last =
+                restartTimeout.isZero()
+                        ? follow(globalOptions, id, clock)
+                        : poll(globalOptions, id, clock);
         if (output.isMachineReadable()) {
             output.document(last);
         }
@@ -50,8 +62,33 @@ final class OperationFollower {
                 item ->
                         item.path("id").asString("").equals(id)
                                 && ended(globalOptions.output(), item),
-                "The operation is still running after %s. See 'covey operation show %s'."
-                        .formatted(patience.timeout, id));
+                stillRunning(id));
+    }
+
+    private JsonNode poll(GlobalOptions options, String id, InstantSource clock) {
+        Instant answered = clock.instant();
+        Instant end = answered.plus(ApiRequests.parseDuration(patience.timeout));
+        while (clock.instant().isBefore(end)) {
+            try {
+                JsonNode operation = options.client().get(ApiRequests.of("operations", id)).json();
+                if (ended(options.output(), operation)) {
+                    return operation;
+                }
+                answered = clock.instant();
+            } catch (CliException e) {
+                if (clock.instant().isAfter(answered.plus(restartTimeout))) {
+                    throw e;
+                }
+                options.reconnect();
+            }
+            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+        }
+        throw new CliException(ExitCode.UNKNOWN, stillRunning(id));
+    }
+
+    private String stillRunning(String id) {
+        return "The operation is still running after %s. See 'covey operation show %s'."
+                .formatted(patience.timeout, id);
     }
 
     private boolean ended(OutputPrinter output, JsonNode operation) {

@@ -221,7 +221,8 @@ public final class PackageBuilder {
         return HexFormat.of().formatHex(digest.digest(), 0, 8);
     }
 
-    private static String sha256(Path file) throws IOException {
+    /** Returns a file's SHA-256 in hexadecimal. */
+    public static String sha256(Path file) throws IOException {
         MessageDigest digest = newDigest();
         try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
             in.transferTo(java.io.OutputStream.nullOutputStream());
@@ -237,7 +238,8 @@ public final class PackageBuilder {
         }
     }
 
-    private static String architecture() {
+    /** Returns the Debian name of this machine's architecture. */
+    public static String architecture() {
         String name = System.getProperty("os.arch");
         return name.equals("aarch64") ? "arm64" : name;
     }

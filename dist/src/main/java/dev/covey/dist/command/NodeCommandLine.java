@@ -1,5 +1,7 @@
 package dev.covey.dist.command;
 
+import dev.covey.dist.upgrade.LocalUpgradeCommand;
+import dev.covey.dist.upgrade.SwitchVersionCommand;
 import java.util.Map;
 import java.util.function.Supplier;
 import picocli.CommandLine;
@@ -19,6 +21,13 @@ public final class NodeCommandLine {
         commands.computeIfPresent(
                 "backup", (_, backups) -> () -> backups.get().addSubcommand(new RestoreCommand()));
         commands.computeIfPresent("standby", (_, standby) -> () -> standby(standby.get()));
+        commands.computeIfPresent(
+                "upgrade",
+                (_, upgrade) ->
+                        () ->
+                                upgrade.get()
+                                        .addSubcommand(new LocalUpgradeCommand())
+                                        .addSubcommand(new SwitchVersionCommand()));
         commands.put("reconnect", () -> new CommandLine(new ReconnectCommand()));
         commands.put("doctor", () -> new CommandLine(new DoctorCommand()));
         commands.put("leave", () -> new CommandLine(new LeaveCommand()));

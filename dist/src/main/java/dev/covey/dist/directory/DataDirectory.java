@@ -73,6 +73,11 @@ public final class DataDirectory {
         return root.resolve("images");
     }
 
+    /** Downloaded packages and the outcome of the last upgrade. */
+    public Path upgrade() {
+        return root.resolve("upgrade");
+    }
+
     /** The signed list of masters. */
     public Path masters() {
         return root.resolve("masters.json");

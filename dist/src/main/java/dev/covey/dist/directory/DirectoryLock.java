@@ -25,7 +25,8 @@ public final class DirectoryLock implements AutoCloseable {
         this.channel = channel;
     }
 
-    static DirectoryLock take(Path file) {
+    /** Locks the file, or fails with the id of the process that holds it. */
+    public static DirectoryLock take(Path file) {
         try {
             FileChannel channel =
                     FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -55,7 +56,7 @@ public final class DirectoryLock implements AutoCloseable {
     }
 
     /** The process that holds the lock, if one does. */
-    static Optional<String> holder(Path file) {
+    public static Optional<String> holder(Path file) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             return tryLock(channel) == null
                     ? Optional.of(Files.readString(file).strip())

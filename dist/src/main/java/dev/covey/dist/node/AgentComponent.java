@@ -31,6 +31,7 @@ import dev.covey.agent.report.StatusReporter;
 import dev.covey.agent.session.MasterAddressBook;
 import dev.covey.agent.session.MasterConnector;
 import dev.covey.agent.session.MasterSessionHandler;
+import dev.covey.agent.session.NodeRequestListener;
 import dev.covey.agent.time.ClusterTimeEstimate;
 import dev.covey.agent.watchdog.ProcessWatchdog;
 import dev.covey.agent.watchdog.SingletonLeases;
@@ -39,6 +40,7 @@ import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.health.HealthServer;
 import dev.covey.dist.health.NodeHealth;
 import dev.covey.dist.program.BuildVersion;
+import dev.covey.dist.upgrade.UpgradeOrderHandler;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.task.StepLoop;
@@ -178,10 +180,17 @@ final class AgentComponent implements AutoCloseable {
         context.images().onSettled(keeping::wake);
     }
 
-    private NodeRequestHandler attendant(ContainerOperations operations, RestartRequests restarts) {
+    private NodeRequestListener attendant(
+            ContainerOperations operations, RestartRequests restarts) {
         Path passing = context.directory().agent().resolve("images");
-        return new NodeRequestHandler(
-                operations, restarts, new ImageExporter(operations, passing), context.tasks());
+        var instances =
+                new NodeRequestHandler(
+                        operations,
+                        restarts,
+                        new ImageExporter(operations, passing),
+                        context.tasks());
+        return new UpgradeOrderHandler(
+                context.directory(), context.clock(), context.tasks(), instances);
     }
 
     /** Creates the loops that depend only on the desired state. */

@@ -3,6 +3,7 @@ package dev.covey.dist.node;
 import dev.covey.dist.bundle.PackageBuilder;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.preflight.AddressDetector;
+import dev.covey.dist.upgrade.SignedReleases;
 import dev.covey.master.addresses.ZoneServer;
 import dev.covey.master.backups.BackupJob;
 import dev.covey.master.certificates.AuthorityRotation;
@@ -36,6 +37,8 @@ import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
+import dev.covey.master.upgrade.NodeUpgradeClient;
+import dev.covey.master.upgrade.UpgradeJob;
 import dev.covey.master.vpn.TlsProbe;
 import dev.covey.master.wiring.ApiDependencies;
 import dev.covey.master.wiring.ControlPlane;
@@ -151,6 +154,7 @@ final class MasterComponent implements MemberComponent {
         provisioning =
                 new ProvisioningComponent(
                         new PackageBuilder(home, context.directory().root().resolve("package")),
+                        SignedReleases.ofMaster(context.directory(), context.clock()),
                         context.clock());
         addresses = new KernelHostAddresses(node.listen());
         zone = stack.add(new ZoneServer(store, node.nodeId(), context.tasks(), context.clock()));
@@ -210,6 +214,7 @@ final class MasterComponent implements MemberComponent {
                                         new BootstrappedClusterLinker(own)),
                                 SwapJob.swap(swaps()),
                                 SwapJob.standIn(swaps()),
+                                upgradeJob(),
                                 new KeyRotation(rotations()),
                                 new AuthorityRotation(
                                         rotations(),
@@ -261,6 +266,14 @@ final class MasterComponent implements MemberComponent {
     /** Only called once the API has started, so the control plane exists. */
     private void ask(String node, NodeRequest errand) {
         control.ask(node, errand);
+    }
+
+    private UpgradeJob upgradeJob() {
+        return new UpgradeJob(
+                new NodeUpgradeClient(broker),
+                provisioning.releases(),
+                component.store().quorum(),
+                context.clock());
     }
 
     private SwapJob.Dependencies swaps() {

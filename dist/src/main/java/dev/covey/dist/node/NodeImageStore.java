@@ -2,7 +2,7 @@ package dev.covey.dist.node;
 
 import dev.covey.agent.instance.ContainerException;
 import dev.covey.agent.instance.ImageFetcher;
-import dev.covey.dist.contact.ImageDownloader;
+import dev.covey.dist.contact.BlobDownloader;
 import dev.covey.dist.contact.KnownMasters;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.model.ImageSpec;
@@ -39,7 +39,7 @@ final class NodeImageStore implements ImageFetcher {
     }
 
     private final BlobStore blobs;
-    private final ImageDownloader contents;
+    private final BlobDownloader contents;
     private final TaskRunner tasks;
     private final Set<String> fetching = ConcurrentHashMap.newKeySet();
     private final Map<String, String> failures = new ConcurrentHashMap<>();
@@ -49,7 +49,9 @@ final class NodeImageStore implements ImageFetcher {
 
     NodeImageStore(DataDirectory directory, InstantSource clock, TaskRunner tasks) {
         this.blobs = new BlobStore(directory.images());
-        this.contents = new ImageDownloader(new KnownMasters(directory, clock), blobs);
+        this.contents =
+                new BlobDownloader(
+                        new KnownMasters(directory, clock), "/v1/image-contents/", blobs);
         this.tasks = tasks;
     }
 

@@ -11,6 +11,7 @@ import dev.covey.master.membership.ssh.SshConnector;
 import dev.covey.master.membership.ssh.SshCredentials;
 import dev.covey.master.membership.ssh.SshInstaller;
 import dev.covey.master.membership.ssh.SshTarget;
+import dev.covey.master.upgrade.ReleaseRepository;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.Problem;
@@ -29,8 +30,10 @@ final class ProvisioningComponent implements ServerProvisioner, PackageSource {
 
     private final PendingSshCredentials credentials;
     private final PackageBuilder builder;
+    private final ReleaseRepository releases;
 
-    ProvisioningComponent(PackageBuilder builder, Clock clock) {
+    ProvisioningComponent(PackageBuilder builder, ReleaseRepository releases, Clock clock) {
+        this.releases = releases;
         this.builder = builder;
         this.credentials = new PendingSshCredentials(clock::nanos);
     }
@@ -119,6 +122,11 @@ final class ProvisioningComponent implements ServerProvisioner, PackageSource {
                                                         + " './dev package' and put it into the"
                                                         + " folder 'package' of the data"
                                                         + " directory.")));
+    }
+
+    @Override
+    public ReleaseRepository releases() {
+        return releases;
     }
 
     @Override

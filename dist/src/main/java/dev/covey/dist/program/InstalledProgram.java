@@ -50,6 +50,7 @@ public final class InstalledProgram {
             removeLink(Path.of(link));
         }
         removeLink(newest);
+        Files.deleteIfExists(folder.resolveSibling("covey.previous"));
         for (Path version : versions()) {
             if (version.equals(folder) || !runsFrom(version)) {
                 erase(version);

@@ -31,6 +31,8 @@ final class SupervisedService implements SystemService {
             home=@HOME@
             data=@DATA@
             umask 077
+            # The core that came with the program that started this script may be another version's.
+            [ ! -e "${COVEY_XRAY%/*}/covey-bundle" ] || unset COVEY_XRAY
             export COVEY_LOG_FILE="$data/log/covey.log"
             cd / && echo $$ >"$data/run/supervisor.pid" || exit 1
             pause=1

@@ -1,5 +1,6 @@
 package dev.covey.master.cluster;
 
+import dev.covey.master.upgrade.ReleaseRepository;
 import java.nio.file.Path;
 
 /**
@@ -28,4 +29,7 @@ public interface PackageSource {
      * @param folderUrl where the machine will find the packages
      */
     String installScript(String folderUrl);
+
+    /** Returns access to the packages of other versions, for upgrades. */
+    ReleaseRepository releases();
 }

@@ -6,15 +6,14 @@ import dev.covey.master.membership.ServerProvisioner;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.BlobChunks;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.api.ReadResult;
-import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.RequestTarget;
 import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceSpec;
@@ -26,16 +25,11 @@ import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.ids.IdGenerator;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
 /** REST endpoints for images. Uploads are resumable and use chunks small enough for any proxy. */
 public final class ImageEndpoints {
-
-    /** Maximum size of a chunk served to nodes, in bytes. */
-    public static final int LARGEST_PART = 4 << 20;
 
     private static final String TAG = "instances";
     private static final String BYTES = "application/octet-stream";
@@ -171,7 +165,7 @@ public final class ImageEndpoints {
         var image = executor.reader().local().find(Type.IMAGE, call.variable("image"));
         ImageSpec spec = image.spec();
         byte[] content = call.request().body();
-        long arrived = append(spec, offset(call.request().target()), content);
+        long arrived = append(spec, BlobChunks.offset(call.request().target()), content);
         if (arrived == spec.bytes() && !spec.whole()) {
             var _ = executor.execute(call, new CompleteImage(image.id()));
         }
@@ -194,35 +188,7 @@ public final class ImageEndpoints {
 
     /** Serves image content to nodes only, because images may contain secrets. */
     private ApiResponse download(ApiCall call) {
-        boolean member =
-                ForwardedHeaders.node(call.request(), executor.reader().local()).isPresent()
-                        && !ForwardedHeaders.is(call.request());
-        Path file =
-                Optional.of(call.variable("digest"))
-                        .filter(digest -> member && digest.matches("[0-9a-f]{64}"))
-                        .flatMap(blobs::find)
-                        .orElseThrow(HttpErrors::noSuchPath);
-        try (FileChannel from = FileChannel.open(file)) {
-            long offset = offset(call.request().target());
-            long left = Math.max(0, from.size() - offset);
-            ByteBuffer part = ByteBuffer.allocate((int) Math.min(LARGEST_PART, left));
-            while (part.hasRemaining() && from.read(part, offset + part.position()) >= 0) {}
-            return ApiResponse.of(200, BYTES, part.array());
-        } catch (IOException e) {
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "image_content",
-                            "Expected to read an image, but: %s. Check this master's disk."
-                                    .formatted(e.getMessage())));
-        }
-    }
-
-    private static long offset(RequestTarget target) {
-        String text = target.parameter("offset").orElse("0");
-        if (!text.matches("[0-9]{1,15}")) {
-            throw HttpErrors.malformed("malformed_offset", "Expected 'offset' to be a number.");
-        }
-        return Long.parseLong(text);
+        return BlobChunks.download(call, executor.reader(), blobs);
     }
 
     /**

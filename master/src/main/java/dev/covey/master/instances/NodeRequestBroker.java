@@ -75,6 +75,11 @@ public final class NodeRequestBroker implements NodeReplyListener {
      * @throws ProblemException if the node reports a failure or does not reply
      */
     public ActiveRequest ask(String node, NodeRequest.Builder errand) {
+        return ask(node, errand, BEGUN_WITHIN);
+    }
+
+    /** Sends a request to a node and waits at most {@code timeout} for its first reply. */
+    public ActiveRequest ask(String node, NodeRequest.Builder errand, Duration timeout) {
         if (waiting.size() >= MOST) {
             throw unavailable("Too many concurrent requests. Try again in a moment.");
         }
@@ -83,7 +88,7 @@ public final class NodeRequestBroker implements NodeReplyListener {
         waiting.put(id, one);
         try {
             session.accept(node, errand.setId(id).build());
-            ActiveRequest request = one.begun().get(BEGUN_WITHIN.toSeconds(), TimeUnit.SECONDS);
+            ActiveRequest request = one.begun().get(timeout.toSeconds(), TimeUnit.SECONDS);
             if (request.first().getWhatCase() == NodeReply.WhatCase.FAILURE) {
                 request.close();
                 throw new ProblemException(

@@ -63,6 +63,8 @@ import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.recovery.EpochEndpoint;
+import dev.covey.master.upgrade.NodeUpgradeClient;
+import dev.covey.master.upgrade.UpgradeEndpoints;
 import dev.covey.master.vpn.InboundEndpoints;
 import dev.covey.master.vpn.RouteEndpoints;
 import dev.covey.master.vpn.UserEndpoints;
@@ -340,6 +342,13 @@ public final class MasterApi implements AutoCloseable {
                                     machine.ids())
                             .endpoints());
             all.addAll(new OverviewEndpoints(executor).endpoints());
+            all.addAll(
+                    new UpgradeEndpoints(
+                                    executor,
+                                    new NodeUpgradeClient(external.broker()),
+                                    external.packages().releases(),
+                                    machine.ids())
+                            .endpoints());
             return all;
         }
 

@@ -12,6 +12,7 @@ import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.master.platform.version.FeatureLevel;
+import dev.covey.master.upgrade.ReleaseRepository;
 import dev.covey.master.vpn.SiteProbe;
 import dev.covey.model.AccessRole;
 import dev.covey.model.AdminSpec;
@@ -249,6 +250,11 @@ public final class ApiFixture implements AutoCloseable {
 
     private static PackageSource packages() {
         return new PackageSource() {
+            @Override
+            public ReleaseRepository releases() {
+                return new FakeReleases();
+            }
+
             @Override
             public Archive archive(String architecture) {
                 try {

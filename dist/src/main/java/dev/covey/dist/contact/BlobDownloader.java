@@ -14,15 +14,19 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Downloads images from masters in chunks. Blocks; safe from any thread. */
-public record ImageDownloader(KnownMasters masters, BlobStore blobs) {
+/**
+ * Downloads images and packages from masters in chunks. Blocks; safe from any thread.
+ *
+ * @param collection the API path that the digest is appended to
+ */
+public record BlobDownloader(KnownMasters masters, String collection, BlobStore blobs) {
 
     private static final Duration PART_WITHIN = Duration.ofMinutes(2);
     private static final int OK = 200;
     private static final int UNKNOWN = 404;
 
     /**
-     * Downloads the missing part of an image from the first master that has it.
+     * Downloads the missing part of a blob from the first master that has it.
      *
      * @throws IOException with a human-readable reason if no master provides it
      */
@@ -49,7 +53,7 @@ public record ImageDownloader(KnownMasters masters, BlobStore blobs) {
     private boolean fetch(HttpClient client, KnownMasters.Known master, String digest, long bytes)
             throws IOException, InterruptedException {
         for (long here = blobs.receivedBytes(digest); here < bytes; ) {
-            String path = "/v1/image-contents/" + digest + "?offset=" + here;
+            String path = collection + digest + "?offset=" + here;
             HttpResponse<byte[]> part = part(client, KnownMasters.uri(master.https(), path));
             if (part.statusCode() == UNKNOWN) {
                 return false;

@@ -1,0 +1,174 @@
+package dev.covey.master.wiring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.master.membership.ObservedNode;
+import dev.covey.master.membership.VersionSkewPolicy;
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ActiveMasterForwarder;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.ApiRouter;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.platform.auth.RequestAuthenticator;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.ProblemResponses;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.server.EmbeddedHttpServer;
+import dev.covey.master.platform.server.HttpLimits;
+import dev.covey.master.platform.version.FeatureLevel;
+import dev.covey.master.upgrade.UpgradeEndpoints;
+import dev.covey.model.Kind;
+import dev.covey.model.NodeRole;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Problem;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.ResourceCache;
+import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
+import dev.covey.wire.v1.NodeReply;
+import dev.covey.wire.v1.UpgradeReport;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Plans, refusals and the feature level. {@code UpgradeTest} runs upgrades on real nodes. */
+final class UpgradeApiTest {
+    private static final String UPGRADE = UpgradeEndpoints.PATH;
+    private final ApiFixture fixture = new ApiFixture();
+    private final TestApiClient root = fixture.start().root();
+    private final ResourceSeeder seed = new ResourceSeeder(fixture.store);
+    private final UpgradeReport.Builder report =
+            UpgradeReport.newBuilder().setVersion("1.1.0").setArchitecture("amd64");
+
+    @BeforeEach
+    void addNodes() {
+        seed.node("a-worker", NodeRole.WORKER).node("standby", NodeRole.MASTER);
+        fixture.quorum.standby("standby");
+        List.of("m1", "a-worker", "standby").forEach(node -> runs(node, "1.1.0"));
+        fixture.worker.says = _ -> List.of(NodeReply.newBuilder().setUpgrade(report));
+    }
+
+    @AfterEach
+    void stop() {
+        fixture.close();
+    }
+
+    private void runs(String node, String version) {
+        seed.status(
+                Kind.NODE,
+                node,
+                new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", version, List.of()));
+        seed.commit(
+                new TransactionBuilder(fixture.store.view())
+                        .put(
+                                ObservedNode.row(node),
+                                Json.bytes(
+                                        new ObservedNode(version, List.of(), Optional.empty()))));
+    }
+
+    private TestApiClient.Answer post(String verb, String json) {
+        return root.post(UPGRADE + verb, json.replace('\'', '"'));
+    }
+
+    private List<String> steps(String json) {
+        return post(":plan", json).json().findValuesAsString("name");
+    }
+
+    private void assertRefused(String json, String why) {
+        var answer = post("", json);
+        assertThat(answer.status()).isBetween(400, 423);
+        assertThat(answer.text()).contains(why);
+    }
+
+    @Test
+    void standbysGoFirstAndTheActiveMasterLast() {
+        assertThat(steps("{'source':'1.2.0'}")).containsExactly("standby", "a-worker", "master-1");
+        assertThat(steps("{'source':'1.2.0','nodes':['a-worker']}")).containsExactly("a-worker");
+        runs("standby", "1.2.0");
+        assertThat(steps("{'source':'1.2.0','skip':['a-worker']}")).containsExactly("master-1");
+        assertThat(steps("{'back':true}")).containsExactly("standby");
+    }
+
+    @Test
+    void unsafeUpgradesDoNotStart() {
+        assertRefused("{}", "--from");
+        assertRefused("{'source':'1.2.0','skip':['nobody']}", "nobody");
+        assertRefused("{'source':'1.3.0'}", "one minor version");
+        assertRefused("{'source':'1.0.0','back':true}", "feature level 2");
+        assertRefused("{'back':true}", "no_previous_version");
+        report.setArchitecture("arm64");
+        assertRefused("{'source':'1.2.0'}", "package for arm64");
+        report.setVersion("1.1.5");
+        assertRefused("{'source':'1.1.1'}", "add --back");
+        fixture.worker.says = _ -> List.of(NodeReply.newBuilder().setFailure("busy"));
+        assertRefused("{'source':'1.2.0'}", "--skip");
+        runs("standby", "1.0.0");
+        assertRefused("{'source':'1.1.0'}", "covey upgrade local");
+    }
+
+    @Test
+    void oneUpgradeRunsAtATimeAndItsSourceIsRemembered() {
+        assertThat(post("", "{'source':'1.2.0'}").status()).isEqualTo(202);
+        assertThat(steps("{}")).hasSize(3);
+        assertRefused("{}", "no running upgrade");
+    }
+
+    @Test
+    void newFeaturesWaitUntilEveryNodeHasThemAndOldNodesStayOutAfterwards() {
+        seed.commit(new TransactionBuilder(fixture.store.view()).delete(FeatureLevel.ROW));
+        StoreReader reader = new StoreReader(fixture.store, new ResourceCache(), Clock.system());
+        runs("a-worker", "1.0.0");
+        assertThat(post(":finalize", "{}").text()).contains("nodes_outdated", "a-worker");
+        assertThat(VersionSkewPolicy.fault("1.0.0", reader.local())).isEmpty();
+        try (TaskRunner tasks = new TaskRunner("gated");
+                EmbeddedHttpServer server = serveGated(reader, tasks)) {
+            TestApiClient gated = new TestApiClient("http://127.0.0.1:" + server.port());
+            assertThat(gated.get("/new").status()).isEqualTo(204);
+            assertThat(gated.post("/new", "{}").code()).isEqualTo("feature_level");
+            runs("a-worker", "1.1.0");
+            assertThat(post(":finalize", "{}").status()).isEqualTo(204);
+            assertThat(gated.post("/new", "{}").status()).isEqualTo(204);
+        }
+        assertThat(VersionSkewPolicy.fault("1.0.0", reader.local()).map(Problem::code))
+                .contains("version_too_old");
+    }
+
+    private EmbeddedHttpServer serveGated(StoreReader reader, TaskRunner tasks) {
+        EndpointDoc doc = EndpointDoc.noContent("test", "A new feature.");
+        List<ApiEndpoint> endpoints =
+                FeatureLevel.LEVEL_2.gate(
+                        reader,
+                        List.of(
+                                ApiEndpoint.reads(
+                                        "/new", AccessLevel.PUBLIC, doc, _ -> ApiResponse.empty()),
+                                ApiEndpoint.writes(
+                                        RequestMethod.POST,
+                                        "/new",
+                                        AccessLevel.PUBLIC,
+                                        doc,
+                                        _ -> ApiResponse.empty())));
+        ApiRouter router =
+                new ApiRouter(
+                        endpoints,
+                        new RequestAuthenticator(fixture.time, null),
+                        reader,
+                        new ApiRouter.Delegates(
+                                fixture.store.leadership(),
+                                ActiveMasterForwarder.NONE,
+                                (_, _) -> ProblemResponses.internal(),
+                                _ -> ProblemResponses.internal()),
+                        IdGenerator.secure());
+        return EmbeddedHttpServer.start(
+                new EmbeddedHttpServer.Listen("127.0.0.1", 0, Optional.empty(), HttpLimits.PUBLIC),
+                router,
+                Clock.system(),
+                tasks);
+    }
+}
