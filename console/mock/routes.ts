@@ -12,6 +12,7 @@ import * as joins from "./handlers/joins.ts";
 import * as masters from "./handlers/masters.ts";
 import * as nodes from "./handlers/nodes.ts";
 import * as parts from "./handlers/parts.ts";
+import * as upgrade from "./handlers/upgrade.ts";
 import * as users from "./handlers/users.ts";
 import * as vpn from "./handlers/vpn.ts";
 import * as work from "./handlers/work.ts";
@@ -30,6 +31,10 @@ const TABLE: readonly [string, string, Handler][] = [
   ["PUT", `${SELF}/webhook`, cluster.setWebhook],
   ["DELETE", `${SELF}/webhook`, cluster.forgetWebhook],
   ["POST", `${SELF}/webhook:test`, cluster.testWebhook],
+  ["GET", `${SELF}/upgrade`, upgrade.show],
+  ["POST", `${SELF}/upgrade`, upgrade.start],
+  ["POST", `${SELF}/upgrade:plan`, upgrade.plan],
+  ["POST", `${SELF}/upgrade:finalize`, upgrade.finalize],
   ["GET", `${SELF}/masters`, cluster.masters],
   ["GET", `${SELF}/nodes`, nodes.listNodes],
   ["POST", `${SELF}/nodes`, nodes.createNode],

@@ -38,6 +38,7 @@ const PAGES = [
   ["settings-admins", "/settings/administrators"],
   ["settings-tokens", "/settings/tokens"],
   ["settings-instances", "/settings/instances"],
+  ["settings-upgrade", "/settings/upgrade"],
   ["settings-audit", "/settings/audit"],
   ["new-elastic", "/?dialog=new-elastic"],
   ["connect", "/clusters/self?dialog=connect"],

@@ -10,6 +10,9 @@ export type {
   JoinRequest,
   JoinString,
   Metrics,
+  Upgrade,
+  UpgradePlan,
+  UpgradeRequest,
 } from "../schema";
 
 export type ClusterState = api.Cluster["status"]["state"];

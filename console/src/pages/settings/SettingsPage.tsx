@@ -20,6 +20,7 @@ import { Networks } from "./Networks";
 import { Password } from "./Password";
 import styles from "./SettingsPage.module.css";
 import { Tokens } from "./Tokens";
+import { Upgrade } from "./Upgrade";
 import { Webhook } from "./Webhook";
 
 /** `own`: about those who use this console; a linked cluster keeps such things itself. */
@@ -33,6 +34,7 @@ const ALL_TABS = [
   { to: "/settings/certificates", label: "Certificates" },
   { to: "/settings/instances", label: "For instances" },
   { to: "/settings/clouds", label: "Clouds" },
+  { to: "/settings/upgrade", label: "Upgrade" },
   { to: "/settings/audit", label: "Audit", own: true },
 ];
 const TABS = ALL_TABS.filter((tab) => linked === undefined || !tab.own);
@@ -103,6 +105,7 @@ export default function SettingsPage() {
           }
         />
         <Route path="clouds" element={<Clouds />} />
+        <Route path="upgrade" element={<Upgrade />} />
         <Route path="audit" element={<Audit />} />
       </Routes>
     </div>

@@ -1,0 +1,95 @@
+import { type FormEvent, useState } from "react";
+import { call } from "~/api/client";
+import { paths } from "~/api/paths";
+import type { UpgradePlan, UpgradeRequest } from "~/api/types/cluster";
+import type { Operation } from "~/api/types/work";
+import { FormDialog } from "~/forms/FormDialog";
+import { FormProblem } from "~/forms/FormProblem";
+import { fieldError, useAction } from "~/forms/useAction";
+import { Button } from "~/ui/Button";
+import { TextField } from "~/ui/Field";
+import { Notice } from "~/ui/Notice";
+import styles from "./SettingsPage.module.css";
+
+interface Planned {
+  plan: UpgradePlan;
+  request: UpgradeRequest;
+}
+
+/** Asks for a release, and shows the plan before anything starts. */
+export function UpgradeForm(props: { source: string; reason: string | undefined }) {
+  const [source, setSource] = useState(props.source);
+  const [planned, setPlanned] = useState<Planned>();
+  const action = useAction(requestPlan, (plan, request) => setPlanned({ plan, request }));
+  const empty = source.trim() === "" ? "Enter a source first." : undefined;
+
+  function submit(event: FormEvent) {
+    event.preventDefault();
+    void action.run({ source: source.trim() });
+  }
+
+  return (
+    <>
+      <form className={styles["form"]} onSubmit={submit}>
+        <TextField
+          label="Source"
+          placeholder="https://releases.example.org/covey/latest"
+          hint="A URL, a directory on the active master, or: deb URL SUITE COMPONENT"
+          value={source}
+          onChange={setSource}
+          error={fieldError(action.problem, "source")}
+        />
+        <FormProblem problem={action.problem} fields={["source"]} />
+        <div className={styles["buttons"]}>
+          <Button look="primary" type="submit" busy={action.busy} reason={props.reason ?? empty}>
+            Plan the upgrade
+          </Button>
+          <Button reason={props.reason} onClick={() => void action.run({ back: true })}>
+            Plan a rollback
+          </Button>
+        </div>
+      </form>
+      {planned === undefined ? null : (
+        <PlanDialog {...planned} onClose={() => setPlanned(undefined)} />
+      )}
+    </>
+  );
+}
+
+function PlanDialog({ plan, request, onClose }: Planned & { onClose(): void }) {
+  const action = useAction(start, onClose);
+  const nothing = plan.steps.length === 0 ? "All nodes run this version." : undefined;
+  return (
+    <FormDialog
+      title={`${request.back ? "Roll back" : "Upgrade"} to ${plan.version}`}
+      description={
+        nothing ?? `Nodes restart in this order: ${plan.steps.map((s) => s.name).join(", ")}.`
+      }
+      submit="Start"
+      action={action}
+      fields={[]}
+      reason={nothing ?? plan.obstacles[0]}
+      onSubmit={() => void action.run({ ...request, version: plan.version })}
+      onClose={onClose}
+    >
+      {plan.obstacles.map((text) => (
+        <Notice key={text} tone="bad">
+          {text}
+        </Notice>
+      ))}
+      {plan.notes.map((text) => (
+        <Notice key={text} tone="info">
+          {text}
+        </Notice>
+      ))}
+    </FormDialog>
+  );
+}
+
+function requestPlan(body: UpgradeRequest, requestId: string) {
+  return call<UpgradePlan>(paths.upgradePlan, { method: "POST", body, requestId });
+}
+
+function start(body: UpgradeRequest, requestId: string) {
+  return call<Operation>(paths.upgrade, { method: "POST", body, requestId });
+}
