@@ -4,7 +4,7 @@
 
 # What tests use of a machine; they skip, with a reason, what is not there.
 test_packages=(nftables iproute2 openssh-server openssh-client openssl curl procps iputils-ping
-    wireguard-tools wireguard-go fuse3 shellcheck faketime bind9 systemd
+    wireguard-tools wireguard-go fuse3 shellcheck faketime bind9 systemd gpg gpg-agent gpgv
     haproxy podman runc iptables netavark aardvark-dns busybox-static docker-registry)
 
 install_test_packages() {
@@ -71,3 +71,20 @@ export_go_programs() {
     etcd=$(need_etcd) || exit 1
     export COVEY_XRAY COVEY_SING_BOX COVEY_S3_SERVER COVEY_PEBBLE
 }
+
+# Prints the package of the last release, without its console. Builds it from the history, once.
+previous_package() (
+    home=$(cache_dir)/covey-$previous_version-${previous_commit:0:12}
+    package=$home/covey-linux-$(machine).tar.gz
+    [ ! -e "$package" ] || { echo "$package" && exit; }
+    git cat-file -e "$previous_commit" 2>/dev/null ||
+        die "Expected commit $previous_commit in the history. Run 'git fetch --unshallow'."
+    say "building Covey $previous_version from the history"
+    mkdir -p "$home" && tree=$(mktemp -d "$home/source.XXXXXX") || exit 1
+    trap 'rm -rf "$tree"' EXIT
+    git archive "$previous_commit" | tar -C "$tree" -x && cd "$tree" &&
+        sed -i "s/>[0-9.]*-SNAPSHOT</>$previous_version</" pom.xml ./*/pom.xml &&
+        "$maven" -B -ntp -q -Dquick -pl dist -am package </dev/null >&2 &&
+        ln -sf "$(root=$tree need_etcd)" dist/target/app/bin/covey-etcd &&
+        dist/target/app/bin/covey-bundle "$package" && echo "$package"
+)

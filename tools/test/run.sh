@@ -6,7 +6,8 @@ all_layers=(static unit conformance scenarios store acceptance console)
 
 # Checks the scripts that people start, and all that those source.
 shellcheck_all=(shellcheck -a -x covey dev .ci/run tools/gates "$root"/dist/src/main/package/bin/*
-    dist/src/main/resources/dev/covey/dist/bundle/install.sh)
+    dist/src/main/resources/dev/covey/dist/{bundle/install,upgrade/unpack}.sh
+    tools/test/release-data)
 
 # Maven's arguments to compile the program and its tests and to write down their class paths.
 build_for_tests=(-T1C -DskipTests package dependency:build-classpath
@@ -174,6 +175,9 @@ dev_test() {
     rm -rf "$results" && mkdir -p "$results" "$(cache_dir)" || exit 1
     install_test_packages
     [ -z "$classes" ] || { need_java && export_go_programs; }
+    if [[ $classes == *.UpgradeUnderLoadTest* ]]; then
+        COVEY_PREVIOUS_PACKAGE=$(previous_package) && export COVEY_PREVIOUS_PACKAGE || exit 1
+    fi
     [ $heat = no ] || need_heat || excluded_tags+='|heat'
     trap stop_jobs INT TERM HUP
     in_background run_layers

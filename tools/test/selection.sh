@@ -70,6 +70,7 @@ affected_by_path() {
             console/* | tools/node.sh) echo console ;;
             docs/openapi.json) echo console OpenApiGoldenTest ;;
             docs/*/*) ;;
+            docs/upgrading.md) echo DocumentedCommandsTest UpgradeTest UpgradeUnderLoadTest ;;
             README.md | docs/*.md) echo DocumentedCommandsTest PainsTest StableAddressTest ;;
             covey | dev | tools/* | dist/src/main/package/*)
                 basename -s .java dist/src/test/java/dev/covey/dist/{checkout,bundle}/*Test.java

@@ -33,35 +33,45 @@ final class SoakCluster {
     final LabHost client;
     final LabHost internet;
     private final TestMachines machines;
-    private final LabHost master;
+    final LabHost master;
 
     SoakCluster(TestMachines machines) {
+        this(machines, List.of("one", "two", "three"));
+    }
+
+    SoakCluster(TestMachines machines, List<String> workerNames) {
         this.machines = machines;
         master = machines.host("master", 1);
         workers =
-                List.of(
-                        machines.host("one", 2),
-                        machines.host("two", 3),
-                        machines.host("three", 4));
+                workerNames.stream()
+                        .map(name -> machines.host(name, 2 + workerNames.indexOf(name)))
+                        .toList();
         client = machines.host("client", 10);
         internet = machines.host("internet", 20);
     }
 
     void start() {
         RunningProcess first = machines.start(master, "first", "create lab --no-worker");
+
+        TestMachines.ready(master, first);
+        workers.getFirst().startSystemd();
+        List<RunningProcess> joins = workers.stream().map(this::join).toList();
+        joins.forEach(
+                join -> assertThat(join.await(Duration.ofMinutes(3))).as(join::output).isZero());
+        deploy();
+    }
+
+    /** Starts the VPN, its clients and the elastic cluster on nodes that have joined. */
+    void deploy() {
         internet.address(SoakClient.WEB_SERVER + "/24");
         machines.startSite(internet, 443);
         machines.startWeb(internet);
         PodmanSetup.image(master, "/root/web.tar");
         master.run(IMAGES);
-        TestMachines.ready(master, first);
-        workers.getFirst().startSystemd();
-        List<RunningProcess> joins = workers.stream().map(this::join).toList();
         covey("image import blue /root/blue.tar");
         covey("image import green /root/green.tar");
         covey("flavor create small --cpu 0.2 --memory 64MiB");
-        joins.forEach(
-                join -> assertThat(join.await(Duration.ofMinutes(3))).as(join::output).isZero());
+
         for (LabHost worker : workers) {
             covey("route create " + worker.name());
             covey(
@@ -78,9 +88,13 @@ final class SoakCluster {
         startApp("xray", "COVEY_XRAY", "two", "s/^\\[//; s/]$//", 10808);
     }
 
-    private RunningProcess join(LabHost worker) {
+    static void prepare(LabHost worker) {
         worker.route("11.77.0.0/24 dev eth0");
         PodmanSetup.prepare(worker);
+    }
+
+    private RunningProcess join(LabHost worker) {
+        prepare(worker);
         return machines.start(
                 worker,
                 "join",
