@@ -23,6 +23,10 @@ final class CoreSupervisor {
 
     private static final Logger LOG = LoggerFactory.getLogger(CoreSupervisor.class);
     private static final Duration READY_WITHIN = Duration.ofSeconds(15);
+
+    /** Longer, because giving up cuts every user, and the slow side may be this starting agent. */
+    private static final Duration ADOPTED_WITHIN = Duration.ofMinutes(1);
+
     private static final Duration POLL = Duration.ofMillis(20);
     private static final Duration STEADY = Duration.ofMinutes(1);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
@@ -148,11 +152,12 @@ final class CoreSupervisor {
         CoreProcess.Running core = found.isPresent() ? found.get() : processes.start();
         CoreApi api = new CoreApi(home.api(), group, tasks);
         try {
-            await(core, api);
+            await(core, api, found.isPresent() ? ADOPTED_WITHIN : READY_WITHIN);
         } catch (DriverException e) {
             api.close();
             // An agent that is told to stop while it waits must leave the core running.
             if (!Thread.currentThread().isInterrupted()) {
+                LOG.warn("stopping the VPN core: {}", e.getMessage());
                 processes.stop();
             }
             throw e;
@@ -162,7 +167,8 @@ final class CoreSupervisor {
         return new CoreHandle(core, api, now);
     }
 
-    private void await(CoreProcess.Running core, CoreApi api) throws DriverException {
+    private void await(CoreProcess.Running core, CoreApi api, Duration timeout)
+            throws DriverException {
         long begun = clock.nanos();
         while (!api.isReady()) {
             if (!core.alive().getAsBoolean()) {
@@ -170,7 +176,7 @@ final class CoreSupervisor {
                         "The VPN core exited during startup. Last log line: "
                                 + processes.lastLogLine());
             }
-            if (clock.since(begun).compareTo(READY_WITHIN) > 0
+            if (clock.since(begun).compareTo(timeout) > 0
                     || Thread.currentThread().isInterrupted()) {
                 throw new DriverException("The VPN core did not become ready in time.");
             }
