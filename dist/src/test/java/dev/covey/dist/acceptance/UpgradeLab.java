@@ -67,6 +67,7 @@ final class UpgradeLab {
                 """
                 set -e; mkdir -p /opt/covey-first; cd /opt/covey-first
                 tar --strip-components 1 -xzf %s; touch .complete
+                touch cache # in place of the folder, so that no master spends time on packing
                 ln -s $PWD /opt/covey; ln -s /opt/covey/bin/covey /usr/local/bin/covey
                 """
                         .formatted(tarball));

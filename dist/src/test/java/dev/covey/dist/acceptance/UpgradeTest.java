@@ -81,7 +81,8 @@ final class UpgradeTest {
         lab.offerReleases(host);
         lab.run(
                 host,
-                "cp -r %s/apt . && dpkg -i apt/pool/covey_1.1.0_*".formatted(lab.signer.folder()));
+                "cp -r %s/apt . && dpkg --unpack apt/pool/covey_1.1.0_*"
+                        .formatted(lab.signer.folder()));
         lab.create(host);
 
         assertThat(
@@ -90,7 +91,9 @@ final class UpgradeTest {
                                 "covey upgrade --from 'deb /srv/apt stable main' --to 1.1.1"
                                         + " --node-timeout 10s"))
                 .contains("so the node returned to 1.1.0");
-        lab.run(host, "covey upgrade");
+        // The new version gets class caches if the running one has any.
+        lab.run(host, "mkdir -p /opt/covey/cache && touch /opt/covey/cache/server.aot");
+        lab.run(host, "covey upgrade && rm /opt/covey.previous/cache/server.aot");
         lab.awaitVersions("1.2.0");
         assertThat(lab.run(host, "covey --version; ls /opt/covey/cache"))
                 .contains("1.2.0", "server.aot");
