@@ -55,7 +55,6 @@
     <dnsjava.version>3.7.1</dnsjava.version>
     <acme4j.version>4.0.0</acme4j.version>
     <angus-mail.version>2.0.5</angus-mail.version>
-    <jfuse.version>0.7.3</jfuse.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <victools.version>5.0.0</victools.version>
@@ -110,7 +109,6 @@
       <dependency><groupId>com.github.docker-java</groupId><artifactId>docker-java-core</artifactId><version>${docker-java.version}</version></dependency>
       <dependency><groupId>com.github.docker-java</groupId><artifactId>docker-java-transport-zerodep</artifactId><version>${docker-java.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${commons-compress.version}</version></dependency>
-      <dependency><groupId>org.cryptomator</groupId><artifactId>jfuse</artifactId><version>${jfuse.version}</version></dependency>
       <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>${junit.version}</version></dependency>
       <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-console</artifactId><version>${junit.version}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>

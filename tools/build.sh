@@ -7,7 +7,7 @@ state=$root/build/state
 # What the program is made of. Test code is not: a change there rebuilds nothing.
 sources() (
     cd "$root" || return
-    find pom.xml .mvn [a-z]*/pom.xml [a-z]*/src/main tools/etcd docs/openapi.json console \
+    find pom.xml .mvn [a-z]*/pom.xml [a-z]*/src/main tools/{etcd,fs} docs/openapi.json console \
         \( -name node_modules -o -path console/dist -o -path console/target \) -prune \
         -o "$@" 2>/dev/null
 )
@@ -106,11 +106,11 @@ add_xray() {
 }
 
 build_all() {
-    local now etcd log=$root/build/build.log
+    local now etcd fs log=$root/build/build.log
     check_machine
     need_java
     now=$(digest)
-    etcd=$(need_etcd) || exit 1
+    etcd=$(need_etcd) && fs=$(need_fs) || exit 1
     build_console
     say "building the program"
     run_maven -q -Dquick -pl dist -am package >"$log" 2>&1 || {
@@ -119,6 +119,7 @@ build_all() {
     }
     jdk=$JAVA_HOME
     ln -sf "$etcd" "$root/dist/target/app/bin/covey-etcd"
+    ln -sf "$fs" "$root/dist/target/app/bin/covey-fs"
     publish
     add_xray
     # The class caches halve a master's start. The one for workers would take as long again.

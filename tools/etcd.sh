@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Builds the database program from tools/etcd, whose go.mod and go.sum pin etcd. Expects $root.
+# Builds the Go programs in tools/etcd and tools/fs, pinned by go.mod and go.sum. Expects $root.
 
 # Prints a Go compiler that is new enough; fetches the pinned one if the machine has none.
 need_go() {
@@ -37,5 +37,17 @@ need_etcd() {
         go_build "$root/tools/etcd" . "$program" "$arch"
     } || die "Expected to build etcd, which masters need, but that failed. Check that this machine" \
         "reaches the Go module proxy (or set GOPROXY), or install a package of Covey instead."
+    echo "$program"
+}
+
+# need_fs [ARCHITECTURE]: the same for the program that mounts the configuration files.
+need_fs() {
+    local arch=${1:-$(machine)} program
+    program=$(cache_dir)/fs-$(cat "$root"/tools/fs/* | sha256sum | cut -c-12)-$arch/covey-fs
+    [ -x "$program" ] || {
+        say "building covey-fs for $arch (Go module proxy)"
+        go_build "$root/tools/fs" . "$program" "$arch"
+    } || die "Expected to build covey-fs, but that failed. Check that this machine reaches the" \
+        "Go module proxy (or set GOPROXY), or install a package of Covey instead."
     echo "$program"
 }

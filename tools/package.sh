@@ -15,8 +15,9 @@ dev_package() {
     make_package "$out" "$(machine)" "$version" || return 1
     if [ "$(machine)" = amd64 ]; then
         make_package "$out" arm64 "$version" "$(JAVA_HOME=$jdk runtime_for arm64)" \
-            "$(JAVA_HOME=$jdk need_etcd arm64)" "$(JAVA_HOME=$jdk xray_for arm64)" ||
-            say "Expected a Java runtime and etcd for arm64, but could not get both:" \
+            "$(JAVA_HOME=$jdk need_etcd arm64)" "$(JAVA_HOME=$jdk need_fs arm64)" \
+            "$(JAVA_HOME=$jdk xray_for arm64)" ||
+            say "Expected a Java runtime, etcd and covey-fs for arm64, but could not get all:" \
                 "its package is left out. Install pip3, or run ./dev package on an arm64 machine."
     fi
     index_release "$out" "$version"
@@ -38,12 +39,12 @@ xray_for() {
             "Install Go, or put an 'xray' into its folder bin."
 }
 
-# make_package FOLDER ARCHITECTURE VERSION [RUNTIME ETCD [XRAY]]: tarball and .deb. RUNTIME is
+# make_package FOLDER ARCHITECTURE VERSION [RUNTIME ETCD FS [XRAY]]: tarball and .deb. RUNTIME is
 # for another kind of machine than this one; Java can't link one for it without that machine's own
 # modules, which the JDK does not ship any more (JEP 493).
 make_package() {
     local file=$1/covey-linux-$2.tar.gz
-    [ $# -lt 4 ] || { [ -n "$4" ] && [ -x "$4/bin/java" ] && [ -n "$5" ]; } || return 1
+    [ $# -lt 4 ] || { [ -n "$4" ] && [ -x "$4/bin/java" ] && [ -n "$5" ] && [ -n "$6" ]; } || return 1
     say "packing ${file##*/}"
     "$app/bin/covey-bundle" "$file" "${@:4}" || return 1
     if have dpkg-deb; then
@@ -69,7 +70,7 @@ Architecture: $2
 Maintainer: The Covey authors <authors@covey.dev>
 Installed-Size: $size
 Depends: libc6, iproute2, nftables
-Recommends: gpgv, openssh-client, wireguard-tools
+Recommends: fuse3, gpgv, openssh-client, wireguard-tools
 Section: admin
 Priority: optional
 Description: turns separate servers into one cluster

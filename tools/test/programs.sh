@@ -5,6 +5,7 @@
 # What tests use of a machine; they skip, with a reason, what is not there.
 test_packages=(nftables iproute2 openssh-server openssh-client openssl curl procps iputils-ping
     wireguard-tools wireguard-go fuse3 shellcheck faketime bind9 systemd gpg gpg-agent gpgv
+    vim-tiny nano rsync git inotify-tools python3-jsonschema yq
     haproxy podman runc iptables netavark aardvark-dns busybox-static docker-registry)
 
 install_test_packages() {
@@ -68,7 +69,7 @@ find_pebble() {
 export_go_programs() {
     COVEY_XRAY=$(find_xray || get_xray) COVEY_SING_BOX=$(find_sing_box)
     COVEY_S3_SERVER=$(find_s3_server) COVEY_PEBBLE=$(find_pebble)
-    etcd=$(need_etcd) || exit 1
+    etcd=$(need_etcd) && fs=$(need_fs) || exit 1
     export COVEY_XRAY COVEY_SING_BOX COVEY_S3_SERVER COVEY_PEBBLE
 }
 

@@ -97,6 +97,7 @@ run_java() {
     local affected queue
     run_job build/java . "$maven" -B -ntp -q "${build_for_tests[@]}" || return
     ln -sf "$etcd" dist/target/app/bin/covey-etcd
+    ln -sf "$fs" dist/target/app/bin/covey-fs
     if [ ${#changed[@]} != 0 ]; then
         affected=$("$JAVA_HOME/bin/java" tools/test/Affected.java . "${changed[@]}") ||
             fail_job build/affected "Expected to find the affected tests, but that failed."
@@ -158,7 +159,7 @@ parse_test_arguments() {
 # dev_test [--long] [--heat] [--changed[=REVISION]] [-Dname=value...] [LAYER|CLASS...]
 dev_test() {
     local long=no heat=no since='' excluded_tags=bench properties=() chosen=() changed=()
-    local files classes etcd slots=${COVEY_TEST_SLOTS:-$(job_slots)}
+    local files classes etcd fs slots=${COVEY_TEST_SLOTS:-$(job_slots)}
     [[ $slots =~ ^[1-9][0-9]*$ ]] || die "Expected COVEY_TEST_SLOTS of 1 or more, but found $slots."
     parse_test_arguments "$@"
     if [ -n "$since" ]; then

@@ -66,6 +66,7 @@ affected_by_path() {
                 echo console ConsoleInBrowserTest
                 ;;
             tools/etcd/* | tools/etcd.sh) echo store conformance OneMachineTest ;;
+            tools/fs/*) echo ConfigFilesTest ;;
             tools/gates) echo static/compiler ;;
             console/* | tools/node.sh) echo console ;;
             docs/openapi.json) echo console OpenApiGoldenTest ;;

@@ -193,6 +193,116 @@ export interface ClusterList {
   revision: number;
 }
 
+export interface ConfigContent {
+  entry: {
+    path: string;
+    type: "file" | "directory" | "deleted";
+    sizeBytes: number;
+    digest: string;
+    attributes: {
+      mode: number;
+      owner: "root" | "covey";
+      group: "root" | "covey";
+      modifiedAt: string;
+    };
+    version: number;
+    author: {
+      actor: string;
+      source: string;
+      at: string;
+    };
+  };
+  content: string;
+}
+
+export interface ConfigFiles {
+  items: {
+    path: string;
+    type: "file" | "directory" | "deleted";
+    sizeBytes: number;
+    digest: string;
+    attributes: {
+      mode: number;
+      owner: "root" | "covey";
+      group: "root" | "covey";
+      modifiedAt: string;
+    };
+    version: number;
+    author: {
+      actor: string;
+      source: string;
+      at: string;
+    };
+  }[];
+  usedBytes: number;
+  capacityBytes: number;
+}
+
+export interface ConfigHistory {
+  items: {
+    path: string;
+    type: "file" | "directory" | "deleted";
+    sizeBytes: number;
+    digest: string;
+    attributes: {
+      mode: number;
+      owner: "root" | "covey";
+      group: "root" | "covey";
+      modifiedAt: string;
+    };
+    version: number;
+    author: {
+      actor: string;
+      source: string;
+      at: string;
+    };
+  }[];
+}
+
+export interface ConfigRuleRequest {
+  path: string;
+  readers?: null | "all" | "masters";
+  writers?: null | "all" | "masters";
+  suffix?: string | null;
+  check?: string | null;
+  onChange?: string | null;
+  nodes?: string[] | null;
+}
+
+export interface ConfigRules {
+  items: {
+    path: string;
+    readers: "all" | "masters";
+    writers: "all" | "masters";
+    suffix: string;
+    check: string;
+    onChange: string;
+    nodes: string[];
+    version: number;
+  }[];
+  results: {
+    path: string;
+    node: string;
+    state: "pending" | "succeeded" | "failed";
+    exitCode: number | null;
+    finishedAt: string | null;
+    output: string;
+  }[];
+}
+
+export interface ConfigWriteRequest {
+  action: "put" | "mkdir" | "update" | "rename" | "delete" | "revert";
+  path: string;
+  content?: string | null;
+  expectedDigest?: string | null;
+  target?: string | null;
+  version?: number | null;
+  mode?: number | null;
+  owner?: null | "root" | "covey";
+  group?: null | "root" | "covey";
+  modifiedAt?: string | null;
+}
+
 export interface ConfirmOperationRequest {
   code: string;
 }

@@ -9,6 +9,7 @@ import dev.covey.cli.command.CertCommands;
 import dev.covey.cli.command.CloudCommands;
 import dev.covey.cli.command.ClusterCommands;
 import dev.covey.cli.command.CompletionCommand;
+import dev.covey.cli.command.ConfigCommands;
 import dev.covey.cli.command.DomainCommands;
 import dev.covey.cli.command.FlavorCommands;
 import dev.covey.cli.command.ImageCommands;
@@ -73,6 +74,7 @@ public final class CliFactory {
                         new CommandLine(new ClusterCommands(clock))
                                 .addSubcommand(new DomainCommands()));
         commands.put("address", () -> new CommandLine(new AddressCommands()));
+        commands.put("config", () -> new CommandLine(new ConfigCommands()));
         commands.put("mail", () -> new CommandLine(new MailCommands()));
         commands.put("webhook", () -> new CommandLine(new WebhookCommands()));
         commands.put("node", () -> new CommandLine(new NodeCommands(clock)));

@@ -21,7 +21,8 @@ final class CommandListRenderer {
                             "instance image flavor network keypair loadbalancer cloud"),
                     new Group(
                             "Administration",
-                            "admin token audit backup cert mail webhook operation operations"),
+                            "config admin token audit backup cert mail webhook operation"
+                                    + " operations"),
                     new Group(
                             "This machine",
                             "up create join server doctor reconnect leave uninstall login logout"

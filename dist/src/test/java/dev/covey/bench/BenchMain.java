@@ -16,7 +16,8 @@ public final class BenchMain {
                     "subscriptions",
                     "scheduler",
                     "elastic",
-                    "rollout");
+                    "rollout",
+                    "files");
 
     /** A part of another by itself. */
     private static final String INSTANCE = "failover/instance";
@@ -68,6 +69,7 @@ public final class BenchMain {
             case "rollout" -> new ElasticBench(report).rollouts();
             case "scheduler" -> new SchedulerBench(report).run();
 
+            case "files" -> new ConfigFilesBench(report).run();
             case "start" -> new StartBench(report).run();
             case "subscriptions" -> new SubscriptionBench(report).run();
             default -> throw new IllegalArgumentException(name);

@@ -64,6 +64,15 @@ final class PlainEtcd implements AutoCloseable {
                 "health");
     }
 
+    /** Returns the command that stores its standard input on the leader. */
+    List<String> putCommand() {
+        return List.of(
+                PROGRAMS.resolve("etcdctl").toString(),
+                "--endpoints=" + leaderUrl(),
+                "put",
+                "file");
+    }
+
     /** Runs etcd's own benchmark against the leader: transactions of one put of 256 bytes. */
     double transactionsPerSecond(int clients, int total) {
         List<String> command =

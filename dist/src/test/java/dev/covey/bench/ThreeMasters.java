@@ -94,6 +94,10 @@ final class ThreeMasters implements AutoCloseable {
                         Json.object().put("note", "" + count.incrementAndGet()));
     }
 
+    Path data(int master) {
+        return homes.get(master).data();
+    }
+
     Process java(int master) {
         return nodes.get(master).process();
     }

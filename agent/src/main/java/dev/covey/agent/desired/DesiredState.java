@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongConsumer;
 
 /**
  * Holds the items that the masters have assigned to this node. The session updates it and the
@@ -39,6 +40,19 @@ public final class DesiredState {
     private Epoch drainedEpoch = Epoch.NONE;
     private long sourceIncarnation;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private volatile LongConsumer configListener = _ -> {};
+
+    /**
+     * Sets the listener for the revision of the configuration files, which are fetched separately.
+     */
+    public void onConfigRevision(LongConsumer listener) {
+        configListener = listener;
+    }
+
+    /** Passes the revision from a heartbeat reply to the listener. */
+    public void announceConfigRevision(long revision) {
+        configListener.accept(revision);
+    }
 
     /** Registers a listener that runs after each change, on the thread that made it. */
     public void onChange(Runnable wake) {

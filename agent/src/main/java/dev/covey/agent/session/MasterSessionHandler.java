@@ -290,6 +290,7 @@ public final class MasterSessionHandler {
 
     private void seen(HeartbeatSeen answer) {
         dependencies.time().synchronize(answer.getClusterMillis());
+        dependencies.desired().announceConfigRevision(answer.getConfigRevision());
         Long sentAt = sent.get(answer.getSeq());
         sent.headMap(answer.getSeq(), true).clear();
         if (sentAt != null) {

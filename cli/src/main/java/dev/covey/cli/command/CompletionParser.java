@@ -122,6 +122,7 @@ final class CompletionParser {
                             "master,worker",
                             "witness",
                             "observer");
+            case "PATH" -> place.isPositional() ? names(ConfigFileClient.FILES) : List.of();
             case "SHELL" -> List.of("bash", "zsh", "fish");
             default -> NAMES.containsKey(label) ? names(NAMES.get(label)) : List.of();
         };
@@ -141,7 +142,12 @@ final class CompletionParser {
             List<String> names = new ArrayList<>();
             client.list(path + ApiRequests.query("q", last), MOST)
                     .path("items")
-                    .forEach(item -> names.add(CellFormatter.text(item.path("name"))));
+                    .forEach(
+                            item ->
+                                    names.add(
+                                            CellFormatter.text(
+                                                    item.path(
+                                                            item.has("name") ? "name" : "path"))));
             return names;
         } catch (CliException e) {
             return List.of();

@@ -28,6 +28,9 @@ public final class NodeCommandLine {
                                 upgrade.get()
                                         .addSubcommand(new LocalUpgradeCommand())
                                         .addSubcommand(new SwitchVersionCommand()));
+commands.computeIfPresent(
+                "config",
+                (_, config) -> () -> config.get().addSubcommand(new ConfigMountCommand()));
         commands.put("reconnect", () -> new CommandLine(new ReconnectCommand()));
         commands.put("doctor", () -> new CommandLine(new DoctorCommand()));
         commands.put("leave", () -> new CommandLine(new LeaveCommand()));

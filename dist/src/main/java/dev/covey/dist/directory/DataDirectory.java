@@ -98,6 +98,11 @@ public final class DataDirectory {
         return root.resolve("run").resolve("node.sock");
     }
 
+    /** The Unix socket on which a running node serves configuration files to mounts. */
+    public Path filesSocket() {
+        return root.resolve("run").resolve("files.sock");
+    }
+
     /** Holds the id, not the secret, of the join string that made this node. */
     public Path joinedWith() {
         return root.resolve("joined-with");

@@ -145,7 +145,9 @@ final class ClusterDiagnosis {
                 "why",
                 absent
                         ? "Nothing can be changed without quorum. Workers keep serving users."
-                        : "No master with quorum answers this machine.");
+                                + " Configuration files are read-only."
+                        : "No master with quorum answers this machine. Configuration files are"
+                                + " read-only here.");
         status.putArray("warnings");
     }
 

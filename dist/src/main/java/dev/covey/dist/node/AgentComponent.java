@@ -130,6 +130,9 @@ final class AgentComponent implements AutoCloseable {
                 new MasterConnector(
                         links, book, dependencies, (code, why) -> end.accept(removed(code, why)));
         monitor(report, manager);
+        desired.onConfigRevision(
+                stack.add(new ConfigFilesComponent(context, links, this::master, report))
+                        ::onRevision);
         VpnReconciler reconciler = new VpnReconciler(desired, log, driver, time, report);
         // Closed in reverse order: the meter takes a final reading once nothing else uses the
         // driver, so a planned stop loses no usage.

@@ -21,4 +21,9 @@ public final class InstallDirectory {
     public static Path etcd() {
         return find().resolve(System.getProperty("covey.etcd", "bin/covey-etcd"));
     }
+
+    /** Returns the program that mounts the configuration files. */
+    public static Path fileSystem() {
+        return find().resolve("bin/covey-fs");
+    }
 }

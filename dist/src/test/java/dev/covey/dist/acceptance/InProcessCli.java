@@ -29,7 +29,7 @@ final class InProcessCli {
     private static final Pattern API_ONLY =
             Pattern.compile(
                     "(status|nodes?|masters?|links|events|join-info|operation|user|route|inbound"
-                            + "|token|cert|flavor|image|network|cluster|quorum show"
+                            + "|token|cert|flavor|image|network|cluster|quorum show|config results"
                             + "|instance(?! exec| logs))( (?!-- )[\\w.:,=-]+)*");
 
     private InProcessCli() {}

@@ -20,18 +20,24 @@ final class OtherKindTest {
         BashRunner.program(work.resolve("runtime/bin/java"), "java of that kind");
         BashRunner.program(work.resolve("core"), "core of that kind");
         BashRunner.program(work.resolve("db"), "etcd of that kind");
+        BashRunner.program(work.resolve("fs"), "fs of that kind");
 
         BashRunner.Result result =
                 pack(
                         app,
-                        "%1$s/runtime %1$s/db %1$s/core".formatted(work),
+                        "%1$s/runtime %1$s/db %1$s/fs %1$s/core".formatted(work),
                         "bin/xray",
                         "bin/java",
+                        "bin/covey-fs",
                         "bin/covey-etcd");
 
         assertThat(result.err()).contains("packing covey-linux-arm64.tar.gz");
         assertThat(result.out())
-                .contains("core of that kind", "etcd of that kind", "java of that kind");
+                .contains(
+                        "core of that kind",
+                        "fs of that kind",
+                        "etcd of that kind",
+                        "java of that kind");
         assertThat(result.out()).contains("Architecture: arm64").doesNotContain("this machine's");
     }
 

@@ -44,7 +44,6 @@ final class LibraryFenceTest {
                 fence("org.shredzone.acme4j.", 1, "master"),
                 fence("io.nayuki.", 2, "master", "cli", "dist"),
                 fence("io.micrometer.", 1, "master", "dist"),
-                fence("org.cryptomator.jfuse.", 1, "agent.files"),
                 fence("picocli.", ANY, "cli", "dist"),
                 fence("org.apache.hc.", 1, "cli.client"),
                 fence("org.jline.", 1, "cli"),

@@ -2,6 +2,7 @@ package dev.covey.master.dispatch;
 
 import com.google.protobuf.ByteString;
 import dev.covey.master.elastic.state.ObservedBalancer;
+import dev.covey.master.files.ConfigTree;
 import dev.covey.master.membership.ObservedAddresses;
 import dev.covey.master.membership.ObservedNode;
 import dev.covey.master.membership.RecoveryRecord;
@@ -255,6 +256,8 @@ final class AgentSessionHandler {
     private HeartbeatSeen seen(AgentSession session, Heartbeat heartbeat) {
         return HeartbeatSeen.newBuilder()
                 .setSeq(heartbeat.getSeq())
+                .setConfigRevision(
+                        new ConfigTree(context.ports().store().view()).revisionFor(session.node()))
                 .setClusterMillis(context.ports().time().now().toEpochMilli())
                 .addAllSingletons(
                         context.renewableLeases(session.node(), heartbeat.getSingletonsList()))

@@ -19,6 +19,7 @@ import dev.covey.master.deletion.ClusterDeletionEndpoints;
 import dev.covey.master.elastic.DomainEndpoints;
 import dev.covey.master.elastic.ElasticClusterHandler;
 import dev.covey.master.elastic.LoadBalancerEndpoints;
+import dev.covey.master.files.ConfigEndpoints;
 import dev.covey.master.instances.ImageEndpoints;
 import dev.covey.master.instances.InstanceConsoleEndpoints;
 import dev.covey.master.instances.InstanceDependencyEndpoints;
@@ -251,6 +252,7 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(address().endpoints());
             all.addAll(fleet());
             all.addAll(vpn());
+            all.addAll(configFiles().endpoints());
             all.addAll(instances(clouds));
             all.addAll(accounts());
             all.addAll(
@@ -280,6 +282,14 @@ public final class MasterApi implements AutoCloseable {
             StoreSealer seals = ports.trust().seals();
             EmailSender sender = new EmailSender(seals::open, machine.tasks(), MAIL_TESTED_WITHIN);
             return new MailEndpoints(executor, seals, sender, machine.time());
+        }
+
+        private ConfigEndpoints configFiles() {
+            return new ConfigEndpoints(
+                    executor,
+                    ports.trust().seals(),
+                    ports.machine().ids(),
+                    ports.machine().clock());
         }
 
         private WebhookEndpoints webhook() {

@@ -25,7 +25,9 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Json {
 
     private static final int MAX_DEPTH = 32;
-    private static final int MAX_TEXT = 1 << 20;
+
+    /** Holds 1 MiB in base64. */
+    private static final int MAX_TEXT = 1536 * 1024;
 
     private static final JsonFactory FACTORY =
             JsonFactory.builder()

@@ -29,6 +29,11 @@ public interface Command {
         return Optional.empty();
     }
 
+    /** Returns false for frequent writes by nodes, which would displace the audit log. */
+    default boolean isAudited() {
+        return true;
+    }
+
     /** Returns the audit action, such as {@code user.create}. */
     default String action() {
         return kind().word() + "." + verb();

@@ -53,11 +53,16 @@ record CommandTransactionFactory(InstantSource time, IdGenerator ids, ResourceCa
     StoreTransaction transaction(CommandContext context, Command command, CommandPlan plan) {
         TransactionBuilder builder = plan.builder();
         String actor = context.actor().name();
-        builder.audit(
-                TimeOrderedIds.id(context.now(), ids),
-                context.now(),
-                new AuditSpec(
-                        actor, command.action(), plan.subject().toString(), cut(plan.detail())));
+        if (command.isAudited()) {
+            builder.audit(
+                    TimeOrderedIds.id(context.now(), ids),
+                    context.now(),
+                    new AuditSpec(
+                            actor,
+                            command.action(),
+                            plan.subject().toString(),
+                            cut(plan.detail())));
+        }
         List<RowMutation> changes = new ArrayList<>(builder.changes());
         changes.add(ClusterTime.row(context.now()));
         return StoreTransaction.of(builder.conditions(), changes, actor, command.action());

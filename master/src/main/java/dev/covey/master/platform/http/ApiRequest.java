@@ -17,6 +17,9 @@ public final class ApiRequest {
     /** The largest body that is read, in bytes. */
     public static final int LARGEST_BODY = 256 * 1024;
 
+    /** The largest body for the verb {@code :write}, which carries a file of 1 MiB in base64. */
+    private static final int LARGEST_FILE_BODY = 1536 * 1024;
+
     /** The largest body that is read before the caller has authenticated, in bytes. */
     private static final int LARGEST_ANONYMOUS_BODY = 32 * 1024;
 
@@ -57,7 +60,7 @@ public final class ApiRequest {
 
     /** Lifts the limits for anonymous clients from this request and its connection. */
     public void markAuthenticated() {
-        largestBody = LARGEST_BODY;
+        largestBody = target.path().endsWith(":write") ? LARGEST_FILE_BODY : LARGEST_BODY;
         onAuthenticated.run();
     }
 

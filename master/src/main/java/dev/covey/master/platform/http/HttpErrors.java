@@ -26,6 +26,11 @@ public final class HttpErrors {
         return malformed(NO_SUCH_PATH, "There is nothing at this path. See /v1/openapi.json.");
     }
 
+    /** Something that is not a resource, such as a file, does not exist. */
+    public static ProblemException notFound(String message) {
+        return malformed(NO_SUCH_PATH, message);
+    }
+
     /** The path exists, but not with this method. */
     public static ProblemException methodNotAllowed(String allowed) {
         return malformed(

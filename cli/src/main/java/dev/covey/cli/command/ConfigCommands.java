@@ -1,0 +1,243 @@
+package dev.covey.cli.command;
+
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.OutputPrinter;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.TextTable;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.files.ConfigPaths;
+import dev.covey.model.json.Json;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/** The {@code covey config} commands. */
+@Command(
+        name = "config",
+        description = "Manages configuration files that all nodes share.",
+        subcommands = ConfigRuleCommands.class)
+public final class ConfigCommands {
+    static final String PATH = "Path below " + ConfigPaths.MOUNT_POINT + ".";
+
+    private static final TableColumn MODE =
+            new TableColumn(
+                    "MODE", entry -> "%03o".formatted(entry.at("/attributes/mode").asInt(0)));
+    private static final TableColumn SIZE =
+            new TableColumn(
+                    "SIZE",
+                    entry ->
+                            entry.path("type").asString("").equals("file")
+                                    ? CellFormatter.bytes(entry.path("sizeBytes"))
+                                    : CellFormatter.text(entry.path("type")));
+    private static final TableColumn VERSION = TableColumn.at("VERSION", "/version");
+    private static final TableColumn CHANGED = TableColumn.time("CHANGED", "/author/at");
+    private static final TableColumn BY = TableColumn.at("BY", "/author/actor");
+
+    @Command(name = "ls", description = "Lists files and directories recursively.")
+    void list(
+            @Mixin GlobalOptions options,
+            @Parameters(paramLabel = "PATH", arity = "0..1", defaultValue = "/", description = PATH)
+                    String path) {
+        options.output()
+                .list(
+                        ConfigFileClient.of(options, path).list(),
+                        new TextTable(
+                                TableColumn.at("PATH", "/path"), MODE, SIZE, VERSION, CHANGED, BY),
+                        "There are no files. Add one with 'covey config put'.");
+    }
+
+    @Command(name = "cat", description = "Prints a file.")
+    void cat(
+            @Mixin GlobalOptions options,
+            @Parameters(paramLabel = "PATH", description = PATH) String path,
+            @Option(
+                            names = "--version",
+                            paramLabel = "N",
+                            description = "Version to print. Defaults to the current one.")
+                    @Nullable Long version) {
+        JsonNode file = ConfigFileClient.of(options, path).read(version);
+        if (options.output().isMachineReadable()) {
+            options.output().document(file);
+            return;
+        }
+        System.out.writeBytes(ConfigFileClient.content(file));
+        if (System.out.checkError()) {
+            throw new CliException(
+                    ExitCode.FAILED,
+                    "Expected to write the file to standard output, but that failed.");
+        }
+    }
+
+    @Command(name = "put", description = "Creates or replaces a file, and creates its directories.")
+    void put(
+            @Mixin GlobalOptions options,
+            @Parameters(index = "0", paramLabel = "PATH", description = PATH) String path,
+            @Parameters(
+                            index = "1",
+                            paramLabel = "FILE",
+                            arity = "0..1",
+                            defaultValue = "-",
+                            description = "Local file to upload. Defaults to standard input.")
+                    Path source,
+            @Option(
+                            names = "--mode",
+                            paramLabel = "OCTAL",
+                            description =
+                                    "Permissions. New files get 644, or 600 if only masters may"
+                                            + " read them.")
+                    @Nullable String mode) {
+        FieldChecks.that(
+                mode == null || mode.matches("0?[0-7]{3}"),
+                "--mode",
+                "three octal digits, such as 640",
+                String.valueOf(mode));
+        ConfigFileClient file = ConfigFileClient.of(options, path);
+        file.write(
+                "put",
+                "content",
+                ConfigFileClient.encode(source),
+                "mode",
+                mode == null ? null : Integer.valueOf(mode, 8));
+        report(options, file, "Saved");
+    }
+
+    @Command(
+            name = "edit",
+            description = {
+                "Edits a file in $EDITOR.",
+                "The file is saved only if it passes its check and nobody else has changed it."
+            })
+    void edit(
+            @Mixin GlobalOptions options,
+            @Parameters(paramLabel = "PATH", description = PATH) String path)
+            throws InterruptedException {
+        ConfigFileClient file = ConfigFileClient.of(options, path);
+        try {
+            report(
+                    options,
+                    file,
+                    new ConfigFileTools(file, options.output()).edit() ? "Saved" : "No changes to");
+        } catch (IOException e) {
+            throw new CliException(
+                    ExitCode.FAILED, "Expected to edit a temporary copy, but: " + e.getMessage());
+        }
+    }
+
+    @Command(name = "rm", description = "Deletes a file or an empty directory.")
+    void delete(
+            @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
+            @Parameters(paramLabel = "PATH", description = PATH) String path) {
+        ConfigFileClient file = ConfigFileClient.of(options, path);
+        confirm.ask("Delete '%s' on all nodes".formatted(CellFormatter.quoted(path)));
+        file.write("delete");
+        options.output().deleted(file.path(), "Deleted '%s'.".formatted(file.path()));
+    }
+
+    @Command(name = "history", description = "Shows who changed a file, when and from where.")
+    void history(
+            @Mixin GlobalOptions options,
+            @Parameters(paramLabel = "PATH", description = PATH) String path) {
+        options.output()
+                .list(
+                        ConfigFileClient.of(options, path).history(),
+                        new TextTable(
+                                VERSION,
+                                CHANGED,
+                                BY,
+                                TableColumn.at("FROM", "/author/source"),
+                                MODE,
+                                SIZE),
+                        "There are no versions.");
+    }
+
+    @Command(name = "diff", description = "Compares two versions of a file.")
+    void diff(
+            @Mixin GlobalOptions options,
+            @Parameters(paramLabel = "PATH", description = PATH) String path,
+            @Option(
+                            names = "--from",
+                            paramLabel = "N",
+                            description = "Old version. Defaults to the previous content.")
+                    @Nullable Long from,
+            @Option(
+                            names = "--to",
+                            paramLabel = "N",
+                            description = "New version. Defaults to the current one.")
+                    @Nullable Long to)
+            throws InterruptedException {
+        ConfigFileClient file = ConfigFileClient.of(options, path);
+        OutputPrinter output = options.output();
+        try {
+            String diff =
+                    new ConfigFileTools(file, output)
+                            .diff(
+                                    file.read(from == null ? "previous" : from),
+                                    to == null ? file.readIfExists() : file.read(to));
+            if (output.isMachineReadable()) {
+                output.document(Json.object().put("path", file.path()).put("diff", diff));
+            } else {
+                // Escape sequences in a file could hide lines from the person who reviews it.
+                output.lines(diff.replaceAll("[\\p{Cc}&&[^\t\n]]", "?").lines().toList());
+            }
+        } catch (IOException e) {
+            throw new CliException(
+                    ExitCode.FAILED, "Expected to run 'diff', but: " + e.getMessage());
+        }
+    }
+
+    @Command(name = "revert", description = "Restores an earlier version, also of a deleted file.")
+    void revert(
+            @Mixin GlobalOptions options,
+            @Parameters(paramLabel = "PATH", description = PATH) String path,
+            @Option(
+                            names = "--to",
+                            paramLabel = "N",
+                            description = "Version to restore. Defaults to the previous content.")
+                    @Nullable Long version) {
+        ConfigFileClient file = ConfigFileClient.of(options, path);
+        file.write("revert", "version", version);
+        report(options, file, "Reverted");
+    }
+
+    @Command(
+            name = "results",
+            description = "Shows the result of each on-change command on each node.")
+    void results(@Mixin GlobalOptions options) {
+        JsonNode results = options.client().get(ConfigRuleCommands.RULES).json().path("results");
+        options.output()
+                .list(
+                        Json.object()
+                                .set(
+                                        "items",
+                                        results.isArray() ? results : Json.object().arrayNode()),
+                        new TextTable(
+                                ConfigRuleCommands.PATH,
+                                TableColumn.at("NODE", "/node"),
+                                TableColumn.at("STATE", "/state"),
+                                TableColumn.at("EXIT", "/exitCode"),
+                                TableColumn.time("FINISHED", "/finishedAt"),
+                                new TableColumn(
+                                        "OUTPUT",
+                                        result ->
+                                                CellFormatter.safe(
+                                                        result.path("output")
+                                                                .asString("")
+                                                                .replace('\n', ' ')))),
+                        "No rule has an on-change command.");
+    }
+
+    private static void report(GlobalOptions options, ConfigFileClient file, String verb) {
+        options.output()
+                .done(
+                        Json.object().put("path", file.path()),
+                        "%s '%s'.".formatted(verb, CellFormatter.safe(file.path())));
+    }
+}

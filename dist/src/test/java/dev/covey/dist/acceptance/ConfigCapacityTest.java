@@ -1,0 +1,60 @@
+package dev.covey.dist.acceptance;
+
+import dev.covey.dist.lab.BuiltProgram;
+import dev.covey.dist.lab.LabHost;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Fills the configuration files on the smallest heaps, then restarts, backs up and restores. */
+@Tag("acceptance")
+@Tag("long")
+final class ConfigCapacityTest {
+    @ParameterizedTest
+    @CsvSource({"400, 128", "192, 61"})
+    void fullFilesAndHistoryFitIntoTheHeap(int heapMib, int files) {
+        Assumptions.assumeTrue(Files.exists(Path.of("/dev/fuse")), "needs /dev/fuse");
+        TestMachines.play(
+                machines -> {
+                    LabHost host = machines.host("one", 1);
+                    // Unlike other tests, this one needs the optimizing compiler for its AES
+                    // instructions.
+                    String covey =
+                            "env JAVA_HOME=%s COVEY_JAVA_OPTS=-Xmx%dm %s/bin/covey "
+                                    .formatted(
+                                            System.getProperty("java.home"),
+                                            heapMib,
+                                            BuiltProgram.home());
+                    host.run(Duration.ofMinutes(2), covey + "create lab --no-worker --service");
+                    ConfigFilesTest.run(
+                            machines,
+                            host,
+                            """
+                            node=$(cat /var/lib/covey/lock)
+                            for i in $(seq %d) $(seq 20); do head -c 1M /dev/urandom >$i; done
+                            fails 'No space left' cp 1 more
+                            sha256sum * >/root/sums
+                            echo correct-horse-battery >/root/passphrase
+                            covey backup save /root/backup --passphrase-file /root/passphrase
+                            rm -r /var/lib/covey/agent/files
+                            kill -9 $node
+                            eventually test ! -e $mount
+                            """
+                                    .formatted(files));
+                    String verify = "eventually test -e 1; sha256sum --quiet -c /root/sums";
+                    ConfigFilesTest.run(machines, host, verify);
+                    host.run(
+                            Duration.ofMinutes(4),
+                            covey
+                                    + "uninstall --yes && rm -rf /var/lib/covey && "
+                                    + covey
+                                    + "backup restore /root/backup --passphrase-file"
+                                    + " /root/passphrase --service --yes");
+                    ConfigFilesTest.run(machines, host, verify);
+                });
+    }
+}

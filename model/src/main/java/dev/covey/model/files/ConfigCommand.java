@@ -1,0 +1,38 @@
+package dev.covey.model.files;
+
+import dev.covey.model.json.Json;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Collection;
+import java.util.HexFormat;
+
+/**
+ * A shell command that a rule attaches to a set of configuration files.
+ *
+ * @param path a file, or a directory with everything below it
+ * @param suffix limits the set to names that end with it
+ * @param version the change that set the rule
+ */
+public record ConfigCommand(String path, String suffix, String script, long version) {
+    /** Returns whether an entry is one of the command's files. */
+    public boolean covers(ConfigEntry entry) {
+        return entry.hasContent()
+                && ConfigPaths.contains(path, entry.path())
+                && entry.path().endsWith(suffix);
+    }
+
+    /** Returns a digest that changes with the rule and with the names and contents of its files. */
+    public String fingerprint(Collection<ConfigEntry> entries) {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            entries.stream()
+                    .filter(this::covers)
+                    .map(entry -> entry.path() + "\n" + entry.digest())
+                    .sorted()
+                    .forEachOrdered(line -> digest.update(Json.utf8(line)));
+            return HexFormat.of().formatHex(digest.digest(Json.bytes(this)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+}

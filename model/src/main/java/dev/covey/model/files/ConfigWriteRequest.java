@@ -1,0 +1,98 @@
+package dev.covey.model.files;
+
+import dev.covey.model.FieldChecks;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.Optional;
+
+/**
+ * One atomic change to the configuration files.
+ *
+ * @param content For put: the whole file in base64, at most 1 MiB before encoding.
+ * @param expectedDigest Refuses the change unless the file has this SHA-256. An empty string
+ *     requires that the path does not exist. For rename, it applies to the target.
+ * @param target For rename: the new path.
+ * @param version For revert: the version to restore. Defaults to the last different content.
+ * @param mode Permission bits, at most octal 777.
+ */
+public record ConfigWriteRequest(
+        Action action,
+        String path,
+        Optional<String> content,
+        Optional<String> expectedDigest,
+        Optional<String> target,
+        Optional<Long> version,
+        Optional<Integer> mode,
+        Optional<ConfigEntry.Account> owner,
+        Optional<ConfigEntry.Account> group,
+        Optional<Instant> modifiedAt) {
+    /** The kind of change. {@code UPDATE} changes only attributes. */
+    public enum Action {
+        PUT,
+        MKDIR,
+        UPDATE,
+        RENAME,
+        DELETE,
+        REVERT
+    }
+
+    private static final long LAST_SECOND = 253_402_300_799L;
+
+    public ConfigWriteRequest {
+        ConfigPaths.check(path);
+        target.ifPresent(ConfigPaths::check);
+        FieldChecks.that(
+                content.isPresent() == (action == Action.PUT),
+                "content",
+                "set if and only if the action is put",
+                content.isPresent() ? "set" : "missing");
+        FieldChecks.that(
+                target.isPresent() == (action == Action.RENAME),
+                "target",
+                "set if and only if the action is rename",
+                target.orElse("missing"));
+        mode.ifPresent(
+                bits ->
+                        FieldChecks.that(
+                                (bits & ~0777) == 0,
+                                "mode",
+                                "at most octal 777, without setuid, setgid or sticky bits",
+                                Integer.toOctalString(bits)));
+        modifiedAt.ifPresent(
+                at ->
+                        FieldChecks.that(
+                                at.getEpochSecond() >= 0 && at.getEpochSecond() <= LAST_SECOND,
+                                "modifiedAt",
+                                "between the years 1970 and 9999",
+                                at));
+    }
+
+    /** Decodes the content; throws if it is malformed or too large. */
+    public byte[] decodeContent() {
+        try {
+            return checkSize(Base64.getDecoder().decode(content.orElse("")));
+        } catch (IllegalArgumentException e) {
+            throw new ProblemException(
+                    new Problem.Malformed("malformed_content", "Expected content in base64."));
+        }
+    }
+
+    /** Returns the content, or throws if it exceeds the limit for one file. */
+    public static byte[] checkSize(byte[] content) {
+        if (content.length > ConfigEntry.MAX_FILE_BYTES) {
+            throw new ProblemException(
+                    new Problem.Malformed(
+                            "too_large",
+                            "Expected a file of at most 1 MiB, but it is larger. Split it."));
+        }
+        return content;
+    }
+
+    /** Omits the content, which may be secret. */
+    @Override
+    public String toString() {
+        return action + " " + path;
+    }
+}
