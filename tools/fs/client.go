@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"encoding/binary"
 	"encoding/json"
 	"errors"
@@ -110,7 +111,7 @@ func (c *client) prepareWrite(path string) syscall.Errno {
 
 // commit returns once a majority of the masters has the change.
 func (c *client) commit(user string, ch change) syscall.Errno {
-	_, errno := c.call(c.writes, request{"write", ch.Path, &write{user, ch}})
+	_, errno := c.call(c.writes, request{"write", cmp.Or(ch.Target, ch.Path), &write{user, ch}})
 	return errno
 }
 

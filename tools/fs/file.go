@@ -62,6 +62,8 @@ type fileNode struct {
 	handles int
 	// unsaved describes a draft with changes, so that stat need not wait while it is saved.
 	unsaved atomic.Pointer[entry]
+	// reported is what stat returned last. Programs trust its size when they begin to read.
+	reported atomic.Pointer[entry]
 }
 
 var _ interface {
@@ -122,6 +124,7 @@ func (f *fileNode) save(d *draft, user string) syscall.Errno {
 		d.base = d.entry()
 		d.base.Digest = fmt.Sprintf("%x", sha256.Sum256(d.data))
 		d.dirty, d.changed = false, attributes{}
+		f.reported.Store(nil)
 	case syscall.EEXIST:
 		d.failure = syscall.ESTALE
 	}
@@ -136,6 +139,7 @@ func (f *fileNode) Getattr(_ context.Context, fh fs.FileHandle, out *fuse.AttrOu
 	rep, errno := f.query("stat")
 	if errno == 0 {
 		rep.Entry.fill(&out.Attr)
+		f.reported.Store(&rep.Entry)
 	} else if h, open := fh.(*handle); open && errno == syscall.ENOENT {
 		defer f.lock()()
 		h.entry().fill(&out.Attr)
@@ -273,13 +277,17 @@ func (h *handle) Read(_ context.Context, dest []byte, off int64) (fuse.ReadResul
 func (h *handle) follow(off int64) syscall.Errno {
 	f, first := h.file, !h.started
 	h.started = true
-	if off != 0 && off < int64(len(h.version.data)) && !first {
+	atEnd := off >= int64(len(h.version.data))
+	if off != 0 && !atEnd && !first {
 		return 0
 	}
 	if e := f.unsaved.Load(); e != nil {
 		if !bytes.Equal(f.latest.data, f.draft.data) {
 			f.latest = &version{entry{Attributes: e.Attributes}, bytes.Clone(f.draft.data)}
 		}
+	} else if e := f.reported.Load(); first && !atEnd && e != nil &&
+		e.Digest == h.version.entry.Digest {
+		return 0
 	} else if errno := f.load(); errno != 0 && errno != syscall.ENOENT {
 		return errno
 	}

@@ -1,5 +1,6 @@
 import { type BrowserContext, type Page, expect, test } from "@playwright/test";
 import { PHONE, WIDE } from "../../playwright.browser";
+import { check } from "../axe";
 import { choose, dialogOf, drag, row, sideways } from "../page";
 import { expectToast, recordToasts } from "../toasts";
 import { cluster } from "./cluster";
@@ -154,6 +155,50 @@ test("a user is created, and its link is what its app needs", async () => {
   await dialog.getByRole("button", { name: "Close" }).click();
   await expect(row(page, "zoe")).toContainText("50 GB");
   await expect(row(page, "zoe")).toContainText("Active");
+});
+
+test("a configuration file is checked, compared and reverted", async () => {
+  const { csrf } = (await (await page.request.get("/v1/session")).json()) as { csrf: string };
+  const post = (path: string, data: object) =>
+    page.request.post(`/v1/clusters/self/${path}`, { data, headers: { "Covey-Csrf": csrf } });
+  const press = (name: string | RegExp) => page.getByRole("button", { name, exact: true }).click();
+  const [path, text] = ["proxy/web.cfg", "listen web\n  mode http\n  bind :80\n"];
+  await expect(
+    await post("config-rules", { path, check: "grep -q bind $FILE", onChange: "echo reloaded" }),
+  ).toBeOK();
+  await open("/clusters/self/files");
+  await page.getByLabel("Find or create a file").fill(path);
+  await page.getByRole("link", { name: `Create ${path}` }).click();
+  const content = page.getByRole("textbox", { name: "Content" });
+  await content.fill("nonsense");
+  await press("Save");
+  await expect(page.getByText("Nothing was saved")).toBeVisible();
+  await content.fill(text);
+  await press("Save");
+  await expect(row(page, WORKER)).toContainText("reloaded");
+
+  await content.fill(text.replace("80", "8080"));
+  await post("config-files:write", {
+    action: "put",
+    path,
+    content: btoa(text.replace("80", "81")),
+  });
+  await press("Save");
+  await expect(page.locator("del")).toHaveText("bind :81");
+  await page.screenshot({ path: "/dev/shm/files1.png" });
+  await press("Overwrite");
+  await expect(page.getByRole("button", { name: "Save" })).toBeVisible();
+  await press("History");
+  await expect(page.locator("ins")).toHaveText("bind :8080");
+  await page.screenshot({ path: "/dev/shm/files2.png" });
+  await check(page, "the history of a file");
+  await page.setViewportSize(PHONE);
+  await page.screenshot({ path: "/dev/shm/files3.png" });
+  await expect.poll(() => page.evaluate(sideways)).toBeLessThanOrEqual(0);
+  await page.setViewportSize(WIDE);
+  await press(/Revert to version/);
+  await press("Edit");
+  await expect(content).toHaveValue(/:81/);
 });
 
 test("no page scrolls sideways on a phone", async () => {

@@ -62,6 +62,12 @@ export const paths = {
   userVerb: (id: string, verb: "reset" | "revoke") => `${self}/users/${part(id)}:${verb}`,
   userLink: (id: string) => `${self}/users/${part(id)}/link`,
   userQr: (id: string, of: "subscription" | "link") => `${self}/users/${part(id)}/qr?of=${of}`,
+  configFiles: `${self}/config-files`,
+  configWrite: `${self}/config-files:write`,
+  configContent: (path: string, version: number) =>
+    `${self}/config-files/content?path=${part(path)}&version=${version}`,
+  configHistory: (path: string) => `${self}/config-files/history?path=${part(path)}`,
+  configRules: `${self}/config-rules`,
   backups: `${self}/backups`,
   certificates: `${self}/certificates`,
   certificatesRotate: `${self}/certificates:rotate`,

@@ -5,6 +5,7 @@ import { FleetPage } from "~/pages/fleet/FleetPage";
 import { Empty } from "~/ui/Empty";
 import { FleetLink } from "./FleetLink";
 
+const FilesPage = lazy(() => import("~/pages/files/FilesPage"));
 const InboundsPage = lazy(() => import("~/pages/inbounds/InboundsPage"));
 const InstancesPage = lazy(() => import("~/pages/instances/InstancesPage"));
 const MapPage = lazy(() => import("~/pages/map/MapPage"));
@@ -27,6 +28,7 @@ export function Pages() {
       <Route path="/clusters/self/routes" element={<RoutesPage />} />
       <Route path="/clusters/self/users" element={<UsersPage />} />
       <Route path="/clusters/self/instances" element={<InstancesPage />} />
+      <Route path="/clusters/self/files" element={<FilesPage />} />
       <Route path="/clusters/self/operations" element={<OperationsPage />} />
       <Route path="/clusters/self/notifications" element={<NotificationsPage />} />
       <Route path="/settings/*" element={<SettingsPage />} />

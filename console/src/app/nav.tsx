@@ -2,6 +2,7 @@ import {
   Bell,
   Box,
   DoorOpen,
+  FileText,
   LayoutGrid,
   ListChecks,
   type LucideIcon,
@@ -27,6 +28,7 @@ export const CLUSTER: readonly NavEntry[] = [
   { to: "/clusters/self/routes", label: "Routes", icon: Split, count: (c) => c.routes },
   { to: "/clusters/self/users", label: "Users", icon: Users, count: (c) => c.users },
   { to: "/clusters/self/instances", label: "Instances", icon: Box },
+  { to: "/clusters/self/files", label: "Files", icon: FileText },
   { to: "/clusters/self/operations", label: "Operations", icon: ListChecks },
   { to: "/clusters/self/notifications", label: "Notifications", icon: Bell },
 ];

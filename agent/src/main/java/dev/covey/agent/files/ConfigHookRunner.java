@@ -30,6 +30,8 @@ import org.slf4j.LoggerFactory;
 public final class ConfigHookRunner {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigHookRunner.class);
     private static final int MAX_FILE_BYTES = 1 << 20;
+    private static final ShellCommand.Result INTERRUPTED =
+            new ShellCommand.Result(255, "The agent was interrupted before the command finished.");
 
     /** Files that never stop changing delay their command by this many steps. */
     private static final int MAX_DELAY_STEPS = 10;
@@ -119,8 +121,14 @@ public final class ConfigHookRunner {
             waiting.put(hook.path(), new Waiting(fingerprint, seen.steps() + 1));
             return;
         }
+        // Otherwise a command that restarts the agent or the machine would run again forever.
+        save(hook, fingerprint, INTERRUPTED);
         ShellCommand.Result result = shell.run(hook.script(), Map.of());
         LOG.info("The on-change command for '/{}' exited with {}", hook.path(), result.exitCode());
+        save(hook, fingerprint, result);
+    }
+
+    private void save(ConfigCommand hook, String fingerprint, ShellCommand.Result result) {
         results.put(
                 hook.path(),
                 new HookResult(

@@ -129,7 +129,7 @@ public final class ConfigSocketServer implements AutoCloseable {
                                         "capacityBytes",
                                         replica.capacityBytes(),
                                         "usedBytes",
-                                        entries().values().stream()
+                                        replica.snapshot().entries().values().stream()
                                                 .mapToLong(ConfigEntry::sizeBytes)
                                                 .sum()));
                 case OPEN -> await(path, () -> replica.sync(Optional.of(path)), out);

@@ -49,7 +49,7 @@ public final class ConfigSynchronizer {
     /** Takes the revision from a heartbeat reply. Does not block. */
     public synchronized void onRevision(long revision) {
         announced = revision;
-        if (announced != synced || failures > 0) {
+        if (announced != synced || (failures > 0 && announced != 0)) {
             start();
         }
     }
@@ -88,7 +88,7 @@ public final class ConfigSynchronizer {
         }
         synchronized (this) {
             failures = warnings.isEmpty() ? 0 : failures + 1;
-            synced = revision;
+            synced = failures == 0 ? revision : synced;
             endedAt = clock.nanos();
             running.countDown();
             report.warnings(

@@ -231,7 +231,7 @@ public final class ConfigCommands {
                                                         result.path("output")
                                                                 .asString("")
                                                                 .replace('\n', ' ')))),
-                        "No rule has an on-change command.");
+                        "No file has an on-change command.");
     }
 
     private static void report(GlobalOptions options, ConfigFileClient file, String verb) {

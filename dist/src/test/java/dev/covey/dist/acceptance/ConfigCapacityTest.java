@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Fills the configuration files on the smallest heaps, then restarts, backs up and restores. */
+/**
+ * Fills the configuration files on the smallest heaps, then restarts, backs up, restores and adds a
+ * master.
+ */
 @Tag("acceptance")
 @Tag("long")
 final class ConfigCapacityTest {
@@ -39,7 +42,8 @@ final class ConfigCapacityTest {
                             fails 'No space left' cp 1 more
                             sha256sum * >/root/sums
                             echo correct-horse-battery >/root/passphrase
-                            covey backup save /root/backup --passphrase-file /root/passphrase
+                            covey backup schedule --to /root/backup --passphrase-file /root/passphrase --every 0h
+                            covey backup save
                             rm -r /var/lib/covey/agent/files
                             kill -9 $node
                             eventually test ! -e $mount
@@ -53,8 +57,16 @@ final class ConfigCapacityTest {
                                     + "uninstall --yes && rm -rf /var/lib/covey && "
                                     + covey
                                     + "backup restore /root/backup --passphrase-file"
-                                    + " /root/passphrase --service --yes");
+                                    + " /root/passphrase --service");
                     ConfigFilesTest.run(machines, host, verify);
+                    LabHost added = machines.host("two", 2);
+                    added.run(
+                            Duration.ofMinutes(4),
+                            covey
+                                    + "join --service "
+                                    + machines.value(host, "join-info --role master"));
+                    Files.copy(host.path("/root/sums"), added.path("/root/sums"));
+                    ConfigFilesTest.run(machines, added, verify);
                 });
     }
 }

@@ -89,6 +89,7 @@ final class ConfigFilesTest {
         void start() {
             if (Files.isDirectory(Path.of("/sys/fs/cgroup/systemd"))) {
                 one.startSystemd();
+                one.run("hostname one");
             }
             machines.covey(one, "create lab --no-worker --service");
             for (LabHost host : List.of(two, witness, worker)) {

@@ -42,10 +42,17 @@ record ConfigRulesView(List<ConfigRule> items, List<HookStatus> results) {
         // Masters and other nodes see different files, so a hook has up to two fingerprints.
         record Audience(ConfigCommand hook, boolean master) {}
         Map<Audience, String> fingerprints = new HashMap<>();
+        Map<ConfigCommand, Boolean> hasFiles = new HashMap<>();
         List<HookStatus> statuses = new ArrayList<>();
         for (var node : resources.list(Type.NODE)) {
             List<ConfigProtocol.HookResult> results = tree.results(node.id());
             for (ConfigCommand hook : policy.hooks(node)) {
+                if (!hasFiles.computeIfAbsent(
+                                hook, _ -> tree.entries(hook.path()).anyMatch(hook::covers))
+                        && results.stream()
+                                .noneMatch(result -> result.path().equals(hook.path()))) {
+                    continue;
+                }
                 String current =
                         fingerprints.computeIfAbsent(
                                 new Audience(hook, node.spec().master()),

@@ -1,0 +1,23 @@
+import { type ReactNode, useMemo } from "react";
+import { asProblem } from "~/api/problem";
+import { Notice } from "~/ui/Notice";
+import { Skeleton } from "~/ui/Skeleton";
+import { type Entry, useContent } from "./api";
+import { decode } from "./text";
+
+/** Loads the text of one version, or explains why it cannot be shown. */
+export function WithText(props: { entry: Entry | undefined; children(text: string): ReactNode }) {
+  const { content, error } = useContent(props.entry);
+  const text = useMemo(() => decode(content ?? ""), [content]);
+  if (content === undefined) {
+    return error ? <Notice tone="bad">{asProblem(error).detail}</Notice> : <Skeleton rows={4} />;
+  }
+  if (text === undefined) {
+    return (
+      <Notice tone="info">
+        The console shows only UTF-8 text with Unix line endings. Use covey config cat.
+      </Notice>
+    );
+  }
+  return props.children(text);
+}
