@@ -175,7 +175,7 @@ test("a configuration file is checked, compared and reverted", async () => {
   await expect(page.getByText("Nothing was saved")).toBeVisible();
   await content.fill(text);
   await press("Save");
-  await expect(row(page, WORKER)).toContainText("reloaded");
+  await expect(page.getByRole("table", { name: "Results" })).toContainText("reloaded");
 
   await content.fill(text.replace("80", "8080"));
   await post("config-files:write", {

@@ -1,5 +1,6 @@
 package dev.covey.cli.command;
 
+import java.util.Optional;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
@@ -51,10 +52,10 @@ record ConfigFileTools(ConfigFileClient file, OutputPrinter output) {
                     original.at("/entry/digest").asString(""));
             return true;
         } catch (CliException e) {
-            Console console = System.console();
-            if (e.code().equals("check_failed") && console != null && console.isTerminal()) {
+            Optional<Console> console = UserTerminal.find();
+            if (e.code().equals("check_failed") && console.isPresent()) {
                 String answer =
-                        console.readLine(
+                        console.get().readLine(
                                 "%s%nEdit again? [Y/n] ",
                                 CellFormatter.safe(
                                         String.valueOf(e.getMessage()).replace('\n', ' ')));

@@ -42,7 +42,8 @@ final class ConfigCapacityTest {
                             fails 'No space left' cp 1 more
                             sha256sum * >/root/sums
                             echo correct-horse-battery >/root/passphrase
-                            covey backup schedule --to /root/backup --passphrase-file /root/passphrase --every 0h
+                            covey backup schedule --to /root/backup --every 0h \
+                                --passphrase-file /root/passphrase
                             covey backup save
                             rm -r /var/lib/covey/agent/files
                             kill -9 $node

@@ -149,7 +149,8 @@ final class ConfigFilesTest {
                     one,
                     """
                     covey config rule set apps/web --nodes one,workers \\
-                        --on-change 'cat /etc/covey/cluster/apps/web/* >>/etc/applied; test $(hostname) = one'
+                        --on-change 'cat /etc/covey/cluster/apps/web/* >>/etc/applied; \
+                            test $(hostname) = one'
                     mkdir -p apps/web && echo first >apps/web/site
                     eventually holds /etc/applied first
                     """);

@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2016
 # The steps of ConfigFilesTest that run on one host. Sourcing this file enters the mount.
 set -eEuo pipefail
-trap 'echo "line $LINENO failed: $BASH_COMMAND"; tail /var/log/units.log /var/lib/covey/log/covey*' ERR
+trap 'echo "line $LINENO: $BASH_COMMAND"; tail /var/log/units.log /var/lib/covey/log/covey*' ERR
 export HOME=/root LC_ALL=C.UTF-8 TERM=xterm
 mount=/etc/covey/cluster
 umask 022

@@ -21,8 +21,8 @@ public record ConfigTree(StoreView view) {
 
     static final String RULES = "files/rules";
 
-    /** Followed by a path. */
-    static final String ENTRIES = "files/entry/";
+    /** The prefix of the rows that hold a {@link ConfigEntry}, followed by its path. */
+public static final String ENTRIES = "files/entry/";
 
     /** Followed by a digest. */
     static final String CONTENTS = "files/content/";

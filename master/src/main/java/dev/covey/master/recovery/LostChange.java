@@ -1,5 +1,8 @@
 package dev.covey.master.recovery;
 
+import dev.covey.model.files.ConfigEntry;
+import dev.covey.master.files.ConfigTree;
+import dev.covey.model.json.Json;
 import dev.covey.kv.Bytes;
 import dev.covey.kv.KeyEvent;
 import dev.covey.kv.KeySpaceCommit;
@@ -48,7 +51,7 @@ public record LostChange(
                             .flatMap(event -> resource(event.current(), Kind.AUDIT).stream())
                             .findFirst();
             for (KeyEvent event : commit.events()) {
-                change(event, audit).ifPresent(changes::add);
+                change(event, audit).or(() -> configFile(event)).ifPresent(changes::add);
             }
         }
         return changes;
@@ -79,7 +82,15 @@ public record LostChange(
                         audit.map(line -> ((AuditSpec) line.spec()).actor()).orElse("")));
     }
 
-    private static String what(KeyEvent event) {
+    private static Optional<LostChange> configFile(KeyEvent event) {
+String key = event.key().utf8();
+if (!key.startsWith(ConfigTree.ENTRIES)) { return Optional.empty(); }
+String path = key.substring(ConfigTree.ENTRIES.length());
+Optional<ConfigEntry.Author> author = event.kind() == KeyEvent.Kind.DELETE ? Optional.empty() : Optional.of(Json.read(event.current().value().shared(), ConfigEntry.class).author());
+return Optional.of(new LostChange(event.current().modRevision(), what(event), "file", path, path, author.map(ConfigEntry.Author::at), author.map(ConfigEntry.Author::actor).orElse("")));
+}
+
+private static String what(KeyEvent event) {
         if (event.kind() == KeyEvent.Kind.DELETE) {
             return "deleted";
         }

@@ -1,5 +1,7 @@
 package dev.covey.master.files;
 
+import dev.covey.kv.KeyRange;
+import dev.covey.master.recovery.LostChange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.wiring.ApiFixture;
@@ -73,7 +75,14 @@ final class ConfigEndpointsTest {
         assertThat(tree().history("a")).hasSize(2);
     }
 
-    @Test
+    @Test void aForcedRecoveryCanListLostFiles() {
+long before = fixture.store.view().revision();
+put("a", "one");
+write(change("delete", "a"));
+assertThat(LostChange.of(fixture.store.view().keys().commitsAfter(before, KeyRange.all(), 10))).map(lost -> lost.what() + " " + lost.name()).containsExactly("created a", "deleted a");
+}
+
+@Test
     void contentsAreEncryptedInTheStore() {
         put("private/key", "a well-known secret");
         assertThat(fixture.store.view().list(""))
@@ -153,7 +162,7 @@ final class ConfigEndpointsTest {
     }
 
     @Test
-    void badRequestsChangeNothing() {
+    void badRequestsChangeNothing() { String unknownNode = "{\"path\":\"a\",\"onChange\":\"true\",\"nodes\":[\"typo\"]}";
         assertThat(List.of("", "/a", "a/", "a//b", "../a", "a/./b", "a\nb"))
                 .map(path -> write(content(path, "")))
                 .containsOnly("invalid");
@@ -166,7 +175,7 @@ final class ConfigEndpointsTest {
         assertThat(
                         root.post(
                                         RULES,
-                                        "{\"path\":\"a\",\"onChange\":\"true\",\"nodes\":[\"typo\"]}")
+                                        unknownNode)
                                 .code())
                 .isEqualTo("not_found");
         assertThat(fixture.store.view().list("files/")).isEmpty();
