@@ -11,6 +11,7 @@ import dev.covey.cli.command.ClusterCommands;
 import dev.covey.cli.command.CompletionCommand;
 import dev.covey.cli.command.ConfigCommands;
 import dev.covey.cli.command.DomainCommands;
+import dev.covey.cli.command.FirewallCommands;
 import dev.covey.cli.command.FlavorCommands;
 import dev.covey.cli.command.ImageCommands;
 import dev.covey.cli.command.InboundCommands;
@@ -76,6 +77,7 @@ public final class CliFactory {
         commands.put("address", () -> new CommandLine(new AddressCommands()));
         commands.put("config", () -> new CommandLine(new ConfigCommands()));
         commands.put("mail", () -> new CommandLine(new MailCommands()));
+        commands.put("firewall", () -> new CommandLine(new FirewallCommands()));
         commands.put("webhook", () -> new CommandLine(new WebhookCommands()));
         commands.put("node", () -> new CommandLine(new NodeCommands(clock)));
         commands.put("master", () -> new CommandLine(new MasterCommands(clock)));

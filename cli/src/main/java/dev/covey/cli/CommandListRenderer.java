@@ -14,7 +14,7 @@ final class CommandListRenderer {
                     new Group(
                             "Cluster and nodes",
                             "status nodes masters links top events cluster node master join-info"
-                                    + " quorum standby address upgrade"),
+                                    + " quorum standby address firewall upgrade"),
                     new Group("VPN", "inbound route user"),
                     new Group(
                             "Instances",

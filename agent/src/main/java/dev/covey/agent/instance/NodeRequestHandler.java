@@ -5,11 +5,14 @@ import dev.covey.agent.session.NodeRequestListener;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.request.BlockingBidiStream;
 import dev.covey.wire.v1.Content;
+import dev.covey.wire.v1.FirewallReport;
+import dev.covey.wire.v1.InspectFirewall;
 import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.NodeRequestInput;
 import java.io.IOException;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -24,6 +27,7 @@ public final class NodeRequestHandler implements NodeRequestListener {
     private final ContainerOperations operations;
     private final RestartRequests restarts;
     private final ImageExporter images;
+    private final Function<InspectFirewall, FirewallReport> firewall;
     private final TaskRunner tasks;
     private final Semaphore free = new Semaphore(MAX_CONCURRENT);
 
@@ -32,7 +36,9 @@ public final class NodeRequestHandler implements NodeRequestListener {
             ContainerOperations operations,
             RestartRequests restarts,
             ImageExporter images,
+            Function<InspectFirewall, FirewallReport> firewall,
             TaskRunner tasks) {
+        this.firewall = firewall;
         this.operations = operations;
         this.restarts = restarts;
         this.images = images;
@@ -93,6 +99,10 @@ public final class NodeRequestHandler implements NodeRequestListener {
                     images.pull(errand.getPull(), reply);
                     reply.exited(0);
                 }
+                case INSPECT_FIREWALL ->
+                        reply.send(
+                                NodeReply.newBuilder()
+                                        .setFirewall(firewall.apply(errand.getInspectFirewall())));
                 case UPGRADE, TASK_NOT_SET ->
                         reply.failed("The worker runs an older version of Covey.");
             }

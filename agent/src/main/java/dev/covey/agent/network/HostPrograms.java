@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 public record HostPrograms(String path) {
 
-    private static final int MAX_OUTPUT_BYTES = 64 << 10;
+    private static final int MAX_OUTPUT_BYTES = 1 << 20;
     private static final long WITHIN_SECONDS = 10;
 
     /** System tools are often installed outside the PATH. */

@@ -1,6 +1,5 @@
 package dev.covey.cli.command;
 
-import java.util.Optional;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
@@ -12,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -55,10 +55,11 @@ record ConfigFileTools(ConfigFileClient file, OutputPrinter output) {
             Optional<Console> console = UserTerminal.find();
             if (e.code().equals("check_failed") && console.isPresent()) {
                 String answer =
-                        console.get().readLine(
-                                "%s%nEdit again? [Y/n] ",
-                                CellFormatter.safe(
-                                        String.valueOf(e.getMessage()).replace('\n', ' ')));
+                        console.get()
+                                .readLine(
+                                        "%s%nEdit again? [Y/n] ",
+                                        CellFormatter.safe(
+                                                String.valueOf(e.getMessage()).replace('\n', ' ')));
                 if (answer != null && answer.matches("(?i)|y|yes")) {
                     return false;
                 }

@@ -28,9 +28,11 @@ public final class NodeCommandLine {
                                 upgrade.get()
                                         .addSubcommand(new LocalUpgradeCommand())
                                         .addSubcommand(new SwitchVersionCommand()));
-commands.computeIfPresent(
+        commands.computeIfPresent(
                 "config",
                 (_, config) -> () -> config.get().addSubcommand(new ConfigMountCommand()));
+        commands.computeIfPresent(
+                "firewall", (_, firewall) -> () -> LocalFirewallCommands.addTo(firewall.get()));
         commands.put("reconnect", () -> new CommandLine(new ReconnectCommand()));
         commands.put("doctor", () -> new CommandLine(new DoctorCommand()));
         commands.put("leave", () -> new CommandLine(new LeaveCommand()));

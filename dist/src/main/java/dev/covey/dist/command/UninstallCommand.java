@@ -45,6 +45,8 @@ final class UninstallCommand implements Runnable {
                             directory.lock().close(); // refuses while a node runs from it
                             NodeRetirement.stopWorkloads(directory, node);
                             directory.others().forEach(DataDirectory::stopDaemons);
+                            directory.firewall().remove();
+                            directory.others().forEach(other -> other.firewall().remove());
                             connection
                                     .output()
                                     .note(

@@ -1,6 +1,8 @@
 package dev.covey.dist.directory;
 
 import dev.covey.agent.driver.xray.XrayDriver;
+import dev.covey.agent.firewall.HostFirewall;
+import dev.covey.agent.network.HostPrograms;
 import dev.covey.agent.process.ManagedDaemon;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -66,6 +68,13 @@ public final class DataDirectory {
     /** The files of the VPN core. */
     public Path vpnCore() {
         return root.resolve("core");
+    }
+
+    /** Returns the node's firewall, which stays in force when the node and its daemons stop. */
+    public HostFirewall firewall() {
+        return new HostFirewall(
+                root.resolve("firewall"),
+                new HostPrograms(System.getenv().getOrDefault("PATH", "")));
     }
 
     /** The contents of images. */
@@ -277,6 +286,7 @@ public final class DataDirectory {
     /** Moves the whole directory aside, to a name that says which cluster it belonged to. */
     public Path moveAside() {
         stopDaemons();
+        firewall().remove();
         String cluster = node().map(n -> n.clusterId().substring(0, 8)).orElse("unknown");
         return io(
                 "move the data directory aside",
@@ -417,6 +427,7 @@ public final class DataDirectory {
     /** Stops the daemons and deletes the whole directory. */
     public void erase() {
         stopDaemons();
+        firewall().remove();
         erase(root);
     }
 

@@ -5,6 +5,7 @@ import dev.covey.agent.balancer.haproxy.HaproxyDriver;
 import dev.covey.agent.desired.DesiredState;
 import dev.covey.agent.desired.DesiredStateLog;
 import dev.covey.agent.driver.VpnDriver;
+import dev.covey.agent.firewall.FirewallReconciler;
 import dev.covey.agent.health.HostMonitor;
 import dev.covey.agent.host.BootClock;
 import dev.covey.agent.host.ControlGroups;
@@ -69,6 +70,7 @@ final class AgentComponent implements AutoCloseable {
     private final InstanceLoadSampler sampler;
     private final HaproxyDriver proxy;
     private final WireGuardDriver tunnels;
+    private final FirewallReconciler firewall;
     private final CloseStack stack = new CloseStack();
     private VpnDriver.StopMode coreOnClose = VpnDriver.StopMode.GOES_ON;
 
@@ -107,6 +109,7 @@ final class AgentComponent implements AutoCloseable {
         leases = createLeases();
         proxy = haproxy(directory);
         tunnels = DriverFactory.tunnels(context.directory(), context.node(), context.ids());
+        firewall = stack.add(new DriverFactory(context).firewall(desired, report, time));
         sampler =
                 new InstanceLoadSampler(
                         new ControlGroups(Path.of("/sys/fs/cgroup")), context.clock());
@@ -191,6 +194,7 @@ final class AgentComponent implements AutoCloseable {
                         operations,
                         restarts,
                         new ImageExporter(operations, passing),
+                        firewall::inspect,
                         context.tasks());
         return new UpgradeOrderHandler(
                 context.directory(), context.clock(), context.tasks(), instances);
@@ -201,6 +205,7 @@ final class AgentComponent implements AutoCloseable {
         List<StepLoop> others =
                 List.of(
                         loop("balancers", new LoadBalancerReconciler(desired, proxy, report)),
+                        loop("firewall", firewall),
                         loop("networks", new NetworkReconciler(desired, tunnels, files, report)));
         others.forEach(each -> desired.onChange(each::wake));
         return others;

@@ -1,14 +1,17 @@
 package dev.covey.dist.node;
 
+import dev.covey.agent.desired.DesiredState;
 import dev.covey.agent.driver.VpnDriver;
 import dev.covey.agent.driver.xray.XrayDriver;
 import dev.covey.agent.driver.xray.XraySettings;
+import dev.covey.agent.firewall.FirewallReconciler;
 import dev.covey.agent.instance.LogArchive;
 import dev.covey.agent.instance.docker.DockerEngine;
 import dev.covey.agent.network.HostsFiles;
 import dev.covey.agent.network.wireguard.WireGuardDriver;
 import dev.covey.agent.probe.InboundProber;
 import dev.covey.agent.report.StatusReporter;
+import dev.covey.agent.time.ClusterTimeEstimate;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.XrayLocator;
@@ -35,6 +38,17 @@ final class DriverFactory {
                 report,
                 context.tasks(),
                 context.clock());
+    }
+
+    FirewallReconciler firewall(
+            DesiredState desired, StatusReporter report, ClusterTimeEstimate time) {
+        return new FirewallReconciler(
+                desired,
+                context.directory().firewall(),
+                report,
+                context.clock(),
+                time::millis,
+                context.tasks());
     }
 
     /** Creates the VPN driver. It reports a missing core without stopping the node. */

@@ -92,7 +92,11 @@ public final class OtherClusters implements AutoCloseable {
                     file.clusterName(),
                     directory.root(),
                     e.problem().message());
-            return e.problem().code().equals("removed");
+            boolean removed = e.problem().code().equals("removed");
+            if (removed) {
+                directory.firewall().retire();
+            }
+            return removed;
         }
     }
 

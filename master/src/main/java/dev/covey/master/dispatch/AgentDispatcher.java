@@ -81,6 +81,7 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
     private final RoleAssignmentSender sender;
     private final TrustBundleSender trusts;
     private final ProbeCoordinator probes;
+    private final FirewallAssigner firewall;
     private final List<StoreWatch> watches = new ArrayList<>();
     private long now;
     private long judgeAt = Long.MIN_VALUE;
@@ -122,6 +123,7 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
         this.sender = new RoleAssignmentSender(context);
         this.trusts = new TrustBundleSender(context);
         this.probes = new ProbeCoordinator(context);
+        this.firewall = new FirewallAssigner(context);
         this.handler =
                 new AgentSessionHandler(
                         context,
@@ -133,6 +135,7 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
                             sender.send(session);
                             trusts.send(session);
                             context.reports().then("addresses", updates::refreshNodeAddresses);
+                            context.reports().then("firewall", firewall::invalidate);
                         });
     }
 
@@ -235,6 +238,7 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
         }
         closeIdleSessions();
         probes.tick(nanos);
+        firewall.refresh();
         context.reports().flush(nanos);
         context.ledger().flush(nanos);
         context.barrier().begin(nanos);
@@ -265,26 +269,32 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
 
     private void follow() {
         long seen = context.ports().store().view().revision();
-        for (Kind kind : FOLLOWED) {
-            for (String prefix : List.of(Key.specPrefix(kind), Key.statusPrefix(kind))) {
-                int place = watches.size();
-                watches.add(
-                        context.ports()
-                                .store()
-                                .watch(
-                                        seen,
-                                        prefix,
-                                        batch -> mailbox.postChange(() -> watched(place, batch))));
-            }
+        List<String> prefixes = new ArrayList<>();
+        FOLLOWED.forEach(
+                kind -> prefixes.addAll(List.of(Key.specPrefix(kind), Key.statusPrefix(kind))));
+        prefixes.addAll(FirewallAssigner.WATCHED);
+        for (String prefix : prefixes) {
+            int place = watches.size();
+            watches.add(
+                    context.ports()
+                            .store()
+                            .watch(
+                                    seen,
+                                    prefix,
+                                    batch -> mailbox.postChange(() -> watched(place, batch))));
         }
         context.watchBarrier().begin(watches, seen);
         updates.load();
+        firewall.invalidate();
+        firewall.refresh();
     }
 
     private void watched(int place, WatchBatch batch) {
         switch (batch) {
             case WatchBatch.Changes changes -> {
-                updates.changed(changes.rows().stream().map(RowChange::key).toList());
+                List<String> rows = changes.rows().stream().map(RowChange::key).toList();
+                updates.changed(rows);
+                firewall.changed(rows);
                 context.watchBarrier().delivered(place, changes.revision());
             }
             case WatchBatch.Bookmark(long revision) ->

@@ -209,11 +209,11 @@ final class AssignmentCatalog {
 
     /** Reloads an assigned resource, which may have moved to another node. */
     void reloadItem(Resources resources, Key key) {
-        replace(key, builder.of(resources, key).orElse(null));
+        place(key.toString(), builder.of(resources, key).orElse(null));
     }
 
-    private void replace(Key key, AssignmentBuilder.@Nullable Placed placed) {
-        String name = key.toString();
+    /** Assigns the item with a key to a node, or to none. */
+    void place(String name, AssignmentBuilder.@Nullable Placed placed) {
         String before = places.remove(name);
         if (before != null) {
             nodes.put(before, node(before).with(name, null));

@@ -22,7 +22,7 @@ public record ConfigTree(StoreView view) {
     static final String RULES = "files/rules";
 
     /** The prefix of the rows that hold a {@link ConfigEntry}, followed by its path. */
-public static final String ENTRIES = "files/entry/";
+    public static final String ENTRIES = "files/entry/";
 
     /** Followed by a digest. */
     static final String CONTENTS = "files/content/";

@@ -1,12 +1,10 @@
 package dev.covey.master.recovery;
 
-import dev.covey.model.files.ConfigEntry;
-import dev.covey.master.files.ConfigTree;
-import dev.covey.model.json.Json;
 import dev.covey.kv.Bytes;
 import dev.covey.kv.KeyEvent;
 import dev.covey.kv.KeySpaceCommit;
 import dev.covey.kv.KeyValue;
+import dev.covey.master.files.ConfigTree;
 import dev.covey.model.AuditSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -14,6 +12,8 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
+import dev.covey.model.files.ConfigEntry;
+import dev.covey.model.json.Json;
 import dev.covey.model.json.RowCodec;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -83,14 +83,29 @@ public record LostChange(
     }
 
     private static Optional<LostChange> configFile(KeyEvent event) {
-String key = event.key().utf8();
-if (!key.startsWith(ConfigTree.ENTRIES)) { return Optional.empty(); }
-String path = key.substring(ConfigTree.ENTRIES.length());
-Optional<ConfigEntry.Author> author = event.kind() == KeyEvent.Kind.DELETE ? Optional.empty() : Optional.of(Json.read(event.current().value().shared(), ConfigEntry.class).author());
-return Optional.of(new LostChange(event.current().modRevision(), what(event), "file", path, path, author.map(ConfigEntry.Author::at), author.map(ConfigEntry.Author::actor).orElse("")));
-}
+        String key = event.key().utf8();
+        if (!key.startsWith(ConfigTree.ENTRIES)) {
+            return Optional.empty();
+        }
+        String path = key.substring(ConfigTree.ENTRIES.length());
+        Optional<ConfigEntry.Author> author =
+                event.kind() == KeyEvent.Kind.DELETE
+                        ? Optional.empty()
+                        : Optional.of(
+                                Json.read(event.current().value().shared(), ConfigEntry.class)
+                                        .author());
+        return Optional.of(
+                new LostChange(
+                        event.current().modRevision(),
+                        what(event),
+                        "file",
+                        path,
+                        path,
+                        author.map(ConfigEntry.Author::at),
+                        author.map(ConfigEntry.Author::actor).orElse("")));
+    }
 
-private static String what(KeyEvent event) {
+    private static String what(KeyEvent event) {
         if (event.kind() == KeyEvent.Kind.DELETE) {
             return "deleted";
         }

@@ -16,6 +16,7 @@ import dev.covey.master.cluster.PruningController;
 import dev.covey.master.dispatch.AgentDispatcher;
 import dev.covey.master.elastic.ElasticController;
 import dev.covey.master.elastic.ElasticWorkerController;
+import dev.covey.master.firewall.FirewallExpiryController;
 import dev.covey.master.instances.FailureHistoryController;
 import dev.covey.master.instances.InstancesController;
 import dev.covey.master.instances.NetworkController;
@@ -227,6 +228,7 @@ final class LeaderTerm {
                 new ElasticWorkerController(),
                 new StackController(),
                 new NetworkController(),
+                new FirewallExpiryController(),
                 new OperationsController(context.jobs()),
                 new BackupsController(),
                 new CertificatesController(),

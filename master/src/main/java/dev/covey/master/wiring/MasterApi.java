@@ -20,6 +20,8 @@ import dev.covey.master.elastic.DomainEndpoints;
 import dev.covey.master.elastic.ElasticClusterHandler;
 import dev.covey.master.elastic.LoadBalancerEndpoints;
 import dev.covey.master.files.ConfigEndpoints;
+import dev.covey.master.firewall.FirewallEndpoints;
+import dev.covey.master.firewall.FirewallInspector;
 import dev.covey.master.instances.ImageEndpoints;
 import dev.covey.master.instances.InstanceConsoleEndpoints;
 import dev.covey.master.instances.InstanceDependencyEndpoints;
@@ -250,6 +252,7 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(mail().endpoints());
             all.addAll(webhook().endpoints());
             all.addAll(address().endpoints());
+            all.addAll(firewall().endpoints());
             all.addAll(fleet());
             all.addAll(vpn());
             all.addAll(configFiles().endpoints());
@@ -296,6 +299,20 @@ public final class MasterApi implements AutoCloseable {
             StoreSealer seals = ports.trust().seals();
             WebhookSender webhookSender = new WebhookSender(seals::open, ports.machine().clock());
             return new WebhookEndpoints(executor, seals, webhookSender, ports.machine().time());
+        }
+
+        private FirewallEndpoints firewall() {
+            ApiDependencies.Machine machine = ports.machine();
+            var inspector =
+                    new FirewallInspector(
+                            ports.outside().broker(), machine.tasks(), machine.clock());
+            return new FirewallEndpoints(
+                    executor,
+                    inspector,
+                    ports.self(),
+                    machine.clock(),
+                    machine.time(),
+                    machine.ids());
         }
 
         private AddressEndpoints address() {

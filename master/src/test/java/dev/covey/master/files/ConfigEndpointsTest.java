@@ -1,9 +1,9 @@
 package dev.covey.master.files;
 
-import dev.covey.kv.KeyRange;
-import dev.covey.master.recovery.LostChange;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.kv.KeyRange;
+import dev.covey.master.recovery.LostChange;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.files.ConfigEntry;
@@ -75,14 +75,22 @@ final class ConfigEndpointsTest {
         assertThat(tree().history("a")).hasSize(2);
     }
 
-    @Test void aForcedRecoveryCanListLostFiles() {
-long before = fixture.store.view().revision();
-put("a", "one");
-write(change("delete", "a"));
-assertThat(LostChange.of(fixture.store.view().keys().commitsAfter(before, KeyRange.all(), 10))).map(lost -> lost.what() + " " + lost.name()).containsExactly("created a", "deleted a");
-}
+    @Test
+    void aForcedRecoveryCanListLostFiles() {
+        long before = fixture.store.view().revision();
+        put("a", "one");
+        write(change("delete", "a"));
+        assertThat(
+                        LostChange.of(
+                                fixture.store
+                                        .view()
+                                        .keys()
+                                        .commitsAfter(before, KeyRange.all(), 10)))
+                .map(lost -> lost.what() + " " + lost.name())
+                .containsExactly("created a", "deleted a");
+    }
 
-@Test
+    @Test
     void contentsAreEncryptedInTheStore() {
         put("private/key", "a well-known secret");
         assertThat(fixture.store.view().list(""))
@@ -162,7 +170,8 @@ assertThat(LostChange.of(fixture.store.view().keys().commitsAfter(before, KeyRan
     }
 
     @Test
-    void badRequestsChangeNothing() { String unknownNode = "{\"path\":\"a\",\"onChange\":\"true\",\"nodes\":[\"typo\"]}";
+    void badRequestsChangeNothing() {
+        String unknownNode = "{\"path\":\"a\",\"onChange\":\"true\",\"nodes\":[\"typo\"]}";
         assertThat(List.of("", "/a", "a/", "a//b", "../a", "a/./b", "a\nb"))
                 .map(path -> write(content(path, "")))
                 .containsOnly("invalid");
@@ -172,12 +181,7 @@ assertThat(LostChange.of(fixture.store.view().keys().commitsAfter(before, KeyRan
         assertThat(write(change("put", "a").put("content", "?"))).isEqualTo("malformed_content");
         assertThat(root.post(RULES, "{\"path\":\"private\",\"readers\":\"all\"}").code())
                 .isEqualTo("invalid");
-        assertThat(
-                        root.post(
-                                        RULES,
-                                        unknownNode)
-                                .code())
-                .isEqualTo("not_found");
+        assertThat(root.post(RULES, unknownNode).code()).isEqualTo("not_found");
         assertThat(fixture.store.view().list("files/")).isEmpty();
     }
 

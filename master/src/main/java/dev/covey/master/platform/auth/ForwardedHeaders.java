@@ -18,6 +18,7 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -31,6 +32,9 @@ public final class ForwardedHeaders {
 
     /** Carries the client's address and marks the request as forwarded. */
     public static final String PEER = "Covey-Forwarded-For";
+
+    /** Carries the age of the client's connection in milliseconds. */
+    public static final String CONNECTION_AGE = "Covey-Connection-Age";
 
     /** The problem code for these headers without the current certificate of a master. */
     public static final String NOT_A_MASTER = "not_a_master";
@@ -79,6 +83,17 @@ public final class ForwardedHeaders {
         } catch (IllegalArgumentException e) {
             throw HttpErrors.malformed("malformed_header", "Expected an address in " + PEER + ".");
         }
+    }
+
+    /** Returns the age of the original client's connection; a day if it is older or unknown. */
+    public static Duration connectionAge(ApiRequest request, Resources resources) {
+        long most = Duration.ofDays(1).toMillis();
+        long millis = request.peer().connectionAge().get().toMillis();
+        if (is(request)) {
+            check(request, resources);
+            millis = request.number(CONNECTION_AGE).orElse(most);
+        }
+        return Duration.ofMillis(Math.min(millis, most));
     }
 
     private static void check(ApiRequest request, Resources resources) {

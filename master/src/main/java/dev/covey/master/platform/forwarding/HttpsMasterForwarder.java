@@ -68,6 +68,7 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
     private static final List<String> HANDED_BACK =
             List.of(
                     "Content-Type",
+                    "Connection",
                     "ETag",
                     "Location",
                     "Retry-After",
@@ -217,6 +218,9 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
         }
         request.header(ApiCall.REQUEST_ID, call.requestId());
         request.header(ForwardedHeaders.PEER, call.request().peer().address().getHostAddress());
+        request.header(
+                ForwardedHeaders.CONNECTION_AGE,
+                Long.toString(call.request().peer().connectionAge().get().toMillis()));
         call.authenticatedCaller()
                 .ifPresent(
                         caller ->

@@ -2,15 +2,23 @@ package dev.covey.master.platform.http;
 
 import java.net.InetAddress;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * The client of an HTTP connection.
  *
  * @param address its source address
  * @param chain the client certificate that the handshake verified, leaf first; empty for none
+ * @param connectionAge returns how long the TCP connection has been open
  */
-public record RequestPeer(InetAddress address, List<X509Certificate> chain) {
+public record RequestPeer(
+        InetAddress address, List<X509Certificate> chain, Supplier<Duration> connectionAge) {
+    /** Creates a peer without a TCP connection. */
+    public RequestPeer(InetAddress address, List<X509Certificate> chain) {
+        this(address, chain, () -> Duration.ZERO);
+    }
 
     /** Copies the chain. */
     public RequestPeer {

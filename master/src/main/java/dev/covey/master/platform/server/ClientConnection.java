@@ -29,6 +29,7 @@ final class ClientConnection {
     private final boolean fromThisMachine;
     private final ClientLimits limits;
     private final Runnable evict;
+    private final long acceptedAt;
     private final AtomicBoolean spoken = new AtomicBoolean();
     private final AtomicBoolean authenticated = new AtomicBoolean();
     private final AtomicReference<ConnectionLimiter.@Nullable Permit> permit =
@@ -48,7 +49,12 @@ final class ClientConnection {
         this.fromThisMachine = address.equals(channel.socket().getLocalAddress());
         this.limits = limits;
         this.evict = evict;
+        this.acceptedAt = limits.clock.nanos();
         this.nextRequestDeadline = after(limits.bounds.readTimeout());
+    }
+
+    Duration age() {
+        return limits.clock.since(acceptedAt);
     }
 
     /** Counts the connection; returns false if its network connects too often. */

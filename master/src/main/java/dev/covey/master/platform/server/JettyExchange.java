@@ -15,12 +15,14 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpURI;
+import org.eclipse.jetty.http2.HTTP2Connection;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.util.Callback;
@@ -94,6 +96,12 @@ record JettyExchange(
         try {
             RequestBody body = new RequestBody(Content.Source.asInputStream(request), permit);
             ApiResponse answer = answer(handler, body, permit);
+            if ("close".equals(answer.headers().get("Connection"))
+                    && request.getConnectionMetaData().getConnection()
+                            instanceof HTTP2Connection http2) {
+                // HTTP/2 has GOAWAY instead of this header. Open streams continue.
+                var _ = http2.getSession().shutdown();
+            }
             writeHead(body.discardRest() ? answer : answer.with("Connection", "close"));
             writeContent(answer.content());
         } finally {
@@ -151,7 +159,11 @@ record JettyExchange(
                         : unixSocketAddress();
         EndPoint.SslSessionData tls = endPoint().getSslSessionData();
         boolean certified = tls != null && tls.peerCertificates() != null;
-        return new RequestPeer(address, certified ? List.of(tls.peerCertificates()) : List.of());
+        Optional<ClientConnection> client = LimitedConnector.clientOf(endPoint());
+        return new RequestPeer(
+                address,
+                certified ? List.of(tls.peerCertificates()) : List.of(),
+                () -> client.map(ClientConnection::age).orElse(Duration.ZERO));
     }
 
     /** A closed TCP connection has no address either, and must not pass as this machine. */
