@@ -10,6 +10,7 @@ const PAGES = [
   "/clusters/self/inbounds",
   "/clusters/self/routes",
   "/clusters/self/users",
+  "/clusters/self/firewall",
   "/clusters/self/operations",
   "/clusters/self/notifications",
   "/settings",

@@ -39,6 +39,7 @@ describe("the console's paths", () => {
     paths.users,
     paths.backups,
     paths.certificates,
+    paths.firewall,
     paths.clouds,
     paths.keypairs,
     paths.networks,

@@ -5,6 +5,7 @@ import * as certificates from "./handlers/certificates.ts";
 import * as cluster from "./handlers/cluster.ts";
 import * as domains from "./handlers/domains.ts";
 import * as elastic from "./handlers/elastic.ts";
+import * as firewall from "./handlers/firewall.ts";
 import * as fleet from "./handlers/fleet.ts";
 import * as clouds from "./handlers/clouds.ts";
 import * as instances from "./handlers/instances.ts";
@@ -101,6 +102,8 @@ const TABLE: readonly [string, string, Handler][] = [
   ["POST", `${SELF}/backups`, backups.save],
   ["GET", `${SELF}/certificates`, certificates.list],
   ["POST", `${SELF}/certificates:rotate`, certificates.rotate],
+  ["GET", `${SELF}/firewall`, firewall.show],
+  ["GET", `${SELF}/firewall/nodes`, firewall.nodes],
   ["GET", `${SELF}/events`, work.listEvents],
   ["DELETE", SELF, fleet.deleteSelf],
   // After what is below this cluster, whose path looks the same.

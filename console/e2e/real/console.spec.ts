@@ -157,11 +157,12 @@ test("a user is created, and its link is what its app needs", async () => {
   await expect(row(page, "zoe")).toContainText("Active");
 });
 
+const press = (name: string | RegExp) => page.getByRole("button", { name, exact: true }).click();
+
 test("a configuration file is checked, compared and reverted", async () => {
   const { csrf } = (await (await page.request.get("/v1/session")).json()) as { csrf: string };
   const post = (path: string, data: object) =>
     page.request.post(`/v1/clusters/self/${path}`, { data, headers: { "Covey-Csrf": csrf } });
-  const press = (name: string | RegExp) => page.getByRole("button", { name, exact: true }).click();
   const [path, text] = ["proxy/web.cfg", "listen web\n  mode http\n  bind :80\n"];
   await expect(
     await post("config-rules", { path, check: "grep -q bind $FILE", onChange: "echo reloaded" }),
@@ -185,20 +186,49 @@ test("a configuration file is checked, compared and reverted", async () => {
   });
   await press("Save");
   await expect(page.locator("del")).toHaveText("bind :81");
-  await page.screenshot({ path: "/dev/shm/files1.png" });
   await press("Overwrite");
   await expect(page.getByRole("button", { name: "Save" })).toBeVisible();
   await press("History");
   await expect(page.locator("ins")).toHaveText("bind :8080");
-  await page.screenshot({ path: "/dev/shm/files2.png" });
   await check(page, "the history of a file");
   await page.setViewportSize(PHONE);
-  await page.screenshot({ path: "/dev/shm/files3.png" });
   await expect.poll(() => page.evaluate(sideways)).toBeLessThanOrEqual(0);
   await page.setViewportSize(WIDE);
   await press(/Revert to version/);
   await press("Edit");
   await expect(content).toHaveValue(/:81/);
+});
+
+
+test("a firewall change is planned, confirmed over a new connection, and counted", async () => {
+  await open("/clusters/self/firewall");
+  const rules = "[OPTIONS]\nenable: 1\n\n[RULES]\nIN REJECT -p tcp -dport 7000 -log info\n";
+  await page.getByLabel("Configuration").fill(`${rules}IN DROP`);
+  await press("Show plan");
+  await expect(page.getByText("You would be locked out")).toBeVisible();
+  await page.getByLabel("Configuration").fill(rules);
+  await press("Show plan");
+  await expect(row(page, "tcp/7000").first()).toContainText("rejected");
+  await press("Apply");
+  await expect(page.getByText("Trial", { exact: true })).toHaveCount(2);
+  const refused = page.waitForResponse((response) => response.status() === 409);
+  await press("Confirm");
+  expect(await (await refused).json()).toMatchObject({ code: "old_connection" });
+  await expect(page.getByRole("table", { name: "Nodes" }).getByText("Active")).toHaveCount(2);
+
+  await expect(page.request.get(`http://${new URL(cluster.url).hostname}:7000`)).rejects.toThrow();
+  await press(cluster.master);
+  await expect(async () => {
+    await press("Refresh");
+    await expect(page.getByRole("table", { name: "Log" })).toContainText(":7000", {
+      timeout: 1000,
+    });
+  }).toPass();
+  await expect(row(page, "RULES, line 5")).toContainText(/Reject[1-9]/);
+  await page.getByLabel("From", { exact: true }).fill("192.0.2.1");
+  await page.getByLabel("To", { exact: true }).fill(`${WORKER}:22`);
+  await press("Test");
+  await expect(page.getByText(`on ${WORKER} by [OPTIONS] policy_in: DROP`)).toBeVisible();
 });
 
 test("no page scrolls sideways on a phone", async () => {

@@ -71,6 +71,7 @@ export const paths = {
   backups: `${self}/backups`,
   certificates: `${self}/certificates`,
   certificatesRotate: `${self}/certificates:rotate`,
+  firewall: `${self}/firewall`,
   images: `${self}/images`,
   image: (id: string) => `${self}/images/${part(id)}`,
   pullImage: `${self}/images:pull`,

@@ -6,6 +6,7 @@ import { Empty } from "~/ui/Empty";
 import { FleetLink } from "./FleetLink";
 
 const FilesPage = lazy(() => import("~/pages/files/FilesPage"));
+const FirewallPage = lazy(() => import("~/pages/firewall/FirewallPage"));
 const InboundsPage = lazy(() => import("~/pages/inbounds/InboundsPage"));
 const InstancesPage = lazy(() => import("~/pages/instances/InstancesPage"));
 const MapPage = lazy(() => import("~/pages/map/MapPage"));
@@ -29,6 +30,7 @@ export function Pages() {
       <Route path="/clusters/self/users" element={<UsersPage />} />
       <Route path="/clusters/self/instances" element={<InstancesPage />} />
       <Route path="/clusters/self/files" element={<FilesPage />} />
+      <Route path="/clusters/self/firewall" element={<FirewallPage />} />
       <Route path="/clusters/self/operations" element={<OperationsPage />} />
       <Route path="/clusters/self/notifications" element={<NotificationsPage />} />
       <Route path="/settings/*" element={<SettingsPage />} />

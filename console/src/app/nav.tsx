@@ -7,6 +7,7 @@ import {
   ListChecks,
   type LucideIcon,
   Settings,
+  Shield,
   Split,
   Users,
   Waypoints,
@@ -29,6 +30,7 @@ export const CLUSTER: readonly NavEntry[] = [
   { to: "/clusters/self/users", label: "Users", icon: Users, count: (c) => c.users },
   { to: "/clusters/self/instances", label: "Instances", icon: Box },
   { to: "/clusters/self/files", label: "Files", icon: FileText },
+  { to: "/clusters/self/firewall", label: "Firewall", icon: Shield },
   { to: "/clusters/self/operations", label: "Operations", icon: ListChecks },
   { to: "/clusters/self/notifications", label: "Notifications", icon: Bell },
 ];

@@ -14,27 +14,29 @@ import java.util.stream.Stream;
 record FirewallBootUnit(String name, Consumer<String[]> runner) {
     private static final Path UNITS = Path.of("/etc/systemd/system");
 
-    private static final String TEMPLATE =
-            """
-            [Unit]
-            Description=Covey firewall
-            DefaultDependencies=no
-            Wants=network-pre.target
-            Before=network-pre.target
-            # The default configuration of nftables.service flushes every table.
-            After=nftables.service
-            RequiresMountsFor="%2$s"
-            ConditionPathExists=%2$s
-            ConditionPathExists=!%3$s
+    private static String text(Path nft, Path rules, Path stopMarker) {
+        return """
+        [Unit]
+        Description=Covey firewall
+        DefaultDependencies=no
+        Wants=network-pre.target
+        Before=network-pre.target
+        # The default configuration of nftables.service flushes every table.
+        After=nftables.service
+        RequiresMountsFor="%2$s"
+        ConditionPathExists=%2$s
+        ConditionPathExists=!%3$s
 
-            [Service]
-            Type=oneshot
-            RemainAfterExit=yes
-            ExecStart="%1$s" -f "%2$s"
+        [Service]
+        Type=oneshot
+        RemainAfterExit=yes
+        ExecStart="%1$s" -f "%2$s"
 
-            [Install]
-            WantedBy=sysinit.target
-            """;
+        [Install]
+        WantedBy=sysinit.target
+        """
+                .formatted(escaped(nft), escaped(rules), escaped(stopMarker));
+    }
 
     static boolean hasSystemd() {
         return Files.isDirectory(Path.of("/run/systemd/system"));
@@ -43,8 +45,7 @@ record FirewallBootUnit(String name, Consumer<String[]> runner) {
     void install(Path nft, Path rules, Path stopMarker) {
         if (hasSystemd() && !Files.exists(UNITS.resolve("sysinit.target.wants").resolve(name))) {
             Path draft = rules.resolveSibling(name);
-            SecretFile.write(
-                    draft, TEMPLATE.formatted(escaped(nft), escaped(rules), escaped(stopMarker)));
+            SecretFile.write(draft, text(nft, rules, stopMarker));
             unconfined("install", "-m", "644", draft.toString(), UNITS.toString());
             unconfined("systemctl", "enable", name);
             SecretFile.delete(draft);

@@ -91,18 +91,11 @@ final class FirewallPacketLog {
         if (rule == null) {
             return;
         }
+        String origin = "[" + rule.getSection() + "] " + rule.getText();
         decode(packet)
-                .ifPresent(
-                        entry ->
-                                entries.add(
-                                        entry.setAtMillis(clusterMillis.getAsLong())
-                                                .setAction(rule.getAction())
-                                                .setRule(
-                                                        "["
-                                                                + rule.getSection()
-                                                                + "] "
-                                                                + rule.getText())
-                                                .build()));
+                .map(entry -> entry.setAtMillis(clusterMillis.getAsLong()))
+                .map(entry -> entry.setAction(rule.getAction()).setRule(origin).build())
+                .ifPresent(entries::add);
         if (entries.size() > MAX_ENTRIES) {
             entries.removeFirst();
         }

@@ -34,6 +34,7 @@ public final class FirewallReconciler implements StepLoop.Step, AutoCloseable {
     private final Clock clock;
     private final LongSupplier clusterMillis;
     private final FirewallPacketLog log;
+    private final ClosingPorts closingPorts = new ClosingPorts();
 
     private FirewallItem attempted = FirewallItem.getDefaultInstance();
     private @Nullable FirewallItem loaded;
@@ -163,7 +164,9 @@ public final class FirewallReconciler implements StepLoop.Step, AutoCloseable {
         if (wanted.equals(loaded)) {
             return;
         }
-        NftablesScript script = host.newScript(host.packets());
+        NftablesScript script =
+                host.newScript(host.packets())
+                        .closing(closingPorts.update(inForce(wanted), clock.nanos()));
         host.load(
                 wanted.hasTrial()
                         ? script.render(

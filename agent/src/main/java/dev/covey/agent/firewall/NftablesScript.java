@@ -88,6 +88,26 @@ final class NftablesScript {
         return "table inet %1$s\ndelete table inet %1$s\n".formatted(table);
     }
 
+    /** Drops new connections that destination NAT forwards from these ports, each for a time. */
+    NftablesScript closing(Map<Integer, Duration> ports) {
+        if (!ports.isEmpty()) {
+            StringJoiner elements = new StringJoiner(", ");
+            ports.forEach(
+                    (port, time) ->
+                            elements.add(port + " timeout " + (time.toSeconds() + 1) + "s"));
+            text.append(
+                    "set closing { type inet_service; flags timeout; elements = { %s }; }\n"
+                            .formatted(elements));
+            chain(
+                    "closing",
+                    """
+                    type filter hook forward priority 9; policy accept;
+                    ct state new ct status dnat meta l4proto tcp ct original proto-dst @closing drop
+                    """);
+        }
+        return this;
+    }
+
     String render(FirewallRuleset confirmed) {
         ruleset("confirmed_", confirmed);
         return finish(false);

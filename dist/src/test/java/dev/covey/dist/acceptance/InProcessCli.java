@@ -30,6 +30,7 @@ final class InProcessCli {
             Pattern.compile(
                     "(status|nodes?|masters?|links|events|join-info|operation|user|route|inbound"
                             + "|token|cert|flavor|image|network|cluster|quorum show|config results"
+                            + "|firewall (confirm|test|rules|log)"
                             + "|instance(?! exec| logs))( (?!-- )[\\w.:,=-]+)*");
 
     private InProcessCli() {}

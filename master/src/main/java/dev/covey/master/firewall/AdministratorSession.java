@@ -69,34 +69,20 @@ record AdministratorSession(
                             tcp(client, server, master.spec().ports().https()),
                             now - ForwardedHeaders.connectionAge(request, resources).toNanos()));
         }
-        ssh.ifPresent(
-                login -> {
-                    var packet =
-                            tcp(
-                                    IpAddress.read("ssh.client", login.client()),
-                                    IpAddress.read("ssh.server", login.server()),
-                                    login.port());
-                    inventory
-                            .nodeAt(packet.destination())
-                            .filter(
-                                    node ->
-                                            !inventory
-                                                    .nodeAt(packet.source())
-                                                    .equals(Optional.of(node)))
-                            .ifPresent(
-                                    node ->
-                                            sessions.add(
-                                                    new AdministratorSession(
-                                                            "SSH",
-                                                            node,
-                                                            packet,
-                                                            now
-                                                                    - Duration.ofMillis(
-                                                                                    login
-                                                                                            .ageMillis())
-                                                                            .toNanos())));
-                });
+        ssh.flatMap(login -> ofSsh(login, inventory, now)).ifPresent(sessions::add);
         return sessions;
+    }
+
+    private static Optional<AdministratorSession> ofSsh(
+            SshSessionRequest login, FirewallInventory inventory, long now) {
+        InetAddress client = IpAddress.read("ssh.client", login.client());
+        InetAddress server = IpAddress.read("ssh.server", login.server());
+        var packet = tcp(client, server, login.port());
+        long openedAt = now - Duration.ofMillis(login.ageMillis()).toNanos();
+        return inventory
+                .nodeAt(server)
+                .filter(node -> !inventory.nodeAt(client).equals(Optional.of(node)))
+                .map(node -> new AdministratorSession("SSH", node, packet, openedAt));
     }
 
     private static FirewallEvaluator.Packet tcp(InetAddress client, InetAddress server, int port) {

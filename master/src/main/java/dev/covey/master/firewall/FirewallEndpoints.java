@@ -1,5 +1,6 @@
 package dev.covey.master.firewall;
 
+import java.time.Instant;
 import dev.covey.master.firewall.AdministratorSession.SshSessionRequest;
 import dev.covey.master.firewall.rules.FirewallCompiler;
 import dev.covey.master.firewall.rules.FirewallConfig;
@@ -63,8 +64,10 @@ public final class FirewallEndpoints {
 
     /** Returns all of the firewall's endpoints. */
     public List<ApiEndpoint> endpoints() {
-        return Stream.concat(
-                        Stream.of(
+        var diagnostics = new FirewallDiagnosticEndpoints(executor, inspector, time);
+return Stream.concat(configuration().stream(), diagnostics.endpoints().stream()).toList(); }
+
+private List<ApiEndpoint> configuration() { return List.of(
                                 ApiEndpoint.live(
                                         PATH,
                                         AccessLevel.VIEWER,
@@ -113,10 +116,7 @@ public final class FirewallEndpoints {
                                                 TAG,
                                                 "Discards the pending change.",
                                                 FirewallView.class),
-                                        this::rollBack)),
-                        new FirewallDiagnosticEndpoints(executor, inspector, time)
-                                .endpoints().stream())
-                .toList();
+                                        this::rollBack));
     }
 
     private ApiResponse show(ApiCall call) {
@@ -223,17 +223,8 @@ public final class FirewallEndpoints {
         FirewallSnapshot snapshot = FirewallSnapshot.read(resources, time.instant());
         StoredFirewall.Version confirmed = snapshot.stored().confirmed();
         FirewallCompiler compiler = snapshot.inForce();
-        Optional<PendingFirewallView> pending =
-                snapshot.stored()
-                        .pendingAt(snapshot.now())
-                        .map(
-                                change ->
-                                        new PendingFirewallView(
-                                                change.version().id(),
-                                                change.version().text(),
-                                                change.version().author(),
-                                                Duration.between(snapshot.now(), change.expiresAt())
-                                                        .toSeconds()));
+Instant now = snapshot.now();
+var pending = snapshot.stored().pendingAt(now).map(each -> PendingFirewallView.of(each, now));
         return ApiResponse.json(
                 new FirewallView(
                         confirmed.id(),
@@ -279,5 +270,9 @@ public final class FirewallEndpoints {
             List<String> warnings) {}
 
     /** A change that is in force but not confirmed. */
-    record PendingFirewallView(String version, String text, String author, long remainingSeconds) {}
+    record PendingFirewallView(String version, String text, String author, long remainingSeconds) {
+static PendingFirewallView of(StoredFirewall.Pending change, Instant now) {
+StoredFirewall.Version next = change.version();
+long seconds = Duration.between(now, change.expiresAt()).toSeconds();
+return new PendingFirewallView(next.id(), next.text(), next.author(), seconds); } }
 }

@@ -13,7 +13,6 @@ import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.FirewallItem;
 import dev.covey.wire.v1.FirewallRuleset;
-import dev.covey.wire.v1.FirewallTrial;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -52,15 +51,13 @@ public record FirewallSnapshot(StoredFirewall stored, FirewallInventory inventor
         try {
             FirewallItem.Builder item =
                     FirewallItem.newBuilder().setConfirmed(rules.apply(stored.confirmed()));
-            stored.pendingAt(now)
-                    .ifPresent(
-                            change ->
-                                    item.setTrial(
-                                            FirewallTrial.newBuilder()
-                                                    .setId(change.version().id())
-                                                    .setExpiresAtMillis(
-                                                            change.expiresAt().toEpochMilli())
-                                                    .setRuleset(rules.apply(change.version()))));
+            StoredFirewall.Pending change = stored.pendingAt(now).orElse(null);
+            if (change != null) {
+                item.getTrialBuilder()
+                        .setId(change.version().id())
+                        .setExpiresAtMillis(change.expiresAt().toEpochMilli())
+                        .setRuleset(rules.apply(change.version()));
+            }
             return item.build();
         } catch (ProblemException e) {
             return FirewallItem.newBuilder().setError(e.problem().message()).build();

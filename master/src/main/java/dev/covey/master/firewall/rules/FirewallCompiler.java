@@ -168,15 +168,10 @@ public final class FirewallCompiler {
                     incoming(
                             section(balancer.cluster()).filter(Section::isEnabled),
                             "Load balancers");
-            balancer.ports().stream()
-                    .sorted()
-                    .forEach(
-                            port ->
-                                    rules.addAll(
-                                            forPort(
-                                                    incoming,
-                                                    new PublishedPort(port, port),
-                                                    FirewallChain.NODE_IN)));
+            for (int port : new TreeSet<>(balancer.ports())) {
+                rules.addAll(
+                        forPort(incoming, new PublishedPort(port, port), FirewallChain.NODE_IN));
+            }
         }
         return rules;
     }
@@ -205,24 +200,18 @@ public final class FirewallCompiler {
         }
         String address = spec.setting().address();
         if (section.isPresent() && !address.isEmpty()) {
-            incoming.forEach(
-                    rule ->
-                            rules.add(
-                                    rule.toBuilder()
-                                            .setChain(FirewallChain.INSTANCE_IN)
-                                            .setInstanceAddress(address)
-                                            .build()));
-            section.get()
-                    .rulesAndPolicy(FirewallChain.NODE_OUT)
-                    .forEach(
-                            rule ->
-                                    rules.add(
-                                            rule.toBuilder()
-                                                    .setChain(FirewallChain.INSTANCE_OUT)
-                                                    .setInstanceAddress(address)
-                                                    .build()));
+            for (FirewallRule rule : incoming) {
+                rules.add(forAddress(rule, address, FirewallChain.INSTANCE_IN));
+            }
+            for (FirewallRule rule : section.get().rulesAndPolicy(FirewallChain.NODE_OUT)) {
+                rules.add(forAddress(rule, address, FirewallChain.INSTANCE_OUT));
+            }
         }
         return rules;
+    }
+
+    private static FirewallRule forAddress(FirewallRule rule, String address, FirewallChain chain) {
+        return rule.toBuilder().setChain(chain).setInstanceAddress(address).build();
     }
 
     private static List<FirewallRule> incoming(Optional<Section> section, String otherwise) {

@@ -11,7 +11,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -83,54 +82,38 @@ public final class FirewallPlanner {
     private static List<Row> rows(Target target, List<Entry> before, List<Entry> after) {
         Outcome rest = new Outcome(clauses(before, 0, 0), clauses(after, 0, 0));
         List<Row> rows = new ArrayList<>();
-        boundaries(Stream.concat(before.stream(), after.stream()).map(Entry::rule).toList())
-                .forEach(
-                        (protocol, starts) -> {
-                            Map<Outcome, List<PortRange>> pieces = new LinkedHashMap<>();
-                            for (int first : starts.headSet(starts.last())) {
-                                pieces.computeIfAbsent(
-                                                new Outcome(
-                                                        clauses(before, protocol, first),
-                                                        clauses(after, protocol, first)),
-                                                _ -> new ArrayList<>())
-                                        .add(
-                                                PortRanges.range(
-                                                        first,
-                                                        Objects.requireNonNull(starts.higher(first))
-                                                                - 1));
-                            }
-                            boolean whole = pieces.size() == 1;
-                            pieces.remove(rest);
-                            pieces.forEach(
-                                    (outcome, ranges) ->
-                                            rows.add(
-                                                    outcome.row(
-                                                            target,
-                                                            IpProtocols.name(protocol)
-                                                                    + (whole
-                                                                            ? ""
-                                                                            : "/"
-                                                                                    + PortRanges
-                                                                                            .format(
-                                                                                                    ranges)))));
-                        });
+        var rules = Stream.concat(before.stream(), after.stream()).map(Entry::rule).toList();
+        for (var boundary : boundaries(rules).entrySet()) {
+            int protocol = boundary.getKey();
+            List<Integer> starts = List.copyOf(boundary.getValue());
+            Map<Outcome, List<PortRange>> pieces = new LinkedHashMap<>();
+            for (int i = 1; i < starts.size(); i++) {
+                int port = starts.get(i - 1);
+                var outcome =
+                        new Outcome(
+                                clauses(before, protocol, port), clauses(after, protocol, port));
+                pieces.computeIfAbsent(outcome, _ -> new ArrayList<>())
+                        .add(PortRanges.range(port, starts.get(i) - 1));
+            }
+            boolean whole = pieces.size() == 1;
+            pieces.remove(rest);
+            for (var piece : pieces.entrySet()) {
+                String ports = whole ? "" : "/" + PortRanges.format(piece.getValue());
+                rows.add(piece.getKey().row(target, IpProtocols.name(protocol) + ports));
+            }
+        }
         rows.add(rest.row(target, rows.isEmpty() ? "all" : "all other"));
         return rows;
     }
 
-    private static Map<Integer, TreeSet<Integer>> boundaries(List<FirewallRule> rules) {
-        Map<Integer, TreeSet<Integer>> byProtocol = new TreeMap<>();
+    /** Returns the ports at which some rule starts or stops matching, ascending, by protocol. */
+    private static Map<Integer, Set<Integer>> boundaries(List<FirewallRule> rules) {
+        Map<Integer, Set<Integer>> byProtocol = new TreeMap<>();
         for (FirewallRule rule : rules) {
+            int end = IpProtocols.hasPorts(rule.getProtocol()) ? PortRanges.MAX_PORT + 1 : 256;
             Set<Integer> starts =
                     byProtocol.computeIfAbsent(
-                            rule.getProtocol(),
-                            protocol ->
-                                    new TreeSet<>(
-                                            List.of(
-                                                    0,
-                                                    IpProtocols.hasPorts(protocol)
-                                                            ? PortRanges.MAX_PORT + 1
-                                                            : 256)));
+                            rule.getProtocol(), _ -> new TreeSet<>(List.of(0, end)));
             rule.getPortsList()
                     .forEach(
                             range -> starts.addAll(List.of(range.getFirst(), range.getLast() + 1)));

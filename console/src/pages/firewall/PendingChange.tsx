@@ -1,0 +1,86 @@
+import { useEffect, useRef, useState } from "react";
+import { call } from "~/api/client";
+import { paths } from "~/api/paths";
+import { asProblem } from "~/api/problem";
+import type { ConfirmFirewallRequest, PendingFirewall } from "~/api/schema";
+import { useWriteReason } from "~/app/useWriteReason";
+import { FormProblem } from "~/forms/FormProblem";
+import { useAction } from "~/forms/useAction";
+import { Button } from "~/ui/Button";
+import { Notice } from "~/ui/Notice";
+import styles from "./Firewall.module.css";
+import { useRefresh } from "./useFirewall";
+
+/** More than the connections that a browser keeps to one server. */
+const MAX_ATTEMPTS = 8;
+
+/** Counts down to the rollback of a change, and confirms or discards it. */
+export function PendingChange({ change, readAt }: { change: PendingFirewall; readAt: number }) {
+  const [now, setNow] = useState(readAt);
+  const frame = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    frame.current?.scrollIntoView({ block: "center" });
+    const timer = setInterval(() => setNow(Date.now()), 1000);
+    return () => clearInterval(timer);
+  }, []);
+  const seconds = Math.max(
+    0,
+    change.remainingSeconds - Math.round(Math.max(0, now - readAt) / 1000),
+  );
+  const reason = useWriteReason();
+  const refresh = useRefresh();
+  const keep = useAction(confirm, refresh);
+  const discard = useAction(rollBack, refresh);
+  const unproven =
+    keep.problem?.code === "unfiltered_connection" || keep.problem?.code === "trial_not_running";
+  const { version } = change;
+  return (
+    <div ref={frame} className={styles["stack"]}>
+      <Notice
+        tone="warn"
+        title={`The change by ${change.author} is rolled back in ${seconds} seconds.`}
+      >
+        Confirming opens a new connection, to prove that you can still reach the console.
+      </Notice>
+      <FormProblem problem={keep.problem ?? discard.problem} />
+      <div className={styles["buttons"]}>
+        <Button
+          look="primary"
+          reason={reason}
+          busy={keep.busy}
+          onClick={() => void keep.run({ version })}
+        >
+          Confirm
+        </Button>
+        <Button reason={reason} busy={discard.busy} onClick={() => void discard.run(undefined)}>
+          Roll back
+        </Button>
+        {unproven ? (
+          <Button look="danger" onClick={() => void keep.run({ version, force: true })}>
+            Confirm anyway
+          </Button>
+        ) : null}
+      </div>
+    </div>
+  );
+}
+
+/** The server closes a connection that is too old, so the next attempt opens a new one. */
+async function confirm(
+  body: ConfirmFirewallRequest,
+  requestId: string,
+  attempt = 1,
+): Promise<unknown> {
+  try {
+    return await call(`${paths.firewall}:confirm`, { method: "POST", body, requestId });
+  } catch (error) {
+    if (asProblem(error).code !== "old_connection" || attempt === MAX_ATTEMPTS) {
+      throw error;
+    }
+    return confirm(body, requestId, attempt + 1);
+  }
+}
+
+function rollBack(_: undefined, requestId: string) {
+  return call(`${paths.firewall}:rollback`, { method: "POST", requestId });
+}

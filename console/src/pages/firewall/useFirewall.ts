@@ -1,0 +1,19 @@
+import { useQuery, useQueryClient } from "@tanstack/react-query";
+import { useCallback } from "react";
+import { call } from "~/api/client";
+import { paths } from "~/api/paths";
+
+/** Reads the firewall, or a path below it. */
+export function useFirewall<T>(below = "") {
+  return useQuery({
+    queryKey: ["firewall", below],
+    queryFn: ({ signal }) => call<T>(paths.firewall + below, { signal }),
+    staleTime: 0,
+  });
+}
+
+/** Returns a function that reads everything on the page again. */
+export function useRefresh(): () => void {
+  const queries = useQueryClient();
+  return useCallback(() => void queries.invalidateQueries({ queryKey: ["firewall"] }), [queries]);
+}
