@@ -199,7 +199,6 @@ test("a configuration file is checked, compared and reverted", async () => {
   await expect(content).toHaveValue(/:81/);
 });
 
-
 test("a firewall change is planned, confirmed over a new connection, and counted", async () => {
   await open("/clusters/self/firewall");
   const rules = "[OPTIONS]\nenable: 1\n\n[RULES]\nIN REJECT -p tcp -dport 7000 -log info\n";

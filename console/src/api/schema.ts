@@ -71,6 +71,19 @@ export interface AdminWithSecret {
   password?: string;
 }
 
+export interface ApplyFirewallRequest {
+  text: string;
+  baseVersion?: string | null;
+  timeoutSeconds?: number | null;
+  force?: boolean | null;
+  ssh?: {
+    client: string;
+    server: string;
+    port: number;
+    ageMillis: number;
+  } | null;
+}
+
 export interface Audit {
   id: string;
   name: string;
@@ -301,6 +314,17 @@ export interface ConfigWriteRequest {
   owner?: null | "root" | "covey";
   group?: null | "root" | "covey";
   modifiedAt?: string | null;
+}
+
+export interface ConfirmFirewallRequest {
+  version?: string | null;
+  force?: boolean | null;
+  ssh?: {
+    client: string;
+    server: string;
+    port: number;
+    ageMillis: number;
+  } | null;
 }
 
 export interface ConfirmOperationRequest {
@@ -655,6 +679,87 @@ export interface EventList {
   items: Event[];
   continue?: string;
   revision: number;
+}
+
+export interface Firewall {
+  version: string;
+  text: string;
+  author: string;
+  enabled: boolean;
+  pending: null | PendingFirewall;
+  warnings: string[];
+}
+
+export interface FirewallAccess {
+  targets: string[];
+  direction: string;
+  ports: string;
+  before: string;
+  after: string;
+  changed: boolean;
+}
+
+export interface FirewallActivity {
+  node: FirewallNode;
+  rules: FirewallCounter[];
+  log: FirewallLogEntry[];
+}
+
+export interface FirewallCounter {
+  rule: FirewallRule;
+  packets: number | null;
+}
+
+export interface FirewallLogEntry {
+  at: string;
+  action: string;
+  protocol: string;
+  source: string;
+  destination: string;
+  rule: string;
+}
+
+export interface FirewallMacro {
+  name: string;
+  services: string[];
+}
+
+export interface FirewallMacros {
+  items: FirewallMacro[];
+}
+
+export interface FirewallNode {
+  name: string;
+  state: "disabled" | "active" | "trial" | "stopped" | "unsupported" | "failed" | "unreachable";
+  message: string;
+}
+
+export interface FirewallNodes {
+  items: FirewallNode[];
+}
+
+export interface FirewallPlan {
+  baseVersion: string;
+  access: FirewallAccess[];
+  blockers: string[];
+  warnings: string[];
+}
+
+export interface FirewallRule {
+  id: string;
+  chain: string;
+  section: string;
+  line: number | null;
+  action: string;
+  text: string;
+}
+
+export interface FirewallVerdict {
+  action: string;
+  source: string;
+  destination: string;
+  node: string | null;
+  rule: null | FirewallRule;
 }
 
 export interface Flavor {
@@ -1186,6 +1291,13 @@ export interface OperationList {
   items: Operation[];
   continue?: string;
   revision: number;
+}
+
+export interface PendingFirewall {
+  version: string;
+  text: string;
+  author: string;
+  remainingSeconds: number;
 }
 
 export interface Problem {

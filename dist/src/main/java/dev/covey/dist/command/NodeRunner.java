@@ -77,7 +77,10 @@ final class NodeRunner {
             }
             node.serve(whenReady, end);
         } catch (ProblemException e) {
-            stopDaemons |= e.problem().code().equals("removed");
+            if (e.problem().code().equals("removed")) {
+                stopDaemons = true;
+                directory.firewall().retire();
+            }
             throw e;
         } finally {
             if (stopDaemons) {

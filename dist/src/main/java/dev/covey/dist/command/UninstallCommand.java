@@ -44,9 +44,7 @@ final class UninstallCommand implements Runnable {
                         node -> {
                             directory.lock().close(); // refuses while a node runs from it
                             NodeRetirement.stopWorkloads(directory, node);
-                            directory.others().forEach(DataDirectory::stopDaemons);
-                            directory.firewall().remove();
-                            directory.others().forEach(other -> other.firewall().remove());
+                            stopWitnesses(directory);
                             connection
                                     .output()
                                     .note(
@@ -60,10 +58,17 @@ final class UninstallCommand implements Runnable {
                         });
         if (directory.isRetired() && !keepData) {
             directory.lock().close();
-            directory.others().forEach(DataDirectory::stopDaemons);
+            stopWitnesses(directory);
             directory.erase();
         }
         connection.output().deleted(directory.root().toString(), removeProgram(home));
+    }
+
+    private static void stopWitnesses(DataDirectory directory) {
+        for (DataDirectory witness : directory.others()) {
+            witness.stopDaemons();
+            witness.firewall().remove();
+        }
     }
 
     /** Removes an installed program; a checkout, or a package's program, is left alone. */

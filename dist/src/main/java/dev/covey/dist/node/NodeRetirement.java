@@ -43,9 +43,16 @@ public final class NodeRetirement {
         return true;
     }
 
-    /** Stops daemons, containers and tunnels. Containers keep their disks. */
+    /**
+     * Stops daemons, containers and tunnels, and removes the firewall. Containers keep their disks.
+     */
     public static void stopWorkloads(DataDirectory directory, NodeFile node) {
         directory.stopDaemons();
+        stopInstances(directory, node);
+        directory.firewall().remove();
+    }
+
+    private static void stopInstances(DataDirectory directory, NodeFile node) {
         if (!Files.exists(directory.agent().resolve("instances"))) {
             return; // no instance was ever assigned to this node
         }

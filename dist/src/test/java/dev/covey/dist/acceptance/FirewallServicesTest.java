@@ -51,9 +51,12 @@ final class FirewallServicesTest {
                     // The join string expires.
                     lab.expect("DROP", STRANGER, lab.one, 8443);
                     inboundsAndSubscriptionsOpenAutomatically(lab);
-                    List.of("cluster delete shop", "instance delete db", "instance delete app").forEach(command -> lab.covey(command + " --yes"));
-until("no instance is left", () -> TestMachines.asked(lab.one, "instances").path("items").isEmpty());
-machines.covey(lab.two, "leave --yes --force");
+                    List.of("cluster delete shop", "instance delete db", "instance delete app")
+                            .forEach(command -> lab.covey(command + " --yes"));
+                    until(
+                            "no instance is left",
+                            () -> TestMachines.asked(lab.one, "instances").path("items").isEmpty());
+                    machines.covey(lab.two, "leave --yes --force");
                     assertThat(FirewallLab.hasTable(lab.two)).isFalse();
                 });
     }

@@ -1,5 +1,6 @@
 package dev.covey.master.deletion;
 
+import dev.covey.master.firewall.StoredFirewall;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
@@ -67,6 +68,10 @@ record ClusterDeletionPlanView(
             effects.add(
                     "Instances (%d) stop. Containers keep their disks on the workers; the backup does not include them."
                             .formatted(instances.size()));
+        }
+        if (StoredFirewall.read(resources.view()).isEnabled()) {
+            effects.add(
+                    "The firewall is removed, so other services on the machines become reachable.");
         }
         effects.add(
                 "Nodes (%d) stop Covey and delete their certificates. The machines keep running, and so do linked clusters."

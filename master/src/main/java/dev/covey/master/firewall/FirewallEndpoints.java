@@ -1,9 +1,7 @@
 package dev.covey.master.firewall;
 
-import java.time.Instant;
 import dev.covey.master.firewall.AdministratorSession.SshSessionRequest;
 import dev.covey.master.firewall.rules.FirewallCompiler;
-import dev.covey.master.firewall.rules.FirewallConfig;
 import dev.covey.master.firewall.rules.FirewallInventory;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
@@ -22,6 +20,7 @@ import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -65,58 +64,56 @@ public final class FirewallEndpoints {
     /** Returns all of the firewall's endpoints. */
     public List<ApiEndpoint> endpoints() {
         var diagnostics = new FirewallDiagnosticEndpoints(executor, inspector, time);
-return Stream.concat(configuration().stream(), diagnostics.endpoints().stream()).toList(); }
+        return Stream.concat(configuration().stream(), diagnostics.endpoints().stream()).toList();
+    }
 
-private List<ApiEndpoint> configuration() { return List.of(
-                                ApiEndpoint.live(
-                                        PATH,
-                                        AccessLevel.VIEWER,
-                                        EndpointDoc.reads(
-                                                TAG,
-                                                "Returns the firewall configuration and any pending"
-                                                        + " change.",
-                                                FirewallView.class),
-                                        this::show),
-                                ApiEndpoint.writes(
-                                        RequestMethod.PUT,
-                                        PATH,
-                                        AccessLevel.ADMIN,
-                                        EndpointDoc.takes(
-                                                TAG,
-                                                "Applies a configuration, which is rolled back"
-                                                        + " unless confirmed.",
-                                                ApplyFirewallRequest.class,
-                                                FirewallView.class),
-                                        this::apply),
-                                ApiEndpoint.queries(
-                                        PATH + ":plan",
-                                        AccessLevel.ADMIN,
-                                        EndpointDoc.takes(
-                                                TAG,
-                                                "Shows what a configuration would open and close.",
-                                                ApplyFirewallRequest.class,
-                                                FirewallProposal.FirewallPlanView.class),
-                                        this::plan),
-                                ApiEndpoint.writes(
-                                        RequestMethod.POST,
-                                        PATH + ":confirm",
-                                        AccessLevel.ADMIN,
-                                        EndpointDoc.takes(
-                                                TAG,
-                                                "Keeps the pending change. After the refusal"
-                                                        + " old_connection, repeat the request.",
-                                                ConfirmFirewallRequest.class,
-                                                FirewallView.class),
-                                        this::confirm),
-                                ApiEndpoint.writes(
-                                        RequestMethod.POST,
-                                        PATH + ":rollback",
-                                        AccessLevel.ADMIN,
-                                        EndpointDoc.reads(
-                                                TAG,
-                                                "Discards the pending change.",
-                                                FirewallView.class),
-                                        this::rollBack));
+    private List<ApiEndpoint> configuration() {
+        return List.of(
+                ApiEndpoint.live(
+                        PATH,
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(
+                                TAG,
+                                "Returns the firewall configuration and any pending" + " change.",
+                                FirewallView.class),
+                        this::show),
+                ApiEndpoint.writes(
+                        RequestMethod.PUT,
+                        PATH,
+                        AccessLevel.ADMIN,
+                        EndpointDoc.takes(
+                                TAG,
+                                "Applies a configuration, which is rolled back"
+                                        + " unless confirmed.",
+                                ApplyFirewallRequest.class,
+                                FirewallView.class),
+                        this::apply),
+                ApiEndpoint.queries(
+                        PATH + ":plan",
+                        AccessLevel.ADMIN,
+                        EndpointDoc.takes(
+                                TAG,
+                                "Shows what a configuration would open and close.",
+                                ApplyFirewallRequest.class,
+                                FirewallProposal.FirewallPlanView.class),
+                        this::plan),
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
+                        PATH + ":confirm",
+                        AccessLevel.ADMIN,
+                        EndpointDoc.takes(
+                                TAG,
+                                "Keeps the pending change. After the refusal"
+                                        + " old_connection, repeat the request.",
+                                ConfirmFirewallRequest.class,
+                                FirewallView.class),
+                        this::confirm),
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
+                        PATH + ":rollback",
+                        AccessLevel.ADMIN,
+                        EndpointDoc.reads(TAG, "Discards the pending change.", FirewallView.class),
+                        this::rollBack));
     }
 
     private ApiResponse show(ApiCall call) {
@@ -223,14 +220,15 @@ private List<ApiEndpoint> configuration() { return List.of(
         FirewallSnapshot snapshot = FirewallSnapshot.read(resources, time.instant());
         StoredFirewall.Version confirmed = snapshot.stored().confirmed();
         FirewallCompiler compiler = snapshot.inForce();
-Instant now = snapshot.now();
-var pending = snapshot.stored().pendingAt(now).map(each -> PendingFirewallView.of(each, now));
+        Instant now = snapshot.now();
+        var pending =
+                snapshot.stored().pendingAt(now).map(each -> PendingFirewallView.of(each, now));
         return ApiResponse.json(
                 new FirewallView(
                         confirmed.id(),
                         confirmed.text(),
                         confirmed.author(),
-                        FirewallConfig.parse(confirmed.text()).isEnabled(),
+                        snapshot.stored().isEnabled(),
                         pending,
                         Stream.concat(compiler.ineffective().stream(), compiler.warnings().stream())
                                 .toList()));
@@ -271,8 +269,10 @@ var pending = snapshot.stored().pendingAt(now).map(each -> PendingFirewallView.o
 
     /** A change that is in force but not confirmed. */
     record PendingFirewallView(String version, String text, String author, long remainingSeconds) {
-static PendingFirewallView of(StoredFirewall.Pending change, Instant now) {
-StoredFirewall.Version next = change.version();
-long seconds = Duration.between(now, change.expiresAt()).toSeconds();
-return new PendingFirewallView(next.id(), next.text(), next.author(), seconds); } }
+        static PendingFirewallView of(StoredFirewall.Pending change, Instant now) {
+            StoredFirewall.Version next = change.version();
+            long seconds = Duration.between(now, change.expiresAt()).toSeconds();
+            return new PendingFirewallView(next.id(), next.text(), next.author(), seconds);
+        }
+    }
 }

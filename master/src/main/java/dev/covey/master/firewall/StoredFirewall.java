@@ -1,5 +1,6 @@
 package dev.covey.master.firewall;
 
+import dev.covey.master.firewall.rules.FirewallConfig;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
@@ -78,5 +79,10 @@ public record StoredFirewall(Version confirmed, Optional<Pending> pending) {
         return new TransactionBuilder(view)
                 .expect(ROW, view.get(ROW).map(StoreRow::modRevision).orElse(0L))
                 .put(ROW, Json.bytes(this));
+    }
+
+    /** Returns whether the confirmed configuration turns the firewall on. */
+    public boolean isEnabled() {
+        return FirewallConfig.parse(confirmed.text()).isEnabled();
     }
 }

@@ -65,6 +65,7 @@ import dev.covey.master.platform.forwarding.MetricsMirror;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.recovery.EpochEndpoint;
 import dev.covey.master.upgrade.NodeUpgradeClient;
 import dev.covey.master.upgrade.UpgradeEndpoints;
@@ -252,10 +253,10 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(mail().endpoints());
             all.addAll(webhook().endpoints());
             all.addAll(address().endpoints());
-            all.addAll(firewall().endpoints());
+            all.addAll(FeatureLevel.LEVEL_2.gate(reader, firewall().endpoints()));
             all.addAll(fleet());
             all.addAll(vpn());
-            all.addAll(configFiles().endpoints());
+            all.addAll(FeatureLevel.LEVEL_2.gate(reader, configFiles().endpoints()));
             all.addAll(instances(clouds));
             all.addAll(accounts());
             all.addAll(
@@ -270,7 +271,7 @@ public final class MasterApi implements AutoCloseable {
             var deletion =
                     new ClusterDeletionEndpoints(
                             executor, ports.trust().seals(), ports.machine().ids());
-            all.addAll(deletion.endpoints());
+            all.addAll(FeatureLevel.LEVEL_2.gate(reader, deletion.endpoints()));
             all.add(OpenApiEndpoint.create());
             return all.stream().map(deletion::guard).toList();
         }

@@ -4,18 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.membership.ObservedNode;
 import dev.covey.master.membership.VersionSkewPolicy;
-import dev.covey.master.platform.api.AccessLevel;
-import dev.covey.master.platform.api.ActiveMasterForwarder;
-import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.api.ApiRouter;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.StoreReader;
-import dev.covey.master.platform.auth.RequestAuthenticator;
-import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.master.platform.http.ProblemResponses;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.server.EmbeddedHttpServer;
-import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.upgrade.UpgradeEndpoints;
 import dev.covey.model.Kind;
@@ -23,11 +12,9 @@ import dev.covey.model.NodeRole;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.UpgradeReport;
@@ -127,48 +114,22 @@ final class UpgradeApiTest {
         runs("a-worker", "1.0.0");
         assertThat(post(":finalize", "{}").text()).contains("nodes_outdated", "a-worker");
         assertThat(VersionSkewPolicy.fault("1.0.0", reader.local())).isEmpty();
-        try (TaskRunner tasks = new TaskRunner("gated");
-                EmbeddedHttpServer server = serveGated(reader, tasks)) {
-            TestApiClient gated = new TestApiClient("http://127.0.0.1:" + server.port());
-            assertThat(gated.get("/new").status()).isEqualTo(204);
-            assertThat(gated.post("/new", "{}").code()).isEqualTo("feature_level");
-            runs("a-worker", "1.1.0");
-            assertThat(post(":finalize", "{}").status()).isEqualTo(204);
-            assertThat(gated.post("/new", "{}").status()).isEqualTo(204);
-        }
+        String self = "/v1/clusters/self";
+        String rule = "{\"path\": \"motd\", \"writers\": \"masters\"}";
+        assertThat(root.get(self + "/firewall").status()).isEqualTo(200);
+        assertThat(
+                        List.of(
+                                root.put(self + "/firewall", "{}"),
+                                root.post(self + "/config-files:write", "{}"),
+                                root.post(self + "/config-rules", rule),
+                                root.delete(self)))
+                .extracting(TestApiClient.Answer::code)
+                .containsOnly("feature_level");
+
+        runs("a-worker", "1.1.0");
+        assertThat(post(":finalize", "{}").status()).isEqualTo(204);
+        assertThat(root.post(self + "/config-rules", rule).status()).isBetween(200, 204);
         assertThat(VersionSkewPolicy.fault("1.0.0", reader.local()).map(Problem::code))
                 .contains("version_too_old");
-    }
-
-    private EmbeddedHttpServer serveGated(StoreReader reader, TaskRunner tasks) {
-        EndpointDoc doc = EndpointDoc.noContent("test", "A new feature.");
-        List<ApiEndpoint> endpoints =
-                FeatureLevel.LEVEL_2.gate(
-                        reader,
-                        List.of(
-                                ApiEndpoint.reads(
-                                        "/new", AccessLevel.PUBLIC, doc, _ -> ApiResponse.empty()),
-                                ApiEndpoint.writes(
-                                        RequestMethod.POST,
-                                        "/new",
-                                        AccessLevel.PUBLIC,
-                                        doc,
-                                        _ -> ApiResponse.empty())));
-        ApiRouter router =
-                new ApiRouter(
-                        endpoints,
-                        new RequestAuthenticator(fixture.time, null),
-                        reader,
-                        new ApiRouter.Delegates(
-                                fixture.store.leadership(),
-                                ActiveMasterForwarder.NONE,
-                                (_, _) -> ProblemResponses.internal(),
-                                _ -> ProblemResponses.internal()),
-                        IdGenerator.secure());
-        return EmbeddedHttpServer.start(
-                new EmbeddedHttpServer.Listen("127.0.0.1", 0, Optional.empty(), HttpLimits.PUBLIC),
-                router,
-                Clock.system(),
-                tasks);
     }
 }
