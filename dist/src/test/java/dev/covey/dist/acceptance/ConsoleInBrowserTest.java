@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.dist.lab.LabHost;
 import dev.covey.dist.lab.NamespaceLab;
 import dev.covey.dist.lab.RunningProcess;
-import dev.covey.dist.lab.ShellRunner;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,9 +59,6 @@ final class ConsoleInBrowserTest {
                                             playwright,
                                             console.resolve("e2e/real/playwright.config.ts")));
             int exit = story.await(STORY);
-            ShellRunner.run(
-                    SOON,
-                    java.util.List.of("cp", "-rT", browser.written("/root") + "", "/tmp/fwshots"));
             System.out.println(story.output());
             assertThat(exit).as(() -> story.output() + "\n" + machines.outputs()).isZero();
         }

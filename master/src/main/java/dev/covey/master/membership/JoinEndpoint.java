@@ -186,7 +186,7 @@ public final class JoinEndpoint {
         if (!stranger) {
             VersionSkewPolicy.fault(wish.version(), context.resources()).ifPresent(faults::add);
             context.resources().list(Type.NODE).stream()
-                    .filter(node -> isDialled(node.spec(), wish))
+                    .filter(node -> isDialled(node.spec(), wish) && hasStarted(node))
                     .forEach(node -> masters.add(master(node)));
         }
         return new JoinCheckView(
@@ -195,10 +195,19 @@ public final class JoinEndpoint {
                 !stranger && awaits(wish, context));
     }
 
-    /** Every node dials the masters; future voters also dial witnesses. */
+    /** Every node dials the masters; future voters also dial witnesses. None dials itself. */
     private static boolean isDialled(NodeSpec node, ParsedJoinRequest wish) {
         boolean votes = wish.join().joiner().roles().stream().anyMatch(NodeRole::mayVote);
-        return node.master() || (votes && node.witness());
+        return (node.master() || (votes && node.witness()))
+                && !node.keyPin().equals(wish.join().joiner().keyPin());
+    }
+
+    /** A node whose join is under way or was interrupted does not listen yet. */
+    private boolean hasStarted(Resource<NodeSpec, NodeStatus> node) {
+        return executor.live().quorum().view().member(node.id()).isPresent()
+                || node.status()
+                        .filter(status -> status.state() != NodeStatus.State.JOINING)
+                        .isPresent();
     }
 
     private static boolean awaits(ParsedJoinRequest wish, CommandContext context) {

@@ -173,6 +173,20 @@ final class JoinTest {
     }
 
     @Test
+    void anInterruptedJoinOfAMasterBlocksNeitherItsRetryNorOtherJoins() {
+        JoinString string = invite("{\"role\":\"master\"}");
+        ObjectNode interrupted = request(string, key, "192.0.2.9", "master");
+        assertThat(nobody.post("/v1/join", Json.text(interrupted)).status()).isEqualTo(200);
+        ObjectNode other = request(invite("{}"), P256Key.generate(), "192.0.2.10", "worker");
+
+        for (ObjectNode body : List.of(interrupted, other)) {
+            JsonNode check = nobody.post("/v1/join:check", Json.text(body)).json();
+            assertThat(check.path("masters").findValuesAsString("address"))
+                    .containsOnly("127.0.0.1");
+        }
+    }
+
+    @Test
     void ofManyMachinesAtOnceAsManyGetInAsTheStringAllows() throws Exception {
         JoinString string = invite("{\"role\":\"worker\",\"uses\":3}");
         List<CompletableFuture<Integer>> answers = new ArrayList<>();
