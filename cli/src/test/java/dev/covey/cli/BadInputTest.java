@@ -82,6 +82,9 @@ final class BadInputTest {
         if (command.words().getFirst().equals("logout")) {
             return; // takes nothing, and would forget whom this machine knows
         }
+        if (command.words().equals(List.of("config", "edit"))) {
+            return; // would start the developer's editor; "config cat" parses the same argument
+        }
         for (ArgSpec place : command.line().getCommandSpec().args()) {
             if (place instanceof OptionSpec option && !tried(command, option.longestName())) {
                 continue;

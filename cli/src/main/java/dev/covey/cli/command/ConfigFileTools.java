@@ -19,6 +19,7 @@ import tools.jackson.databind.JsonNode;
 record ConfigFileTools(ConfigFileClient file, OutputPrinter output) {
     /** Returns false if nothing was changed. If saving fails, the edited copy stays on disk. */
     boolean edit() throws IOException, InterruptedException {
+        String editor = editor();
         JsonNode original = file.readIfExists();
         Path directory = Files.createTempDirectory("covey-edit-");
         Path copy =
@@ -26,10 +27,10 @@ record ConfigFileTools(ConfigFileClient file, OutputPrinter output) {
                         directory.resolve(ConfigPaths.name(ConfigPaths.check(file.path()))),
                         ConfigFileClient.content(original));
         try {
-            String edited = runEditor(copy);
+            String edited = runEditor(editor, copy);
             boolean changed = !edited.equals(original.path("content").asString(""));
             while (changed && !save(edited, original)) {
-                edited = runEditor(copy);
+                edited = runEditor(editor, copy);
             }
             Files.delete(copy);
             // The directory stays if the editor has left a backup in it.
@@ -68,13 +69,22 @@ record ConfigFileTools(ConfigFileClient file, OutputPrinter output) {
         }
     }
 
-    private static String runEditor(Path copy) throws IOException, InterruptedException {
-        String editor =
-                Stream.of("VISUAL", "EDITOR")
-                        .map(name -> System.getenv().getOrDefault(name, ""))
-                        .filter(value -> !value.isBlank())
-                        .findFirst()
-                        .orElse("vi");
+    private static String editor() {
+        return Stream.of("VISUAL", "EDITOR")
+                .map(name -> System.getenv().getOrDefault(name, ""))
+                .filter(value -> !value.isBlank())
+                .findFirst()
+                .or(() -> UserTerminal.find().map(_ -> "vi"))
+                .orElseThrow(
+                        () ->
+                                new CliException(
+                                        ExitCode.USAGE,
+                                        "Expected a terminal or $EDITOR. In a script, use 'covey"
+                                                + " config put'."));
+    }
+
+    private static String runEditor(String editor, Path copy)
+            throws IOException, InterruptedException {
         int exit =
                 new ProcessBuilder("/bin/sh", "-c", editor + " \"$1\"", "sh", copy.toString())
                         .inheritIO()
