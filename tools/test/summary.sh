@@ -16,7 +16,7 @@ job_results() {
 failed_jobs() {
     local job status
     job_results | while read -r job status _; do
-        [ "$status" = 0 ] || read_reports "$results/$job" | grep -q '^failed' ||
+        [ "$status" = 0 ] || read_reports "$results/$job" | grep '^failed' >/dev/null ||
             printf 'failed\t%s: see build/test/%s/log\n' "$job" "$job"
     done
 }

@@ -174,7 +174,7 @@ final class FirewallTest {
                 sed -i 's/^IPT_SYSCTL=.*//; s/_POLICY="DROP"/_POLICY="ACCEPT"/' /etc/default/ufw
                 ufw logging off && ufw deny 7001/tcp && ufw --force enable
                 touch /var/log/auth.log
-                printf '[sshd]\\nenabled=true\\nbackend=polling\\nbanaction=nftables\\nport=7000\\n' \
+                printf '%s\\n' '[sshd]' enabled=1 backend=polling banaction=nftables port=7000 \
                     >/etc/fail2ban/jail.local
                 mkdir -p /run/fail2ban
                 """);

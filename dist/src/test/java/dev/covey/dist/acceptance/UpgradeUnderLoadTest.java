@@ -142,13 +142,8 @@ final class UpgradeUnderLoadTest {
         }
 
         private List<String> daemons() {
-            return cluster.workers.stream()
-                    .map(
-                            worker ->
-                                    worker.run(
-                                            "pgrep -f"
-                                                + " '[/]core/config.json|[h]aproxy.cfg|bin/[c]onmon'"))
-                    .toList();
+            String command = "pgrep -f '[/]core/config.json|[h]aproxy.cfg|bin/[c]onmon'";
+            return cluster.workers.stream().map(worker -> worker.run(command)).toList();
         }
 
         private void verify(RunningProcess traffic) {

@@ -4,6 +4,7 @@ import dev.covey.dist.bootstrap.NodeJoiner;
 import dev.covey.dist.bootstrap.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.lab.FreePorts;
+import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
 import dev.covey.pki.identity.IdentityDirectory;
@@ -35,7 +36,10 @@ record CertifiedPeer(TlsCredentials shown, TrustBundle authorities) {
     static CertifiedPeer joined(Path directory, String joinString) {
         DataDirectory data = new DataDirectory(directory);
         var _ =
-                new NodeJoiner(Clock.system(), "0.1.0", _ -> {})
+                new NodeJoiner(
+                                Clock.system(),
+                                FeatureLevel.latest().minVersion().toString(),
+                                _ -> {})
                         .join(
                                 JoinString.parse(joinString),
                                 data,

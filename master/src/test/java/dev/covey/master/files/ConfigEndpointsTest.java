@@ -85,7 +85,7 @@ final class ConfigEndpointsTest {
                                 fixture.store
                                         .view()
                                         .keys()
-                                        .commitsAfter(before, KeyRange.all(), 10)))
+                                        .commitsAfter(before, KeyRange.all(), Integer.MAX_VALUE)))
                 .map(lost -> lost.what() + " " + lost.name())
                 .containsExactly("created a", "deleted a");
     }
