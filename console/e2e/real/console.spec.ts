@@ -207,7 +207,7 @@ test("a firewall change is planned, confirmed over a new connection, and counted
   await expect(page.getByText("You would be locked out")).toBeVisible();
   await page.getByLabel("Configuration").fill(rules);
   await press("Show plan");
-  await expect(row(page, "tcp/7000").first()).toContainText("rejected");
+  await expect(page.getByRole("row", { name: "tcp/7000" }).first()).toContainText("rejected");
   await press("Apply");
   await expect(page.getByText("Trial", { exact: true })).toHaveCount(2);
   const refused = page.waitForResponse((response) => response.status() === 409);
@@ -223,7 +223,7 @@ test("a firewall change is planned, confirmed over a new connection, and counted
       timeout: 1000,
     });
   }).toPass();
-  await expect(row(page, "RULES, line 5")).toContainText(/Reject[1-9]/);
+  await expect(page.getByRole("row", { name: "RULES, line 5" })).toContainText(/Reject[1-9]/);
   await page.getByLabel("From", { exact: true }).fill("192.0.2.1");
   await page.getByLabel("To", { exact: true }).fill(`${WORKER}:22`);
   await press("Test");

@@ -37,7 +37,8 @@ export default function RevokeUser(props: { item: User; onClose(): void }) {
       onClose={onClose}
     >
       <Notice tone="warn">
-        The current subscription link and its server credentials stop working immediately. You must then give {item.name} the new link.
+        The current subscription link and its server credentials stop working immediately. You must
+        then give {item.name} the new link.
       </Notice>
     </FormDialog>
   );
