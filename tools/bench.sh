@@ -19,7 +19,7 @@ build_plain_etcd() {
 
 # dev_bench [NAME...] [--quick] [-o json]
 dev_bench() {
-    local classes=$root/build/bench/classes package missing=() junit peer
+    local classes=$root/dist/target/test-classes package missing=() peer
     for package in "${bench_packages[@]}"; do
         have dpkg-query && ! has_package "$package" && missing+=("$package")
     done
@@ -30,18 +30,14 @@ dev_bench() {
     ensure_built
     peer=$(cache_dir)/plain-etcd-$("$app/bin/covey-etcd" version)
     [ -x "$peer/benchmark" ] || build_plain_etcd "$peer"
-    # The code that measures lies beside tests, whose fixtures it uses: test hosts say by JUnit what
-    # they miss.
-    junit=$(find ~/.m2/repository/org/{junit,opentest4j,apiguardian} -name '*.jar' | tr '\n' ':')
-    rm -rf "$classes" && mkdir -p "$classes" "$root/build/bench/data"
-    "$jdk/bin/javac" -nowarn -proc:none -d "$classes" -cp "$app/lib/*:$junit" \
-        -sourcepath "$root/dist/src/test/java" \
-        "$root"/dist/src/test/java/dev/covey/bench/*.java || return 1
-    cp -r "$root/dist/src/test/resources/." "$classes"
+    # Benchmarks use the tests' fixtures and are built with them, so every test run compiles them.
+    need_java && run_maven -q "${build_for_tests[@]}" >&2 || return 1
+    mkdir -p "$root/build/bench/data"
     COVEY_XRAY=$(readlink -f "$app/bin/xray") "$jdk/bin/java" -XX:+UseSerialGC -Xmx512m \
         --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
         -Djava.io.tmpdir="$root/build/bench/data" -Dcovey.app="$app" -Dcovey.root="$root" \
         -Dcovey.bench.etcd="$peer" \
-        -Dcovey.bench.classes="$classes" -cp "$classes:$app/lib/*:$junit" \
+        -Dcovey.bench.classes="$classes" \
+        -cp "$classes:$app/lib/*:$(cat "$root/dist/target/test.classpath")" \
         dev.covey.bench.BenchMain "$@"
 }
