@@ -78,7 +78,9 @@ final class LimitedConnector extends ServerConnector {
         SocketChannel channel = socket.getChannel();
         ClientConnection client = new ClientConnection(channel, limits, () -> disconnect(channel));
         clients.put(channel, client);
-        if (!client.admit()) {
+        if (client.admit()) {
+            super.configure(socket); // sets TCP_NODELAY
+        } else {
             disconnect(channel);
         }
     }
