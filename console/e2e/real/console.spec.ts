@@ -201,7 +201,9 @@ test("a configuration file is checked, compared and reverted", async () => {
 
 test("a firewall change is planned, confirmed over a new connection, and counted", async () => {
   await open("/clusters/self/firewall");
-  const rules = "[OPTIONS]\nenable: 1\n\n[RULES]\nIN REJECT -p tcp -dport 7000 -log info\n";
+  const rules =
+    "[OPTIONS]\nenable: 1\n[IPSET management]\n10.77.0.0/24\n" +
+    "[RULES]\nIN REJECT -p tcp -dport 7000 -log info\n";
   await page.getByLabel("Configuration").fill(`${rules}IN DROP`);
   await press("Show plan");
   await expect(page.getByText("You would be locked out")).toBeVisible();
@@ -223,7 +225,7 @@ test("a firewall change is planned, confirmed over a new connection, and counted
       timeout: 1000,
     });
   }).toPass();
-  await expect(page.getByRole("row", { name: "RULES, line 5" })).toContainText(/Reject[1-9]/);
+  await expect(page.getByRole("row", { name: "RULES, line 6" })).toContainText(/Reject[1-9]/);
   await page.getByLabel("From", { exact: true }).fill("192.0.2.1");
   await page.getByLabel("To", { exact: true }).fill(`${WORKER}:22`);
   await press("Test");

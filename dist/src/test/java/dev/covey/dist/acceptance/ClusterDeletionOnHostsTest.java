@@ -7,8 +7,10 @@ import dev.covey.dist.lab.LabHost;
 import dev.covey.dist.lab.RunningProcess;
 import dev.covey.model.json.Json;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -23,6 +25,7 @@ final class ClusterDeletionOnHostsTest {
     @Test
     void aLinkedClusterIsDeletedAndRestoredWithItsWorkerAndDisks() {
         TestMachines.needPodman();
+        Assumptions.assumeTrue(Files.exists(Path.of("/dev/fuse")), "needs /dev/fuse");
         TestMachines.play(
                 machines -> {
                     LabHost console = machines.host("console", 1);
@@ -48,7 +51,7 @@ final class ClusterDeletionOnHostsTest {
                             .contains("console")
                             .doesNotContain("anna");
                     assertThat(machines.covey(master, "cluster delete lab --plan"))
-                            .contains("worker", "door", "anna", "counter");
+                            .contains("worker", "door", "anna", "counter", "firewall");
                     assertThat(machines.tried(master, "cluster delete lab")).contains("--yes");
                     assertThat(
                                     machines.covey(
@@ -116,7 +119,7 @@ final class ClusterDeletionOnHostsTest {
                                 host.name(), machines.value(master, "join-info --role " + role)));
     }
 
-    /** Opens an inbound, and starts an instance that counts its starts on its disk. */
+    /** Adds an inbound, a file, a firewall, and an instance that counts its starts on its disk. */
     private static void startWorkloads(TestMachines machines, LabHost master, LabHost worker) {
         RunningProcess site = machines.startSite(master, 443);
         machines.covey(master, "route create berlin");
@@ -126,6 +129,10 @@ final class ClusterDeletionOnHostsTest {
                         + master.address());
         site.close();
         machines.covey(master, "user create anna");
+        master.run("printf '[OPTIONS]\\nenable: 1\\n' >/root/cluster.fw");
+        machines.covey(master, "config put shared /root/cluster.fw");
+        machines.covey(master, "firewall apply /root/cluster.fw");
+        machines.covey(master, "firewall confirm --force");
         PodmanSetup.image(master, "/root/web.tar");
         machines.covey(master, "image import web /root/web.tar");
         machines.covey(master, "flavor create small --cpu 0.5 --memory 64MiB");
@@ -149,6 +156,8 @@ final class ClusterDeletionOnHostsTest {
                                         .filter("start"::equals)
                                         .count()
                                 == starts);
+        until("the firewall is loaded", () -> FirewallLab.hasTable(worker));
+        until("files are mounted", () -> Files.exists(worker.path("/etc/covey/cluster/shared")));
         until("the inbound is open", () -> worker.run("ss -Hltn").contains(":443 "));
     }
 
@@ -196,6 +205,8 @@ final class ClusterDeletionOnHostsTest {
                             assertThat(host.run("ls /var/lib/covey/pki").strip())
                                     .isEqualTo("node.key");
                             assertThat(host.run("ss -Hltn")).isBlank();
+                            assertThat(FirewallLab.hasTable(host)).isFalse();
+                            assertThat(host.path("/etc/covey/cluster")).doesNotExist();
                             assertThat(host.run("ps -eo args"))
                                     .doesNotContain(
                                             "supervise.sh", "covey.jar", "etcd", "xray", "httpd");

@@ -90,19 +90,20 @@ record AdministratorSession(
                 client, server, IpProtocols.TCP, EPHEMERAL_PORT, port, "");
     }
 
-    /** Explains why the rules would refuse this connection, if they would. */
+    /** Explains why the rules would refuse this connection, now or later, if they would. */
     Optional<String> lockout(FirewallEvaluator rules) {
         return rules.incoming(node, packet)
-                .filter(decision -> !decision.accepts())
-                .map(
-                        decision ->
-                                "You would be locked out: '%s' blocks %s from %s to port %d. %s"
-                                        .formatted(
-                                                decision.rule().getText(),
-                                                protocol,
-                                                packet.source().getHostAddress(),
-                                                packet.port(),
-                                                "Allow your address, for example under [IPSET"
-                                                        + " management]."));
+                .filter(decision -> !decision.accepts() || decision.isForSubscriptions())
+                .map(this::explain);
+    }
+
+    private String explain(FirewallEvaluator.Decision decision) {
+        String cause =
+                decision.accepts()
+                        ? "deleting the last VPN inbound"
+                        : "'" + decision.rule().getText() + "'";
+        return "You would be locked out: %s blocks %s from %s to port %d."
+                        .formatted(cause, protocol, packet.source().getHostAddress(), packet.port())
+                + " Allow your address, for example under [IPSET management].";
     }
 }

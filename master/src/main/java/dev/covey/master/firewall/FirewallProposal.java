@@ -87,6 +87,10 @@ final class FirewallProposal {
         FirewallCompiler current = snapshot.permanent(snapshot.stored().confirmed());
         Map<List<FirewallPlanner.Row>, List<String>> nodesByRows = new LinkedHashMap<>();
         List<String> warnings = new ArrayList<>(compiler.warnings());
+        if (config.isEnabled()
+                && config.addresses().getOrDefault("+management", List.of()).isEmpty()) {
+            warnings.add("[IPSET management] is empty. Check that your rules leave SSH open.");
+        }
         for (var node : FirewallInspector.nodesByName(snapshot.resources())) {
             nodesByRows
                     .computeIfAbsent(

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +99,35 @@ final class FirewallApiTest {
         assertThat(root.post(FIREWALL + ":confirm", Json.text(Map.of("ssh", ssh))).code())
                 .isEqualTo("trial_not_running");
         assertThat(root.get(FIREWALL + "/nodes").text()).contains("failed", "older version");
+    }
+
+    @Test
+    void accessThatDependsOnAnInboundCountsAsALockout() {
+        String inbound =
+                Json.text(
+                        Map.of("name", "in", "node", ApiFixture.NODE, "masquerade", "example.org"));
+        assertThat(root.post("/v1/clusters/self/inbounds", inbound).code()).isEmpty();
+        var session =
+                Map.of(
+                        "client",
+                        "192.0.2.1",
+                        "server",
+                        "203.0.113.7",
+                        "port",
+                        8443,
+                        "ageMillis",
+                        0);
+        UnaryOperator<String> plan =
+                text ->
+                        root.post(
+                                        FIREWALL + ":plan",
+                                        Json.text(Map.of("text", text, "ssh", session)))
+                                .text();
+
+        assertThat(plan.apply(ON)).contains("deleting the last VPN inbound", "leave SSH open");
+        assertThat(plan.apply(ON + "policy_in: ACCEPT")).doesNotContain("locked out");
+        assertThat(plan.apply(ON + "[IPSET management]\n192.0.2.1"))
+                .doesNotContain("locked out", "leave SSH open");
     }
 
     @Test

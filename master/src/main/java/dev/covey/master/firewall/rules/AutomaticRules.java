@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 /** The rules that Covey adds so that the network, the cluster and its services keep working. */
 final class AutomaticRules {
     static final String SECTION = "automatic";
+    static final String SUBSCRIPTIONS = "VPN subscriptions";
 
     /** The section of rules for the network itself, which are the same in every configuration. */
     static final String NETWORK_SECTION = "network";
@@ -94,7 +95,9 @@ final class AutomaticRules {
 
     /** Returns the rules between the administrator's and the policy. */
     List<FirewallRule> services(
-            Resource<NodeSpec, NodeStatus> node, List<JoinStringSpec> openJoins) {
+            Resource<NodeSpec, NodeStatus> node,
+            List<JoinStringSpec> openJoins,
+            boolean dropsByDefault) {
         NodeSpec spec = node.spec();
         List<Integer> https = List.of(spec.ports().https());
         List<FirewallRule.Builder> rules = new ArrayList<>();
@@ -110,8 +113,8 @@ final class AutomaticRules {
         if (!inboundPorts(node.id()).isEmpty()) {
             rules.add(tcp("VPN inbounds", inboundPorts(node.id())));
         }
-        if (!inbounds.isEmpty()) {
-            rules.add(tcp("VPN subscriptions", https));
+        if (dropsByDefault && !inbounds.isEmpty()) {
+            rules.add(tcp(SUBSCRIPTIONS, https));
         }
         // A former master keeps renewing the certificate for its own name.
         if (inventory.resources().needOwnCluster().spec().acme().isPresent()

@@ -155,8 +155,10 @@ public final class FirewallCompiler {
         rules.addAll(blacklist());
         rules.addAll(section.rules());
         rules.addAll(balancerRules(node.id()));
-        rules.addAll(automatic.services(node, openJoins));
-        rules.add(section.policy(FirewallChain.NODE_IN));
+        FirewallRule policy = section.policy(FirewallChain.NODE_IN);
+        rules.addAll(
+                automatic.services(node, openJoins, policy.getAction() != FirewallAction.ACCEPT));
+        rules.add(policy);
         rules.add(section.policy(FirewallChain.NODE_OUT));
         return rules;
     }

@@ -34,6 +34,11 @@ public record FirewallEvaluator(FirewallInventory inventory, FirewallCompiler co
         public boolean accepts() {
             return rule.getAction() == FirewallAction.ACCEPT;
         }
+
+        /** Returns whether the rule is the one that goes away with the last VPN inbound. */
+        public boolean isForSubscriptions() {
+            return rule.getText().equals(AutomaticRules.SUBSCRIPTIONS);
+        }
     }
 
     /**
