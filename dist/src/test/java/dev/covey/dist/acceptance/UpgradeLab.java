@@ -20,6 +20,9 @@ import org.awaitility.Awaitility;
 final class UpgradeLab {
     static final Duration BOUND = Duration.ofMinutes(12);
 
+    /** An edit for hosts with systemd, whose unit hides a checkout under /tmp. */
+    static final String COPY_LIBRARIES = "cp -rL lib copy; rm -r lib; mv copy lib; ";
+
     final ReleaseSigner signer;
     private final TestMachines machines;
     private final List<LabHost> hosts = new ArrayList<>();

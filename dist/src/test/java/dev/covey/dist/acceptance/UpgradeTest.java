@@ -67,9 +67,9 @@ final class UpgradeTest {
     }
 
     private static void singleMaster(TestMachines machines, UpgradeLab lab) {
-        lab.release("1.1.0", "");
-        lab.release("1.1.1", BREAK_SERVER);
-        lab.release("1.2.0", "");
+        lab.release("1.1.0", UpgradeLab.COPY_LIBRARIES);
+        lab.release("1.1.1", UpgradeLab.COPY_LIBRARIES + BREAK_SERVER);
+        lab.release("1.2.0", UpgradeLab.COPY_LIBRARIES);
         lab.signer.run(
                 """
                 for v in 1.1.0 1.1.1 1.2.0; do make_deb covey-$v $(machine) $v; done

@@ -54,7 +54,10 @@ final class UpgradeUnderLoadTest {
                                             .tarball()
                                             .file()));
             // Copies of the daemons make this a package of many chunks.
-            lab.release("1.2.0", "for p in xray covey-etcd; do cp -L bin/$p $p; mv $p bin; done");
+            lab.release(
+                    "1.2.0",
+                    UpgradeLab.COPY_LIBRARIES
+                            + "for p in xray covey-etcd; do cp -L bin/$p $p; mv $p bin; done");
             cluster = new SoakCluster(machines, List.of("one", "two"));
             masters =
                     List.of(cluster.master, machines.host("second", 5), machines.host("third", 6));
