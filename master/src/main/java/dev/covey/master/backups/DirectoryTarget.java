@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -42,6 +43,9 @@ public record DirectoryTarget(Path directory) implements BackupTarget {
     @Override
     public void put(String name, Path file) throws IOException {
         Files.createDirectories(directory, OWNER_DIRECTORY);
+        requireLasting(
+                directory.toRealPath(),
+                Files.readAllLines(Path.of("/proc/self/mountinfo"), StandardCharsets.ISO_8859_1));
         Path partial = directory.resolve("." + name + ".partial");
         try {
             copy(file, partial);
@@ -53,6 +57,23 @@ public record DirectoryTarget(Path directory) implements BackupTarget {
         // A rename is durable only after the directory is synced.
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
+        }
+    }
+
+    /**
+     * Refuses the cluster's own file system, and the private /tmp that systemd gives the service.
+     * The mounts are lines of proc_pid_mountinfo(5).
+     */
+    static void requireLasting(Path directory, List<String> mounts) throws IOException {
+        for (String mount : mounts) {
+            String[] fields = mount.split(" ", -1);
+            boolean endsWithCovey =
+                    fields[3].contains("/systemd-private-") || mount.contains(" - fuse.covey ");
+            if (endsWithCovey && directory.startsWith(fields[4])) {
+                throw new IOException(
+                        "files in %s disappear when Covey stops. Choose another directory"
+                                .formatted(fields[4]));
+            }
         }
     }
 

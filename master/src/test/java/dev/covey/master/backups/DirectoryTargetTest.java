@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -52,5 +53,19 @@ class DirectoryTargetTest {
         assertThat(target.list())
                 .containsExactlyInAnyOrder(
                         new BackupTarget.Stored("first", 5), new BackupTarget.Stored("second", 5));
+    }
+
+    @Test
+    void aDirectoryThatEndsWithCoveyIsRefused() throws IOException {
+        List<String> mounts =
+                List.of(
+                        "1 0 8:1 / / rw - ext4 /dev/sda1 rw",
+                        "2 1 8:1 /tmp/systemd-private-0-covey/tmp /tmp rw - ext4 /dev/sda1 rw",
+                        "3 1 0:9 / /etc/covey/cluster rw master:1 - fuse.covey covey rw");
+        DirectoryTarget.requireLasting(Path.of("/var/backups"), mounts);
+        for (String directory : List.of("/tmp", "/etc/covey/cluster/private")) {
+            assertThatThrownBy(() -> DirectoryTarget.requireLasting(Path.of(directory), mounts))
+                    .hasMessageContaining("disappear when Covey stops");
+        }
     }
 }
