@@ -92,7 +92,7 @@ public final class UpgradeCommands implements Runnable {
         OutputPrinter output = connection.output();
         String target = CellFormatter.text(plan.path("version"));
         if (plan.path("steps").isEmpty()) {
-            output.done(plan, "Nothing to do: the nodes run Covey %s.".formatted(target));
+            output.done(plan, "Nothing to do: no selected node needs Covey %s.".formatted(target));
             return;
         }
         if (!output.isMachineReadable()) {

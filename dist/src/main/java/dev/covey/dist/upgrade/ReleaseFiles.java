@@ -10,9 +10,11 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
 import java.net.URLConnection;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import javax.net.ssl.SSLHandshakeException;
 
 /** Reads untrusted files from a directory or a web server, bounded in size and time. Blocks. */
 record ReleaseFiles(Clock clock) {
@@ -28,7 +30,7 @@ record ReleaseFiles(Clock clock) {
                 "source",
                 "an absolute path, an http(s) URL without login or query, or 'deb URL SUITE"
                         + " COMPONENT'",
-                "something else");
+                source.contains(":") ? "another kind of URL" : source);
         String url = directory ? Path.of(source).toUri().toString() : source;
         return URI.create(url.endsWith("/") ? url : url + "/");
     }
@@ -66,6 +68,10 @@ record ReleaseFiles(Clock clock) {
             }
         } catch (FileNotFoundException e) {
             throw new IOException(file + " does not exist", e);
+        } catch (UnknownHostException e) {
+            throw new IOException("the host name in " + file + " does not resolve", e);
+        } catch (SSLHandshakeException e) {
+            throw new IOException("this machine does not trust the TLS server of " + file, e);
         }
     }
 

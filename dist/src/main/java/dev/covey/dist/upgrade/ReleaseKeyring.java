@@ -26,6 +26,11 @@ record ReleaseKeyring(Path file) {
                     "Expected the keys that sign releases in %s, but it is missing. Put the output of 'gpg --export KEY' there, on every master."
                             .formatted(file));
         }
+        if (Files.readString(file, StandardCharsets.ISO_8859_1).startsWith("-----BEGIN")) {
+            throw UpgradePrograms.refused(
+                    "Expected binary keys in %s. Convert them with 'gpg --dearmor'."
+                            .formatted(file));
+        }
         Path work = Files.createTempDirectory("covey-gpgv");
         try {
             Path text = work.resolve("text");

@@ -159,14 +159,16 @@ record FirewallDiagnosticEndpoints(
         String to = query.parameter("to").orElse("");
         int port = 0;
         if (IpProtocols.hasPorts(protocol)) {
-            FieldChecks.that(to.matches(".+:[0-9]{1,5}"), "to", "HOST:PORT, such as berlin:22", to);
+            FieldChecks.that(
+                    to.matches(".+:[0-9]{1,5}"), "destination", "HOST:PORT, such as berlin:22", to);
             port = Integer.parseInt(to.substring(to.lastIndexOf(':') + 1));
-            FieldChecks.port("to", port);
+            FieldChecks.port("port", port);
             to = to.substring(0, to.lastIndexOf(':'));
         }
-        List<InetAddress> destinations = addresses("to", to.replaceAll("^\\[|]$", ""), inventory);
+        List<InetAddress> destinations =
+                addresses("destination", to.replaceAll("^\\[|]$", ""), inventory);
         InetAddress source =
-                addresses("from", query.parameter("from").orElse(""), inventory).stream()
+                addresses("source", query.parameter("from").orElse(""), inventory).stream()
                         .filter(
                                 address ->
                                         destinations.stream()
@@ -176,9 +178,9 @@ record FirewallDiagnosticEndpoints(
                                 () ->
                                         new ProblemException(
                                                 new Problem.Invalid(
-                                                        "to",
+                                                        "destination",
                                                         "a host with an address of the same IP"
-                                                                + " version as 'from'",
+                                                                + " version as the source",
                                                         "one without")));
         InetAddress destination =
                 destinations.stream()

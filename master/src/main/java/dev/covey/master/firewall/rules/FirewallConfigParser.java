@@ -165,6 +165,7 @@ final class FirewallConfigParser {
         } else if (word.matches(NAME)) {
             FieldChecks.that(addresses.containsKey(word), "alias", "defined under [ALIASES]", word);
         } else {
+            FieldChecks.that(!word.contains("-"), "range", "a network such as 192.0.2.0/28", word);
             CidrBlock.parse("address", word);
         }
         return addresses.getOrDefault(word, List.of(word));
