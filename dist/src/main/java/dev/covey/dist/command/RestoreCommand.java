@@ -14,9 +14,11 @@ import dev.covey.dist.recovery.CopiedDirectory;
 import dev.covey.dist.recovery.FetchedBackup;
 import dev.covey.master.backups.BackupArchive;
 import dev.covey.master.backups.S3Credentials;
+import dev.covey.master.firewall.StoredFirewall;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.NodeRole;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.time.Clock;
 import java.net.URI;
 import java.nio.file.Path;
@@ -87,6 +89,13 @@ final class RestoreCommand implements Runnable {
         output.note(
                 "If a worker does not reconnect, run this on it: covey reconnect "
                         + node.links().getFirst().address());
+        output.note(
+                "If the cluster was deleted, join its workers again with 'covey join' instead.");
+        if (StoredFirewall.read(new KeySpaceView(archive.state())).isEnabled()) {
+            output.note(
+                    "The backup's firewall rules apply to this machine at once. Keep this session"
+                            + " open and try a new login. If it fails, run 'covey firewall stop'.");
+        }
         if (service) {
             output.note(NodeRunner.serve(directory, false));
             ready(directory, node);

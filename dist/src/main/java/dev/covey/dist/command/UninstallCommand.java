@@ -53,15 +53,28 @@ final class UninstallCommand implements Runnable {
                                                     + " %s' on a master removes it there."
                                                             .formatted(node.name()));
                             if (!keepData) {
-                                directory.erase();
+                                erase(directory);
                             }
                         });
         if (directory.isRetired() && !keepData) {
             directory.lock().close();
             stopWitnesses(directory);
-            directory.erase();
+            erase(directory);
         }
         connection.output().deleted(directory.root().toString(), removeProgram(home));
+    }
+
+    private static void erase(DataDirectory directory) {
+        directory
+                .findBackup()
+                .ifPresent(
+                        backup -> {
+                            throw new CliException(
+                                    ExitCode.FAILED,
+                                    "The node is stopped, but its data includes the backup %s. Move your backups elsewhere and try again, or use --keep-data."
+                                            .formatted(backup));
+                        });
+        directory.erase();
     }
 
     private static void stopWitnesses(DataDirectory directory) {

@@ -65,6 +65,22 @@ public final class DataDirectory {
         return root.resolve("agent");
     }
 
+    /** The node's unencrypted copy of the configuration files. */
+    public Path configFiles() {
+        return agent().resolve("files");
+    }
+
+    /** Returns a backup that an administrator keeps inside this directory, if there is one. */
+    public Optional<Path> findBackup() {
+        return io(
+                "look for backups",
+                () -> {
+                    try (Stream<Path> files = Files.walk(root)) {
+                        return files.filter(file -> file.toString().endsWith(".backup")).findAny();
+                    }
+                });
+    }
+
     /** The files of the VPN core. */
     public Path vpnCore() {
         return root.resolve("core");
@@ -196,9 +212,10 @@ public final class DataDirectory {
     }
 
     /**
-     * Deletes the certificates and the masters' keys, and moves the node's state to {@code
-     * archive/}. The images and the node's own key stay in place, so that a restored cluster finds
-     * its images and recognizes its workers. Idempotent; the node must be stopped.
+     * Deletes the certificates, the masters' keys and the configuration files, and moves the node's
+     * state to {@code archive/}. The images and the node's own key stay in place, so that a
+     * restored cluster finds its images and recognizes its workers. Idempotent; the node must be
+     * stopped.
      */
     public void retire() {
         io(
@@ -208,6 +225,7 @@ public final class DataDirectory {
                         files.filter(file -> !file.endsWith("node.key")).forEach(this::erase);
                     }
                     SecretFile.delete(adminPassword());
+                    erase(configFiles());
                     Path archive = Files.createDirectories(root.resolve("archive"), OWNER_ONLY);
                     // node.json goes last: until then, a restarted node repeats the retirement.
                     for (Path path :
@@ -259,7 +277,7 @@ public final class DataDirectory {
             throw new ProblemException(
                     new Problem.Conflict(
                             "data_directory_not_empty",
-                            "%s holds the files of a deleted cluster. Remove the directory, or choose another --data-dir."
+                            "%s holds the files of a deleted cluster. Move the directory aside, or choose another --data-dir."
                                     .formatted(root)));
         }
         boolean empty =

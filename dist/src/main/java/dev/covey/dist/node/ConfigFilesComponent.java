@@ -57,7 +57,7 @@ final class ConfigFilesComponent implements AutoCloseable {
         mounts =
                 root.equals(Path.of(GlobalOptions.DATA_DIR))
                         && SystemService.of(InstallDirectory.find(), root).installed();
-        Path directory = context.directory().agent().resolve("files");
+        Path directory = context.directory().configFiles();
         ConfigMaster master = stack.add(new HttpsConfigMaster(context, links, sessionMaster));
         ConfigReplica replica = new ConfigReplica(directory, master);
         synchronizer = new ConfigSynchronizer(replica, report, context.tasks(), context.clock());

@@ -41,9 +41,16 @@ final class ClusterDeletionOnHostsTest {
                     join(machines, master, worker, "worker");
                     startWorkloads(machines, master, worker);
                     link(machines, console, master);
+                    master.run("mkdir /root/files");
+                    machines.start(master, "mount", "config mount /root/files");
+                    until(
+                            "files are mounted",
+                            () -> Files.exists(master.path("/root/files/shared")));
                     assertThat(machines.tried(master, "cluster delete lab --yes"))
                             .contains("covey backup schedule");
                     scheduleBackups(machines, master);
+                    assertThat(machines.tried(master, "backup save --to /root/files"))
+                            .contains("disappear when Covey stops");
 
                     assertThat(
                                     machines.covey(
@@ -60,9 +67,14 @@ final class ClusterDeletionOnHostsTest {
                                                     + " --cluster lab"))
                             .contains("covey backup restore /root/backups/")
                             .doesNotContain("does not respond");
+                    // The master runs on for some seconds, but the backup would miss this write.
+                    assertThat(master.tried(BOUND, "touch /root/files/late"))
+                            .containsAnyOf("Read-only", "not connected");
+                    master.run("umount /root/files");
                     assertThat(first.await(BOUND)).isZero();
                     assertRetired(machines, master);
                     assertRetired(machines, worker);
+                    assertThat(master.path("/var/lib/covey/archive/agent/files")).doesNotExist();
 
                     JsonNode card = TestMachines.answer(console, "/v1/clusters").at("/items/1");
                     assertThat(card.at("/status/state").asString()).isEqualTo("Archived");
@@ -106,6 +118,10 @@ final class ClusterDeletionOnHostsTest {
                     assertThat(machines.covey(other, confirmation(machines, other, other)))
                             .doesNotContain("does not respond");
                     assertRetired(machines, witness);
+                    one.run("mv /root/backups /var/lib/covey");
+                    assertThat(machines.tried(one, "uninstall --yes"))
+                            .contains("includes the backup");
+                    one.run("mv /var/lib/covey/backups /root");
                     machines.covey(one, "uninstall --yes");
                     assertThat(one.path("/var/lib/covey")).doesNotExist();
                 });

@@ -83,6 +83,8 @@ final class UpgradeUnderLoadTest {
                 step("1.1.0", writer, () -> eachNode("upgrade local --from"));
                 assertThat(lab.refused(cluster.master, "covey upgrade --back"))
                         .contains("covey upgrade local");
+                assertThat(lab.refused(nodes.getLast(), "touch /etc/covey/cluster/early"))
+                        .contains("Read-only");
                 step("1.0.0", writer, () -> eachNode("upgrade local --back"));
                 step("1.1.0", writer, () -> eachNode("upgrade local --from"));
                 lab.runDocumented(cluster.master, "finalize");

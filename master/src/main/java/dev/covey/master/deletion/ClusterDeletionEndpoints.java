@@ -67,13 +67,18 @@ public record ClusterDeletionEndpoints(
                 call -> {
                     if (!call.request().method().safe()
                             && !call.request().target().path().equals("/v1/session")) {
-                        checkWritable(endpoint);
+                        check(endpoint.doc().tag().equals("operations"));
                     }
                     return endpoint.handler().handle(call);
                 });
     }
 
-    private void checkWritable(ApiEndpoint endpoint) {
+    /** Throws once a deletion is confirmed. For changes that {@link #guard} does not see. */
+    public void requireWritable() {
+        check(false);
+    }
+
+    private void check(boolean controlsOperation) {
         Resources resources = executor.reader().local();
         DeletionRecord.committed(resources.view())
                 .ifPresent(
@@ -83,10 +88,7 @@ public record ClusterDeletionEndpoints(
                                     "The cluster is deleted, and its nodes are stopping.");
                         });
         StartClusterDeletion.pending(resources)
-                .filter(
-                        deletion ->
-                                !deletion.spec().awaitsCode()
-                                        && !endpoint.doc().tag().equals("operations"))
+                .filter(deletion -> !deletion.spec().awaitsCode() && !controlsOperation)
                 .ifPresent(
                         deletion -> {
                             throw new ProblemException(

@@ -74,7 +74,7 @@ record ClusterDeletionPlanView(
                     "The firewall is removed, so other services on the machines become reachable.");
         }
         effects.add(
-                "Nodes (%d) stop Covey and delete their certificates. The machines keep running, and so do linked clusters."
+                "Nodes (%d) stop Covey, unmount the configuration files and delete their certificates. The machines keep running, and so do linked clusters."
                         .formatted(nodes.size()));
         return new ClusterDeletionPlanView(removes, effects, refusal(resources, force));
     }

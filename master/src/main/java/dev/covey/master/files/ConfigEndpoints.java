@@ -40,12 +40,20 @@ public final class ConfigEndpoints {
     private final ConfigWriter writer;
     private final ConfigTransferLimiter uploads = new ConfigTransferLimiter(2);
 
-    /** Creates the endpoints. */
+    /**
+     * Creates the endpoints.
+     *
+     * @param writeGuard throws while the cluster accepts no changes to files
+     */
     public ConfigEndpoints(
-            CommandExecutor executor, StoreSealer seals, IdGenerator ids, Clock clock) {
+            CommandExecutor executor,
+            StoreSealer seals,
+            IdGenerator ids,
+            Clock clock,
+            Runnable writeGuard) {
         this.executor = executor;
         this.cipher = new ConfigContentCipher(seals, ids);
-        this.writer = new ConfigWriter(executor, cipher, clock);
+        this.writer = new ConfigWriter(executor, cipher, clock, writeGuard);
     }
 
     /** Returns the endpoints for administrators and for nodes. */

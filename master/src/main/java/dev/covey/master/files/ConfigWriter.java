@@ -34,11 +34,18 @@ final class ConfigWriter {
     private final CommandExecutor executor;
     private final ConfigContentCipher cipher;
     private final Clock clock;
+    private final Runnable guard;
 
-    ConfigWriter(CommandExecutor executor, ConfigContentCipher cipher, Clock clock) {
+    ConfigWriter(
+            CommandExecutor executor, ConfigContentCipher cipher, Clock clock, Runnable guard) {
         this.executor = executor;
         this.cipher = cipher;
         this.clock = clock;
+        this.guard = guard;
+    }
+
+    void requireWritable() {
+        guard.run();
     }
 
     /** Every member holds the store in its heap, so files get a third of the smallest heap. */
@@ -66,6 +73,7 @@ final class ConfigWriter {
         Set<WriteConfigFile.Check> passed = new HashSet<>();
         long started = clock.nanos();
         for (int round = 0; round < MAX_ROUNDS; round++) {
+            requireWritable();
             try {
                 return executor.execute(
                         call,

@@ -106,7 +106,10 @@ final class NodeConfigEndpoints {
         ConfigTree tree = new ConfigTree(read.resources().view());
         request.writePath()
                 .ifPresent(
-                        path -> tree.policy().requireWrite(node.spec(), ConfigPaths.check(path)));
+                        path -> {
+                            writer.requireWritable();
+                            tree.policy().requireWrite(node.spec(), ConfigPaths.check(path));
+                        });
         return ApiResponse.stream(
                 JSON_LINES,
                 out -> {

@@ -256,7 +256,10 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(FeatureLevel.LEVEL_2.gate(reader, firewall().endpoints()));
             all.addAll(fleet());
             all.addAll(vpn());
-            all.addAll(FeatureLevel.LEVEL_2.gate(reader, configFiles().endpoints()));
+            var deletion =
+                    new ClusterDeletionEndpoints(
+                            executor, ports.trust().seals(), ports.machine().ids());
+            all.addAll(FeatureLevel.LEVEL_2.gate(reader, configFiles(deletion).endpoints()));
             all.addAll(instances(clouds));
             all.addAll(accounts());
             all.addAll(
@@ -268,9 +271,6 @@ public final class MasterApi implements AutoCloseable {
                                     () -> formatter.here(reader.local()))
                             .endpoints());
             all.addAll(new EpochEndpoint(ports.self(), reader, live).endpoints());
-            var deletion =
-                    new ClusterDeletionEndpoints(
-                            executor, ports.trust().seals(), ports.machine().ids());
             all.addAll(FeatureLevel.LEVEL_2.gate(reader, deletion.endpoints()));
             all.add(OpenApiEndpoint.create());
             return all.stream().map(deletion::guard).toList();
@@ -288,12 +288,16 @@ public final class MasterApi implements AutoCloseable {
             return new MailEndpoints(executor, seals, sender, machine.time());
         }
 
-        private ConfigEndpoints configFiles() {
+        private ConfigEndpoints configFiles(ClusterDeletionEndpoints deletion) {
             return new ConfigEndpoints(
                     executor,
                     ports.trust().seals(),
                     ports.machine().ids(),
-                    ports.machine().clock());
+                    ports.machine().clock(),
+                    () -> {
+                        FeatureLevel.LEVEL_2.require(reader.local().view());
+                        deletion.requireWritable();
+                    });
         }
 
         private WebhookEndpoints webhook() {
