@@ -73,23 +73,23 @@ run_heat() {
         "orchestration=$heat/v1/%(project_id)s" "compute=$cloud/compute/v2.1" \
         "image=$cloud/image" "network=$cloud/network" "load-balancer=$cloud/lb" "dns=$cloud/dns" ||
         return
-    in_background cloud "$heat_python" "$heat_tools/cloud.py" "${heat_ports[2]}"
+    start_daemon cloud "$heat_python" "$heat_tools/cloud.py" "${heat_ports[2]}"
     run_keystone
-    in_background heat heat-all --config-file "$heat_run/heat.conf"
+    start_daemon heat heat-all --config-file "$heat_run/heat.conf"
     await_answer cloud "$cloud/compute" && await_answer keystone "$keystone/v3" &&
         await_answer heat "$heat/"
 }
 
 run_keystone() {
     # Heat takes a kept connection that uWSGI has closed for a Keystone that is down.
-    in_background keystone env "OS_KEYSTONE_CONFIG_FILES=$heat_run/keystone.conf" uwsgi_python3 \
+    start_daemon keystone env "OS_KEYSTONE_CONFIG_FILES=$heat_run/keystone.conf" uwsgi_python3 \
         --http-socket "127.0.0.1:${heat_ports[0]}" --wsgi-file /usr/bin/keystone-wsgi-public \
         --master --no-orphans --processes 2 --add-header 'Connection: close'
 }
 
-# in_background NAME COMMAND...: in a process group of its own, which can be ended as a whole, and
+# start_daemon NAME COMMAND...: in a process group of its own, which can be ended as a whole, and
 # which an interrupt from the terminal does not reach.
-in_background() {
+start_daemon() {
     local name=$1
     shift
     # A proxy for the world outside does not lead to this machine.

@@ -162,4 +162,15 @@ final class TestJobsTest {
     private BashRunner.Result run(String script) {
         return BashRunner.withTools(root, Map.of("CI", ""), script);
     }
+
+    @Test
+    void theScriptsThatDevSourcesDoNotReplaceEachOthersFunctions() {
+        String names = "grep -rhoE --include='*.sh' '^[a-z_0-9]+[(][)]' \"$0\"/tools";
+        assertThat(
+                        BashRunner.run(Map.of(), "bash", "-c", names, BashRunner.ROOT.toString())
+                                .out()
+                                .lines())
+                .contains("dev_test()")
+                .doesNotHaveDuplicates();
+    }
 }
