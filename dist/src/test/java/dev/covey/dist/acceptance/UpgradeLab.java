@@ -145,7 +145,9 @@ final class UpgradeLab {
     }
 
     private static ShellRunner.Result attempt(LabHost host, String command) {
-        ShellRunner.Result result = host.result(BOUND, "unset COVEY_XRAY; cd /srv; " + command);
+        ShellRunner.Result result =
+                host.result(
+                        BOUND, "unset COVEY_XRAY; PATH=/usr/local/bin:$PATH; cd /srv; " + command);
         if (command.contains("upgrade")) {
             System.out.printf("%s$ %s%n%s", host.name(), command, result.output());
         }
