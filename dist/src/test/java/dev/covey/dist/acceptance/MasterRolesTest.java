@@ -21,7 +21,7 @@ final class MasterRolesTest {
     private static final String DATA = "/var/lib/covey";
 
     /** Not the program that translates an inbound for it and ends. */
-    private static final String CORE = "pgrep -f '[x]ray run -config'";
+    private static final String CORE = "pgrep -f '[/]core/config.json'";
 
     private static final String PROBE = "curl -fsk -m 5 https://127.0.0.1:8443/readyz";
 

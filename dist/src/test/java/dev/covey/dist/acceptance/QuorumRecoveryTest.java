@@ -132,7 +132,8 @@ final class QuorumRecoveryTest {
                             "recover --yes");
             assertThat(machines.exit(three, "quorum recover")).isZero();
             assertThat(epoch()).contains("\"incarnation\":1");
-            assertThat(machines.tried(three, "quorum recover --yes")).contains("Stop that process");
+            assertThat(machines.tried(three, "quorum recover --yes"))
+                    .contains("Stop it and try again");
             assertThat(machines.exit(three, "quorum recover --yes")).isEqualTo(4);
             assertThat(machines.exit(worker, "quorum recover --yes")).isEqualTo(4);
         }
