@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** One running copy of an image: a container on a worker or a server in a cloud. */
-public sealed interface InstanceSpec extends ResourceSpec permits ContainerSpec, CloudServerSpec {
+public sealed interface InstanceSpec extends ResourceSpec
+        permits WorkerInstanceSpec, CloudServerSpec {
 
     /**
      * Constraints on where the scheduler may place an instance.
@@ -92,9 +93,9 @@ public sealed interface InstanceSpec extends ResourceSpec permits ContainerSpec,
     InstanceSpec ownedBy(Owner cluster, PublishedPort port, String address);
 
     /** Returns this instance if it is a container. */
-    default Optional<ContainerSpec> container() {
+    default Optional<WorkerInstanceSpec> onWorker() {
         return switch (this) {
-            case ContainerSpec container -> Optional.of(container);
+            case WorkerInstanceSpec container -> Optional.of(container);
             case CloudServerSpec _ -> Optional.empty();
         };
     }
@@ -109,6 +110,6 @@ public sealed interface InstanceSpec extends ResourceSpec permits ContainerSpec,
      * NUL.
      */
     static boolean isText(String value) {
-        return value.length() <= ContainerSpec.MAX_TEXT_LENGTH && value.indexOf('\0') < 0;
+        return value.length() <= WorkerInstanceSpec.MAX_TEXT_LENGTH && value.indexOf('\0') < 0;
     }
 }

@@ -28,8 +28,8 @@ public record Type<S extends ResourceSpec, T extends ResourceStatus>(
             new Type<>(Kind.FLAVOR, FlavorSpec.class, NoStatus.class);
     public static final Type<InstanceSpec, InstanceStatus> INSTANCE =
             new Type<>(Kind.INSTANCE, InstanceSpec.class, InstanceStatus.class);
-    public static final Type<ContainerSpec, InstanceStatus> CONTAINER =
-            new Type<>(Kind.INSTANCE, ContainerSpec.class, InstanceStatus.class);
+    public static final Type<WorkerInstanceSpec, InstanceStatus> WORKER_INSTANCE =
+            new Type<>(Kind.INSTANCE, WorkerInstanceSpec.class, InstanceStatus.class);
     public static final Type<KeypairSpec, NoStatus> KEYPAIR =
             new Type<>(Kind.KEYPAIR, KeypairSpec.class, NoStatus.class);
     public static final Type<NetworkSpec, NoStatus> NETWORK =

@@ -1,7 +1,6 @@
 package dev.covey.simulation;
 
 import dev.covey.master.dispatch.MasterListBuilder;
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceClass;
@@ -9,6 +8,7 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.ids.SeededIdGenerator;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.Resources;
@@ -158,7 +158,7 @@ public final class ClusterSimulation {
         }
         seed().create(
                         name,
-                        new ContainerSpec(
+                        new WorkerInstanceSpec(
                                 "web",
                                 "small",
                                 true,

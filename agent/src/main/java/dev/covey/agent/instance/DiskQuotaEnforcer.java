@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Stops instances that exceed the disk size of their flavor. Container engines enforce quotas only
  * on some file systems, so this class measures usage periodically. One thread steps it; the other
- * methods are for the thread of the {@link ContainerReconciler}.
+ * methods are for the thread of the {@link InstanceReconciler}.
  */
 public final class DiskQuotaEnforcer implements StepLoop.Step {
 
@@ -24,11 +24,11 @@ public final class DiskQuotaEnforcer implements StepLoop.Step {
     private static final long MEGABYTE = 1_000_000;
 
     private final DesiredState desired;
-    private final ContainerEngine engine;
+    private final InstanceEngine engine;
     private final Map<String, Long> written = new ConcurrentHashMap<>();
 
     /** Creates an enforcer. It measures only while some instance has a disk limit. */
-    public DiskQuotaEnforcer(DesiredState desired, ContainerEngine engine) {
+    public DiskQuotaEnforcer(DesiredState desired, InstanceEngine engine) {
         this.desired = desired;
         this.engine = engine;
     }
@@ -36,12 +36,12 @@ public final class DiskQuotaEnforcer implements StepLoop.Step {
     @Override
     public Duration step(long now) {
         boolean limited =
-                desired.withPrefix(ContainerReconciler.PREFIX).items().values().stream()
+                desired.withPrefix(InstanceReconciler.PREFIX).items().values().stream()
                         .anyMatch(item -> item.getInstance().getDiskBytes() > 0);
         if (limited) {
             try {
                 written.putAll(engine.written());
-            } catch (ContainerException e) {
+            } catch (InstanceException e) {
                 LOG.warn("cannot measure the disk usage of instances: {}", e.getMessage());
             }
         }
@@ -52,12 +52,12 @@ public final class DiskQuotaEnforcer implements StepLoop.Step {
      * Stops an instance if a new measurement exceeds its limit. It is restarted like one that
      * exited, and runs long enough for a user to free space.
      */
-    void enforce(InstanceItem instance) throws ContainerException {
+    void enforce(InstanceItem instance) throws InstanceException {
         Long bytes = written.remove(instance.getId());
         long most = instance.getDiskBytes();
         if (bytes != null && most > 0 && bytes > most) {
             engine.stop(instance.getId());
-            throw new ContainerException(
+            throw new InstanceException(
                     "The instance was stopped because it wrote %d MB and its flavor allows %d MB of disk."
                             .formatted(bytes / MEGABYTE, most / MEGABYTE));
         }

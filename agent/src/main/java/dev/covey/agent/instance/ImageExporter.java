@@ -19,12 +19,12 @@ import java.util.HexFormat;
  *
  * @param directory holds the temporary files
  */
-public record ImageExporter(ContainerOperations operations, Path directory) {
+public record ImageExporter(InstanceOperations operations, Path directory) {
 
     private static final int CHUNK_BYTES = 256 << 10;
 
     /** Receives an exported image. */
-    interface Output extends ContainerOperations.Output {
+    interface Output extends InstanceOperations.Output {
         /** Announces the digest and length of the output that follows. */
         void content(Content content) throws IOException;
     }
@@ -32,20 +32,20 @@ public record ImageExporter(ContainerOperations operations, Path directory) {
     /** Writes an image as {@code docker save} does. */
     @FunctionalInterface
     private interface Source {
-        void write(OutputStream to) throws ContainerException;
+        void write(OutputStream to) throws InstanceException;
     }
 
     /** Sends a snapshot of an instance's disk. */
-    void snapshot(String instance, Output out) throws ContainerException, IOException {
+    void snapshot(String instance, Output out) throws InstanceException, IOException {
         send(to -> operations.save(instance, to), out);
     }
 
     /** Pulls an image from a registry and sends it. */
-    void pull(Pull what, Output out) throws ContainerException, IOException {
+    void pull(Pull what, Output out) throws InstanceException, IOException {
         send(to -> operations.pull(what, to), out);
     }
 
-    private void send(Source image, Output out) throws ContainerException, IOException {
+    private void send(Source image, Output out) throws InstanceException, IOException {
         out.begun();
         Path file = file();
         try {
@@ -63,16 +63,16 @@ public record ImageExporter(ContainerOperations operations, Path directory) {
         }
     }
 
-    private Path file() throws ContainerException {
+    private Path file() throws InstanceException {
         try {
             Files.createDirectories(directory);
             return Files.createTempFile(directory, "image", ".tar");
         } catch (IOException e) {
-            throw new ContainerException("Disk error on this worker: " + e.getMessage(), e);
+            throw new InstanceException("Disk error on this worker: " + e.getMessage(), e);
         }
     }
 
-    private Content saved(Source image, Path file) throws ContainerException {
+    private Content saved(Source image, Path file) throws InstanceException {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             try (OutputStream to = new DigestOutputStream(Files.newOutputStream(file), digest)) {
@@ -83,7 +83,7 @@ public record ImageExporter(ContainerOperations operations, Path directory) {
                     .setLength(Files.size(file))
                     .build();
         } catch (IOException e) {
-            throw new ContainerException("Disk error on this worker: " + e.getMessage(), e);
+            throw new InstanceException("Disk error on this worker: " + e.getMessage(), e);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java platform has SHA-256", e);
         }

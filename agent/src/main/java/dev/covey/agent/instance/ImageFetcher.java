@@ -13,9 +13,9 @@ public interface ImageFetcher {
      * Returns the image file, or empty while it is downloading. Starts the download if necessary.
      *
      * @param bytes the size of the image
-     * @throws ContainerException if the download failed; the next call retries
+     * @throws InstanceException if the download failed; the next call retries
      */
-    Optional<Path> get(String digest, long bytes) throws ContainerException;
+    Optional<Path> get(String digest, long bytes) throws InstanceException;
 
     /** Discards all downloads except the given ones. */
     void keepOnly(Set<String> digests);

@@ -46,8 +46,7 @@ public final class InstanceLoadSampler implements StepLoop.Step {
 
     /** Updates the set of containers to sample. */
     void watch(
-            Map<String, InstanceItem> instances,
-            Map<String, ContainerEngine.Container> containers) {
+            Map<String, InstanceItem> instances, Map<String, InstanceEngine.Container> containers) {
         Map<String, InstanceItem> running = new HashMap<>();
         containers.forEach(
                 (id, container) -> {

@@ -24,7 +24,7 @@ public final class NodeRequestHandler implements NodeRequestListener {
     /** Further requests are rejected, because each takes a thread and an engine connection. */
     private static final int MAX_CONCURRENT = 16;
 
-    private final ContainerOperations operations;
+    private final InstanceOperations operations;
     private final RestartRequests restarts;
     private final ImageExporter images;
     private final Function<InspectFirewall, FirewallReport> firewall;
@@ -33,7 +33,7 @@ public final class NodeRequestHandler implements NodeRequestListener {
 
     /** Creates a handler that runs requests on {@code tasks}. */
     public NodeRequestHandler(
-            ContainerOperations operations,
+            InstanceOperations operations,
             RestartRequests restarts,
             ImageExporter images,
             Function<InspectFirewall, FirewallReport> firewall,
@@ -106,7 +106,7 @@ public final class NodeRequestHandler implements NodeRequestListener {
                 case UPGRADE, TASK_NOT_SET ->
                         reply.failed("The worker runs an older version of Covey.");
             }
-        } catch (ContainerException e) {
+        } catch (InstanceException e) {
             reply.failed(String.valueOf(e.getMessage()));
         }
     }

@@ -10,8 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Hands users' requests to restart an instance over to the {@link ContainerReconciler}.
- * Thread-safe.
+ * Hands users' requests to restart an instance over to the {@link InstanceReconciler}. Thread-safe.
  */
 public final class RestartRequests {
 
@@ -26,22 +25,22 @@ public final class RestartRequests {
     }
 
     /** Requests a restart and returns once it has begun. */
-    void restart(String instance) throws ContainerException {
+    void restart(String instance) throws InstanceException {
         var begun = pending.computeIfAbsent(instance, _ -> new CompletableFuture<>());
         wake.run();
         try {
             String why = begun.get(BEGUN_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
             if (!why.isEmpty()) {
-                throw new ContainerException(why);
+                throw new InstanceException(why);
             }
         } catch (TimeoutException e) {
-            throw new ContainerException(
+            throw new InstanceException(
                     "The worker is busy. Check the instance again in a moment.", e);
         } catch (ExecutionException e) {
-            throw new ContainerException(String.valueOf(e.getMessage()), e);
+            throw new InstanceException(String.valueOf(e.getMessage()), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ContainerException("This worker is shutting down.", e);
+            throw new InstanceException("This worker is shutting down.", e);
         }
     }
 

@@ -45,7 +45,7 @@ final class InstanceLoadSamplerTest {
                         .addPorts(PortItem.newBuilder().setInside(port));
         sampler.watch(
                 Map.of("a", instance.build()),
-                Map.of("a", new ContainerEngine.Container("c0ffee", true, 0)));
+                Map.of("a", new InstanceEngine.Container("c0ffee", true, 0)));
         return sampler;
     }
 

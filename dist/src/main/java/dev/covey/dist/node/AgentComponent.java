@@ -12,11 +12,11 @@ import dev.covey.agent.host.ControlGroups;
 import dev.covey.agent.host.HostMetrics;
 import dev.covey.agent.host.HostMetricsReader;
 import dev.covey.agent.host.LocalAddresses;
-import dev.covey.agent.instance.ContainerOperations;
-import dev.covey.agent.instance.ContainerReconciler;
 import dev.covey.agent.instance.DiskQuotaEnforcer;
 import dev.covey.agent.instance.ImageExporter;
 import dev.covey.agent.instance.InstanceLoadSampler;
+import dev.covey.agent.instance.InstanceOperations;
+import dev.covey.agent.instance.InstanceReconciler;
 import dev.covey.agent.instance.LogArchive;
 import dev.covey.agent.instance.NodeRequestHandler;
 import dev.covey.agent.instance.RestartRequests;
@@ -186,8 +186,7 @@ final class AgentComponent implements AutoCloseable {
         context.images().onSettled(keeping::wake);
     }
 
-    private NodeRequestListener attendant(
-            ContainerOperations operations, RestartRequests restarts) {
+    private NodeRequestListener attendant(InstanceOperations operations, RestartRequests restarts) {
         Path passing = context.directory().agent().resolve("images");
         var instances =
                 new NodeRequestHandler(
@@ -250,7 +249,7 @@ final class AgentComponent implements AutoCloseable {
         return new HostMetricsReader(Path.of("/proc"), context.directory().root());
     }
 
-    private ContainerReconciler keeper(
+    private InstanceReconciler keeper(
             DesiredState desired,
             DockerEngine engine,
             RestartRequests restarts,
@@ -267,9 +266,9 @@ final class AgentComponent implements AutoCloseable {
                         .setTunnelKey(tunnels.key())
                         .build();
         loop("gauge", sampler).start();
-        return new ContainerReconciler(
+        return new InstanceReconciler(
                 desired,
-                new ContainerReconciler.Ports(
+                new InstanceReconciler.Ports(
                         engine,
                         context.images(),
                         () -> capacity,

@@ -1,7 +1,7 @@
 package dev.covey.dist.node;
 
-import dev.covey.agent.instance.ContainerException;
 import dev.covey.agent.instance.ImageFetcher;
+import dev.covey.agent.instance.InstanceException;
 import dev.covey.dist.contact.BlobDownloader;
 import dev.covey.dist.contact.KnownMasters;
 import dev.covey.dist.directory.DataDirectory;
@@ -66,14 +66,14 @@ final class NodeImageStore implements ImageFetcher {
     }
 
     @Override
-    public Optional<Path> get(String digest, long bytes) throws ContainerException {
+    public Optional<Path> get(String digest, long bytes) throws InstanceException {
         Optional<Path> here = blobs.find(digest);
         if (here.isPresent()) {
             return here;
         }
         String failure = failures.remove(digest);
         if (failure != null) {
-            throw new ContainerException("Cannot download its image: " + failure + ".");
+            throw new InstanceException("Cannot download its image: " + failure + ".");
         }
         if (fetching.add(digest)) {
             tasks.execute(() -> fetch(digest, bytes));
@@ -135,7 +135,7 @@ final class NodeImageStore implements ImageFetcher {
                 if (image.whole()) {
                     Optional<Path> _ = get(image.digest(), image.bytes());
                 }
-            } catch (ContainerException e) {
+            } catch (InstanceException e) {
                 LOG.warn("this master has no copy of an image yet: {}", e.getMessage());
             }
         }

@@ -1,6 +1,6 @@
 package dev.covey.dist.node;
 
-import dev.covey.agent.instance.ContainerException;
+import dev.covey.agent.instance.InstanceException;
 import dev.covey.agent.instance.docker.DockerEngine;
 import dev.covey.agent.network.TunnelException;
 import dev.covey.dist.directory.DataDirectory;
@@ -68,7 +68,7 @@ public final class NodeRetirement {
                 stop(engine, instance);
             }
             DriverFactory.tunnels(directory, node, IdGenerator.secure()).reconcile(List.of());
-        } catch (ContainerException | TunnelException | IOException e) {
+        } catch (InstanceException | TunnelException | IOException e) {
             LOG.error("containers or tunnels may still be running: {}", e.getMessage());
         }
     }
@@ -76,7 +76,7 @@ public final class NodeRetirement {
     private static void stop(DockerEngine engine, String instance) {
         try {
             engine.stop(instance);
-        } catch (ContainerException e) {
+        } catch (InstanceException e) {
             LOG.error("container covey-{} is still running: {}", instance, e.getMessage());
         }
     }

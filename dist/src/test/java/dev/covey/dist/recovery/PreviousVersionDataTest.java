@@ -65,10 +65,10 @@ final class PreviousVersionDataTest {
 
     private static void assertInstances(Resources resources) {
         String shop = resources.find(Type.CLUSTER, "shop").id();
-        assertThat(resources.find(Type.CONTAINER, "solo").spec().owner()).isEmpty();
-        assertThat(resources.find(Type.CONTAINER, "shop-1").spec().owner())
+        assertThat(resources.find(Type.WORKER_INSTANCE, "solo").spec().owner()).isEmpty();
+        assertThat(resources.find(Type.WORKER_INSTANCE, "shop-1").spec().owner())
                 .contains(new InstanceSpec.MemberOwner(shop, 1));
-        assertThat(resources.find(Type.CONTAINER, "shop-bastion").spec().owner())
+        assertThat(resources.find(Type.WORKER_INSTANCE, "shop-bastion").spec().owner())
                 .contains(new InstanceSpec.BastionOwner(shop));
         assertThat(resources.find(Type.INSTANCE, "sky-1").spec())
                 .isInstanceOf(CloudServerSpec.class);

@@ -3,7 +3,6 @@ package dev.covey.master.dispatch;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.model.BalancerDrain.Phase;
 import dev.covey.model.ClientPolicy;
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.DomainSpec;
 import dev.covey.model.ElasticSpec.ListenerSpec.Protocol;
 import dev.covey.model.ImageSpec;
@@ -20,6 +19,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.SegmentSpec;
 import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.BalancerItem;
@@ -71,7 +71,7 @@ record AssignmentBuilder(SecretUnsealer unsealer, List<NodeAddress> nodeAddresse
                         resources.get(Type.SEGMENT, key.id()).map(AssignmentBuilder::segment);
                 default ->
                         resources
-                                .get(Type.CONTAINER, key.id())
+                                .get(Type.WORKER_INSTANCE, key.id())
                                 .flatMap(i -> instance(i, resources));
             };
         } catch (ProblemException e) {
@@ -175,7 +175,7 @@ record AssignmentBuilder(SecretUnsealer unsealer, List<NodeAddress> nodeAddresse
     }
 
     private Optional<Placed> instance(
-            Resource<ContainerSpec, InstanceStatus> instance, Resources resources) {
+            Resource<WorkerInstanceSpec, InstanceStatus> instance, Resources resources) {
         return instance.status()
                 .map(InstanceStatus::node)
                 .filter(node -> !node.isEmpty())
@@ -183,7 +183,7 @@ record AssignmentBuilder(SecretUnsealer unsealer, List<NodeAddress> nodeAddresse
     }
 
     /** Always returns an item: a worker would delete an omitted instance, including its disk. */
-    private Item known(Resource<ContainerSpec, InstanceStatus> instance, Resources resources) {
+    private Item known(Resource<WorkerInstanceSpec, InstanceStatus> instance, Resources resources) {
         try {
             return item(instance, resources);
         } catch (ProblemException e) {
@@ -203,8 +203,8 @@ record AssignmentBuilder(SecretUnsealer unsealer, List<NodeAddress> nodeAddresse
     }
 
     /** Neither the image nor the flavor is changed or deleted while there are instances of it. */
-    private Item item(Resource<ContainerSpec, InstanceStatus> instance, Resources resources) {
-        ContainerSpec spec = instance.spec();
+    private Item item(Resource<WorkerInstanceSpec, InstanceStatus> instance, Resources resources) {
+        WorkerInstanceSpec spec = instance.spec();
         ImageSpec image = resources.require(Type.IMAGE, spec.image()).spec();
         var flavor = resources.require(Type.FLAVOR, spec.flavor()).spec();
         InstanceItem.Builder item =
@@ -246,7 +246,7 @@ record AssignmentBuilder(SecretUnsealer unsealer, List<NodeAddress> nodeAddresse
         return Item.newBuilder().setKey(instance.key().toString()).setInstance(item).build();
     }
 
-    private static boolean isMoving(Resource<ContainerSpec, InstanceStatus> instance) {
+    private static boolean isMoving(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
         return instance.status()
                 .filter(status -> status.state() == InstanceStatus.State.MOVING)
                 .isPresent();

@@ -4,7 +4,6 @@ import dev.covey.master.elastic.ElasticController.OwnedResources;
 import dev.covey.master.instances.IpAddressAllocator;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.ElasticSpec.Bastion;
 import dev.covey.model.InstanceClass;
@@ -18,6 +17,7 @@ import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -84,14 +84,14 @@ record BastionPlanner(
                         .orElseGet(
                                 () -> new NodePortAllocator(resources, all.instances()).next(id));
         InstanceSpec instance =
-                new ContainerSpec(
+                new WorkerInstanceSpec(
                         bastion.image(),
                         spec.member().flavor(),
                         true,
                         COMMAND,
                         Map.of(),
                         List.of(),
-                        spec.member().container().orElseThrow().wish(),
+                        spec.member().onWorker().orElseThrow().wish(),
                         InstanceClass.REPLICA,
                         new LaunchSettings(
                                 "", setting.network(), "", setting.keypair(), Optional.empty()));

@@ -8,7 +8,6 @@ import dev.covey.model.ClientPolicy;
 import dev.covey.model.CloudServerSpec;
 import dev.covey.model.CloudSpec;
 import dev.covey.model.ContainerPrivileges;
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.ElasticSpec.ListenerSpec;
 import dev.covey.model.ElasticSpec.Rollout;
@@ -20,6 +19,7 @@ import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.ScalingPolicy;
 import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
@@ -141,8 +141,8 @@ public record ElasticClusterInput(
                 member.setting().privileges().maxProcesses(),
                 spec.vpn().isPresent()
                         ? List.of()
-                        : member.container().map(ContainerSpec::command).orElse(List.of()),
-                member.container().map(container -> container.wish().zone()).orElse(""),
+                        : member.onWorker().map(WorkerInstanceSpec::command).orElse(List.of()),
+                member.onWorker().map(container -> container.wish().zone()).orElse(""),
                 spec.scale().least(),
                 spec.scale().most(),
                 spec.scale().growAbove(),
@@ -303,7 +303,7 @@ public record ElasticClusterInput(
     }
 
     private InstanceSpec onWorkers(Resources resources, ElasticSecrets.SealedSecrets secrets) {
-        return new ContainerSpec(
+        return new WorkerInstanceSpec(
                 ImageChecks.requireComplete(resources, image).id(),
                 resources.find(Type.FLAVOR, flavor).id(),
                 true,

@@ -3,9 +3,9 @@ package dev.covey.master.elastic;
 import dev.covey.master.instances.InstanceAccessInput;
 import dev.covey.master.instances.SealedEnvironment;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.SealedSecret;
+import dev.covey.model.WorkerInstanceSpec;
 import java.util.Map;
 import java.util.Optional;
 
@@ -36,7 +36,7 @@ public record ElasticSecrets(Map<String, Optional<String>> environment, Optional
         return new SealedSecrets(
                 SealedEnvironment.changed(
                         before.flatMap(InstanceSpec::container)
-                                .map(ContainerSpec::environment)
+                                .map(WorkerInstanceSpec::environment)
                                 .orElse(Map.of()),
                         environment,
                         row,

@@ -179,7 +179,7 @@ final class SpreadRebalancer {
         SpreadCounts counts = counts(workers, _ -> true);
         Scheduler scheduler = workers.scheduler();
         ResourceRequirements requirements =
-                workers.need(spec.member().container().orElseThrow()).failedOn(avoided);
+                workers.need(spec.member().onWorker().orElseThrow()).failedOn(avoided);
         List<ElasticMember> ordered =
                 candidates.stream()
                         .filter(m -> workers.isOpen(m.worker()))

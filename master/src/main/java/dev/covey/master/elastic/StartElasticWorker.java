@@ -6,7 +6,6 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.CloudServerSpec;
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.JoinStringSpec;
@@ -16,6 +15,7 @@ import dev.covey.model.NodeRole;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.pki.join.JoinSecret;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -80,7 +80,7 @@ public record StartElasticWorker(String instance, Writer writer, StoreSealer sea
                     switch (old.spec()) {
                         case CloudServerSpec server ->
                                 server.started(seals.seal(row, ElasticWorkerSetup.script(line)));
-                        case ContainerSpec container ->
+                        case WorkerInstanceSpec container ->
                                 container.started(ElasticWorkerSetup.LINE, seals.seal(row, line));
                     };
             builder.create(

@@ -1,6 +1,5 @@
 package dev.covey.master.instances;
 
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.InstanceSpec.Placement;
 import dev.covey.model.InstanceStatus;
@@ -8,6 +7,7 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 
 /**
@@ -25,7 +25,7 @@ final class AffinityValidator {
                         resources,
                         placement.node().isEmpty() ? placement : at(resources, placement));
         if (!placement.together().isEmpty()) {
-            resources.list(Type.CONTAINER).stream()
+            resources.list(Type.WORKER_INSTANCE).stream()
                     .filter(other -> other.spec().wish().together().equals(placement.together()))
                     .forEach(other -> agree(found, other));
         }
@@ -65,7 +65,8 @@ final class AffinityValidator {
                 "", placement.zone(), placement.apart(), placement.together(), node.id());
     }
 
-    private static void agree(Placement placement, Resource<ContainerSpec, InstanceStatus> other) {
+    private static void agree(
+            Placement placement, Resource<WorkerInstanceSpec, InstanceStatus> other) {
         Placement its = other.spec().wish();
         String like = "compatible with instance " + other.name();
         FieldChecks.that(agree(placement.node(), its.node()), "node", like, "another node");

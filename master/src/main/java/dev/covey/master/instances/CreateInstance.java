@@ -4,7 +4,6 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceClass;
@@ -17,6 +16,7 @@ import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
@@ -73,7 +73,7 @@ public record CreateInstance(
         Key key = new Key(Kind.INSTANCE, meta.id());
         LaunchSettings setting = setting(context.resources(), key);
         InstanceSpec spec =
-                new ContainerSpec(
+                new WorkerInstanceSpec(
                         of.id(),
                         size.id(),
                         running,

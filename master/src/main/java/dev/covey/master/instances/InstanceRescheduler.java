@@ -3,7 +3,6 @@ package dev.covey.master.instances;
 import dev.covey.master.instances.scheduler.ResourceRequirements;
 import dev.covey.master.instances.scheduler.SpreadPlacer;
 import dev.covey.master.instances.scheduler.WorkerInventory;
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.InstanceStatus.State;
@@ -11,6 +10,7 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import java.util.Optional;
 
@@ -33,7 +33,7 @@ record InstanceRescheduler(
 
     /** Returns the instance's new status. */
     InstanceStatus computeStatus(
-            Resource<ContainerSpec, InstanceStatus> instance, InstanceStatus before) {
+            Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before) {
         InstanceClass kind = instance.spec().kind();
         String node = before.node();
         if (silence.isLeaseRevoked(node)) {
@@ -80,7 +80,7 @@ record InstanceRescheduler(
 
     /** Moves an instance that otherwise stays put, if its worker could never start it. */
     private Optional<InstanceStatus> afterStartFailure(
-            Resource<ContainerSpec, InstanceStatus> instance, InstanceStatus before) {
+            Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before) {
         String node = before.node();
         if (!instance.spec().running() || !neverStarted(instance.id(), node)) {
             return Optional.empty();
@@ -109,7 +109,7 @@ record InstanceRescheduler(
      * preferred worker.
      */
     private Optional<InstanceStatus> moved(
-            Resource<ContainerSpec, InstanceStatus> instance,
+            Resource<WorkerInstanceSpec, InstanceStatus> instance,
             InstanceStatus before,
             InstanceStatus said) {
         if (said.state() == State.FAILED) {
@@ -119,7 +119,7 @@ record InstanceRescheduler(
                     neverStarted(instance.id(), before.node()),
                     silence.now());
         }
-        ContainerSpec spec = instance.spec();
+        WorkerInstanceSpec spec = instance.spec();
         ResourceRequirements requirements = workers.need(spec).failedOn(failures.of(instance.id()));
         String why = whyNotHere(instance, before.node(), requirements);
         if (why.isEmpty()) {
@@ -145,7 +145,7 @@ record InstanceRescheduler(
 
     /** Returns the reason to move the instance; empty if it can stay. */
     private String whyNotHere(
-            Resource<ContainerSpec, InstanceStatus> instance,
+            Resource<WorkerInstanceSpec, InstanceStatus> instance,
             String node,
             ResourceRequirements requirements) {
         boolean emptied =
@@ -174,7 +174,7 @@ record InstanceRescheduler(
                 .isPresent();
     }
 
-    private InstanceStatus reschedule(ContainerSpec instance, InstanceStatus before) {
+    private InstanceStatus reschedule(WorkerInstanceSpec instance, InstanceStatus before) {
         ResourceRequirements requirements = workers.need(instance);
         return placer.place(instance, requirements)
                 .map(

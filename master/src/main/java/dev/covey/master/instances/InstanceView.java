@@ -4,13 +4,13 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
 import java.util.List;
 
 /**
@@ -38,7 +38,7 @@ public record InstanceView(
     /** Builds the view of a stored resource. */
     public static InstanceView of(Resource<?, ?> resource, InstanceSpec spec, ViewContext context) {
         var placement =
-                spec.container().map(ContainerSpec::wish).orElse(InstanceSpec.Placement.NONE);
+                spec.onWorker().map(WorkerInstanceSpec::wish).orElse(InstanceSpec.Placement.NONE);
         InstanceStatus status =
                 resource.status()
                         .map(InstanceStatus.class::cast)
@@ -49,7 +49,7 @@ public record InstanceView(
                 spec.setting().address(),
                 spec.running(),
                 spec.ports(),
-                spec.container().map(ContainerSpec::kind).orElse(InstanceClass.REPLICA),
+                spec.onWorker().map(WorkerInstanceSpec::kind).orElse(InstanceClass.REPLICA),
                 spec.owner().map(InstanceSpec.Owner::cluster).orElse(""),
                 placement.node(),
                 placement.apart(),

@@ -10,7 +10,6 @@ import dev.covey.master.instances.scheduler.WorkerInventory;
 import dev.covey.master.membership.ObservedNode;
 import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.model.CloudServerSpec;
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.EventSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
@@ -19,6 +18,7 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.ReconcileContext;
@@ -132,7 +132,7 @@ public final class InstancesController implements Controller {
             InstanceStatus status =
                     switch (instance.spec()) {
                         case CloudServerSpec _ -> instanceStatus.computeStatus(instance);
-                        case ContainerSpec container -> {
+                        case WorkerInstanceSpec container -> {
                             var narrowed = instance.narrowedTo(container);
                             yield placed(instance)
                                     .map(before -> rescheduler.computeStatus(narrowed, before))
@@ -179,7 +179,7 @@ public final class InstancesController implements Controller {
     }
 
     private static boolean moves(InstanceSpec instance) {
-        return instance instanceof ContainerSpec container && container.kind().moves();
+        return instance instanceof WorkerInstanceSpec container && container.kind().moves();
     }
 
     private static Optional<InstanceStatus> placed(
@@ -189,7 +189,7 @@ public final class InstancesController implements Controller {
 
     /** Schedules an instance, unless it is still waiting for a join string. */
     private static InstanceStatus place(
-            ContainerSpec instance, WorkerInventory workers, SpreadPlacer placer) {
+            WorkerInstanceSpec instance, WorkerInventory workers, SpreadPlacer placer) {
         return instance.owner().isPresent() && !instance.running()
                 ? new InstanceStatus(State.PENDING, "", "It is waiting for its join string.")
                 : place(instance, workers.need(instance), placer);

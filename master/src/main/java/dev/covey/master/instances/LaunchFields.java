@@ -1,10 +1,10 @@
 package dev.covey.master.instances;
 
 import dev.covey.master.platform.api.ViewContext;
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
 import java.util.List;
 import java.util.function.BiFunction;
 
@@ -44,11 +44,11 @@ public record LaunchFields(
                 setting.userData().isPresent(),
                 setting.privileges().capabilities(),
                 setting.privileges().maxProcesses(),
-                spec.container().map(ContainerSpec::command).orElse(List.of()),
-                spec.container().stream()
+                spec.onWorker().map(WorkerInstanceSpec::command).orElse(List.of()),
+                spec.onWorker().stream()
                         .flatMap(each -> each.environment().keySet().stream())
                         .sorted()
                         .toList(),
-                spec.container().map(each -> each.wish().zone()).orElse(""));
+                spec.onWorker().map(each -> each.wish().zone()).orElse(""));
     }
 }

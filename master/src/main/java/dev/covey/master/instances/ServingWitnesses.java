@@ -2,10 +2,10 @@ package dev.covey.master.instances;
 
 import dev.covey.master.elastic.state.ElasticWorkerSetup;
 import dev.covey.master.elastic.state.ObservedBalancer;
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 
 /**
@@ -15,7 +15,7 @@ import dev.covey.runtime.resource.Resources;
 record ServingWitnesses(Resources resources, WorkerSilenceTracker silence) {
 
     /** Whether a load balancer reaches the instance, or it is a node that sends heartbeats. */
-    boolean confirm(Resource<ContainerSpec, InstanceStatus> instance) {
+    boolean confirm(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
         return instance.spec()
                 .owner()
                 .filter(

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.covey.master.elastic.state.ObservedBalancer;
 import dev.covey.model.ClientPolicy;
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.DnsZone;
 import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.ElasticSpec;
@@ -21,6 +20,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.ScalingPolicy;
 import dev.covey.model.StableAddress;
 import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.ids.SeededIdGenerator;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -129,7 +129,7 @@ class ZoneServerTest {
         node("w2", "10.0.0.5", NodeStatus.State.READY, NodeRole.WORKER);
         ElasticSpec shop =
                 new ElasticSpec(
-                        new ContainerSpec(
+                        new WorkerInstanceSpec(
                                 "i",
                                 "f",
                                 true,

@@ -2,7 +2,6 @@ package dev.covey.master.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceClass;
@@ -11,6 +10,7 @@ import dev.covey.model.InstanceStatus;
 import dev.covey.model.InstanceStatus.State;
 import dev.covey.model.Kind;
 import dev.covey.model.LaunchSettings;
+import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.Heartbeat;
 import java.util.List;
@@ -29,7 +29,7 @@ class DispatchInstanceTest {
                 .create("small", new FlavorSpec(1000, 1L << 30, 0))
                 .create(
                         "db",
-                        new ContainerSpec(
+                        new WorkerInstanceSpec(
                                 "web",
                                 "small",
                                 true,

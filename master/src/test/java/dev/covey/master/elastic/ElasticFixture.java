@@ -10,7 +10,6 @@ import dev.covey.master.membership.ObservedNode;
 import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.model.BalancerDrain.Phase;
 import dev.covey.model.ClientPolicy;
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.ElasticSpec.ListenerSpec;
@@ -28,6 +27,7 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.ScalingPolicy;
 import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowMutation;
@@ -214,7 +214,7 @@ final class ElasticFixture {
     private static ElasticSpec spec(
             int version, int least, int most, String image, Rollout rollout) {
         InstanceSpec member =
-                new ContainerSpec(
+                new WorkerInstanceSpec(
                         image,
                         "small",
                         true,

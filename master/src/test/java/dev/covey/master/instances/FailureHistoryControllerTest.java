@@ -2,13 +2,13 @@ package dev.covey.master.instances;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.control.EngineFixture;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +21,7 @@ final class FailureHistoryControllerTest {
     private void crash(String id) {
         bench.seed.create(
                 id,
-                new ContainerSpec(
+                new WorkerInstanceSpec(
                         "i",
                         "f",
                         true,

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.membership.ObservedNode;
 import dev.covey.master.platform.metrics.NodeLiveness;
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceClass;
@@ -17,6 +16,7 @@ import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -108,7 +108,7 @@ final class InstancesControllerTest {
     private void instance(String id, InstanceClass kind, InstanceSpec.Placement placement) {
         bench.seed.create(
                 id,
-                new ContainerSpec(
+                new WorkerInstanceSpec(
                         "image",
                         "small",
                         true,
@@ -167,7 +167,7 @@ final class InstancesControllerTest {
         for (int i = 0; i < 100; i++) {
             bench.seed.create(
                     "i" + i,
-                    new ContainerSpec(
+                    new WorkerInstanceSpec(
                             "image",
                             "small",
                             true,

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.covey.master.membership.ObservedNode;
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
@@ -16,6 +15,7 @@ import dev.covey.model.SegmentSpec;
 import dev.covey.model.SegmentSpec.Neighbour;
 import dev.covey.model.SegmentSpec.Peer;
 import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowMutation;
@@ -51,7 +51,7 @@ final class NetworkControllerTest {
     private void instance(String id, String node, String address) {
         bench.seed.create(
                 id,
-                new ContainerSpec(
+                new WorkerInstanceSpec(
                         "image",
                         "small",
                         true,

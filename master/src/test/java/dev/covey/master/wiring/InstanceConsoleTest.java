@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.covey.master.instances.InstanceFailure;
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
@@ -12,6 +11,7 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.ResourceMeta;
+import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -34,7 +34,7 @@ final class InstanceConsoleTest {
     @BeforeEach
     void place() {
         InstanceSpec spec =
-                new ContainerSpec(
+                new WorkerInstanceSpec(
                         "i",
                         "f",
                         true,

@@ -1,12 +1,12 @@
 package dev.covey.model.json;
 
 import dev.covey.model.CloudServerSpec;
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.PublishedPort;
 import dev.covey.model.SealedSecret;
+import dev.covey.model.WorkerInstanceSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +41,7 @@ record StoredInstance(
     static StoredInstance of(InstanceSpec spec) {
         Optional<StoredOwner> owner = spec.owner().map(StoredOwner::of);
         return switch (spec) {
-            case ContainerSpec container ->
+            case WorkerInstanceSpec container ->
                     new StoredInstance(
                             spec.image(),
                             spec.flavor(),
@@ -72,7 +72,7 @@ record StoredInstance(
         Optional<InstanceSpec.Owner> ownedBy = owner.map(StoredOwner::toOwner);
         return setting.runsInCloud()
                 ? new CloudServerSpec(image, flavor, running, ports, ownedBy, setting)
-                : new ContainerSpec(
+                : new WorkerInstanceSpec(
                         image,
                         flavor,
                         running,

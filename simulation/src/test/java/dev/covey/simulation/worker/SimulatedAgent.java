@@ -6,9 +6,9 @@ import dev.covey.agent.desired.DesiredStateLog;
 import dev.covey.agent.disk.AppendOnlyLog;
 import dev.covey.agent.host.ControlGroups;
 import dev.covey.agent.host.HostMetrics;
-import dev.covey.agent.instance.ContainerReconciler;
 import dev.covey.agent.instance.DiskQuotaEnforcer;
 import dev.covey.agent.instance.InstanceLoadSampler;
+import dev.covey.agent.instance.InstanceReconciler;
 import dev.covey.agent.instance.RestartRequests;
 import dev.covey.agent.meter.HeartbeatMetrics;
 import dev.covey.agent.meter.TrafficMeter;
@@ -133,10 +133,10 @@ public final class SimulatedAgent {
         }
     }
 
-    private ContainerReconciler keeper(SingletonLeases leases, StatusReporter report) {
-        return new ContainerReconciler(
+    private InstanceReconciler keeper(SingletonLeases leases, StatusReporter report) {
+        return new InstanceReconciler(
                 desired,
-                new ContainerReconciler.Ports(
+                new InstanceReconciler.Ports(
                         body.containers(),
                         body.containers(),
                         () -> SimulatedContainers.CAPACITY,

@@ -1,7 +1,7 @@
 package dev.covey.simulation.worker;
 
-import dev.covey.agent.instance.ContainerEngine;
 import dev.covey.agent.instance.ImageFetcher;
+import dev.covey.agent.instance.InstanceEngine;
 import dev.covey.agent.watchdog.SingletonWatchdog;
 import dev.covey.model.Kind;
 import dev.covey.runtime.time.SingletonTimeouts;
@@ -25,7 +25,7 @@ import java.util.TreeSet;
  * The containers of one machine, which go on whatever becomes of the agent, and a leash that ends
  * singletons as late as it may. For one thread.
  */
-public final class SimulatedContainers implements ContainerEngine, ImageFetcher, SingletonWatchdog {
+public final class SimulatedContainers implements InstanceEngine, ImageFetcher, SingletonWatchdog {
 
     /** What every machine has. */
     public static final Capacity CAPACITY =

@@ -1,6 +1,6 @@
 package dev.covey.agent.instance.docker;
 
-import dev.covey.agent.instance.ContainerException;
+import dev.covey.agent.instance.InstanceException;
 import dev.covey.agent.instance.LogArchive;
 import dev.covey.agent.network.HostsFiles;
 import dev.covey.runtime.task.TaskRunner;
@@ -50,7 +50,7 @@ public final class DockerClientWarmup {
             server.bind(UnixDomainSocketAddress.of(socket));
             tasks.execute(() -> answer(server));
             return engine.containers().size();
-        } catch (IOException | ContainerException e) {
+        } catch (IOException | InstanceException e) {
             LOG.debug("cannot preload the Docker client's classes", e);
             return 0;
         } finally {

@@ -5,7 +5,7 @@ import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.core.DefaultDockerClientConfig;
 import com.github.dockerjava.core.DockerClientImpl;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
-import dev.covey.agent.instance.ContainerException;
+import dev.covey.agent.instance.InstanceException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ final class DockerConnection implements AutoCloseable {
     synchronized Path socket() throws IOException {
         try {
             return Path.of(socket.get().getPath());
-        } catch (ContainerException e) {
+        } catch (InstanceException e) {
             throw new IOException(e.getMessage(), e);
         }
     }
@@ -54,7 +54,7 @@ final class DockerConnection implements AutoCloseable {
      *
      * @param what for the error message, such as {@code to start the container}
      */
-    <T extends @Nullable Object> T call(String what, ApiCall<T> call) throws ContainerException {
+    <T extends @Nullable Object> T call(String what, ApiCall<T> call) throws InstanceException {
         try {
             return call.run(client());
         } catch (DockerException e) {
@@ -64,8 +64,8 @@ final class DockerConnection implements AutoCloseable {
         }
     }
 
-    private static ContainerException failed(String what, String why, Exception cause) {
-        return new ContainerException("Failed %s: %s.".formatted(what, why), cause);
+    private static InstanceException failed(String what, String why, Exception cause) {
+        return new InstanceException("Failed %s: %s.".formatted(what, why), cause);
     }
 
     private synchronized DockerClient client() throws IOException {
@@ -91,7 +91,7 @@ final class DockerConnection implements AutoCloseable {
             client = known;
             at = now;
             return known;
-        } catch (ContainerException e) {
+        } catch (InstanceException e) {
             throw new IOException(e.getMessage(), e);
         }
     }

@@ -14,9 +14,9 @@ import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Image;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
-import dev.covey.agent.instance.ContainerEngine;
-import dev.covey.agent.instance.ContainerException;
-import dev.covey.agent.instance.ContainerOperations;
+import dev.covey.agent.instance.InstanceEngine;
+import dev.covey.agent.instance.InstanceException;
+import dev.covey.agent.instance.InstanceOperations;
 import dev.covey.agent.instance.LogArchive;
 import dev.covey.agent.network.HostPrograms;
 import dev.covey.agent.network.HostsFiles;
@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * Runs instances on Podman or Docker through the Docker Engine API, version 1.41 or later. It
  * labels containers with the node's id and leaves all others on the machine alone.
  */
-public final class DockerEngine implements ContainerEngine, AutoCloseable {
+public final class DockerEngine implements InstanceEngine, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DockerEngine.class);
 
@@ -96,12 +96,12 @@ public final class DockerEngine implements ContainerEngine, AutoCloseable {
     /**
      * Returns the log, command and image operations for these containers, which use {@code tasks}.
      */
-    public ContainerOperations operations(TaskRunner tasks) {
+    public InstanceOperations operations(TaskRunner tasks) {
         return new DockerOperations(access, logs, tasks);
     }
 
     @Override
-    public Map<String, Container> containers() throws ContainerException {
+    public Map<String, Container> containers() throws InstanceException {
         return access.call(
                 "to list containers",
                 docker -> {
@@ -124,7 +124,7 @@ public final class DockerEngine implements ContainerEngine, AutoCloseable {
     }
 
     @Override
-    public Map<String, Long> written() throws ContainerException {
+    public Map<String, Long> written() throws InstanceException {
         return access.call(
                 "to measure the disk usage of containers",
                 docker -> {
@@ -154,7 +154,7 @@ public final class DockerEngine implements ContainerEngine, AutoCloseable {
     }
 
     @Override
-    public boolean hasImage(String digest) throws ContainerException {
+    public boolean hasImage(String digest) throws InstanceException {
         return access.call(
                 "to look up an image",
                 docker -> {
@@ -172,7 +172,7 @@ public final class DockerEngine implements ContainerEngine, AutoCloseable {
     }
 
     @Override
-    public void load(String digest, String layout, Path content) throws ContainerException {
+    public void load(String digest, String layout, Path content) throws InstanceException {
         access.call(
                 "to import the image",
                 docker -> {
@@ -196,7 +196,7 @@ public final class DockerEngine implements ContainerEngine, AutoCloseable {
     }
 
     @Override
-    public void create(InstanceItem instance) throws ContainerException {
+    public void create(InstanceItem instance) throws InstanceException {
         Ports bindings = new Ports();
         instance.getPortsList()
                 .forEach(
@@ -268,7 +268,7 @@ public final class DockerEngine implements ContainerEngine, AutoCloseable {
     }
 
     @Override
-    public void start(String instance) throws ContainerException {
+    public void start(String instance) throws InstanceException {
         access.call(
                 "to start the container",
                 docker -> {
@@ -284,7 +284,7 @@ public final class DockerEngine implements ContainerEngine, AutoCloseable {
     }
 
     @Override
-    public void stop(String instance) throws ContainerException {
+    public void stop(String instance) throws InstanceException {
         access.call(
                 "to stop the container",
                 docker -> {
@@ -300,7 +300,7 @@ public final class DockerEngine implements ContainerEngine, AutoCloseable {
     }
 
     @Override
-    public void remove(String instance) throws ContainerException {
+    public void remove(String instance) throws InstanceException {
         access.call(
                 "to delete the container",
                 docker -> {
@@ -319,7 +319,7 @@ public final class DockerEngine implements ContainerEngine, AutoCloseable {
     }
 
     @Override
-    public void keepImages(Set<String> digests) throws ContainerException {
+    public void keepImages(Set<String> digests) throws InstanceException {
         access.call(
                 "to delete images",
                 docker -> {

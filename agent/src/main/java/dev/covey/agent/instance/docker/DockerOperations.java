@@ -8,8 +8,8 @@ import com.github.dockerjava.api.model.AuthConfig;
 import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.PullResponseItem;
 import com.github.dockerjava.api.model.StreamType;
-import dev.covey.agent.instance.ContainerException;
-import dev.covey.agent.instance.ContainerOperations;
+import dev.covey.agent.instance.InstanceException;
+import dev.covey.agent.instance.InstanceOperations;
 import dev.covey.agent.instance.LogArchive;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.Pull;
@@ -26,13 +26,13 @@ import java.util.concurrent.TimeUnit;
 
 /** Reads logs, runs commands and exports images through the Docker Engine API. */
 record DockerOperations(DockerConnection access, LogArchive logs, TaskRunner tasks)
-        implements ContainerOperations {
+        implements InstanceOperations {
 
     private static final long POLL_MILLIS = 500;
     private static final int CHUNK_BYTES = 16 << 10;
 
     @Override
-    public void readLog(String instance, ReadLog what, Output out) throws ContainerException {
+    public void readLog(String instance, ReadLog what, Output out) throws InstanceException {
         access.call(
                 "to read the instance's log",
                 docker -> {
@@ -71,7 +71,7 @@ record DockerOperations(DockerConnection access, LogArchive logs, TaskRunner tas
 
     @Override
     public int run(String instance, RunCommand what, Input in, Output out)
-            throws ContainerException {
+            throws InstanceException {
         return access.call(
                 "to run a command in the instance",
                 docker -> {
@@ -95,7 +95,7 @@ record DockerOperations(DockerConnection access, LogArchive logs, TaskRunner tas
     }
 
     @Override
-    public void save(String instance, OutputStream to) throws ContainerException {
+    public void save(String instance, OutputStream to) throws InstanceException {
         access.call(
                 "to take a snapshot of the instance",
                 docker -> {
@@ -113,7 +113,7 @@ record DockerOperations(DockerConnection access, LogArchive logs, TaskRunner tas
     }
 
     @Override
-    public void pull(Pull what, OutputStream to) throws ContainerException {
+    public void pull(Pull what, OutputStream to) throws InstanceException {
         String reference = what.getReference();
         access.call(
                 "to pull " + reference,

@@ -1,6 +1,6 @@
 package dev.covey.agent.instance.docker;
 
-import dev.covey.agent.instance.ContainerException;
+import dev.covey.agent.instance.InstanceException;
 import dev.covey.runtime.process.DetachedCommand;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
@@ -70,7 +70,7 @@ final class EngineSocket {
     }
 
     /** Returns the socket, starting Podman's service if necessary. */
-    URI get() throws ContainerException {
+    URI get() throws InstanceException {
         Optional<URI> found = found();
         return found.isPresent() ? found.get() : started();
     }
@@ -93,14 +93,14 @@ final class EngineSocket {
                 .findFirst();
     }
 
-    private URI started() throws ContainerException {
+    private URI started() throws InstanceException {
         if (isListening()) {
             return uri(own);
         }
         Path program =
                 podman().orElseThrow(
                                 () ->
-                                        new ContainerException(
+                                        new InstanceException(
                                                 "This worker has neither Podman nor Docker. Install"
                                                         + " the podman package."));
         try {
@@ -119,15 +119,14 @@ final class EngineSocket {
                 boolean failed = !running.isAlive() && running.exitValue() != 0;
                 if (failed || clock.since(since).compareTo(STARTED_WITHIN) > 0) {
                     running.destroy();
-                    throw new ContainerException(
+                    throw new InstanceException(
                             "The Podman service failed to start. See " + log + " and the journal.");
                 }
                 TaskRunner.pause(POLL_INTERVAL);
             }
             return uri(own);
         } catch (IOException e) {
-            throw new ContainerException(
-                    "The Podman service failed to start: " + e.getMessage(), e);
+            throw new InstanceException("The Podman service failed to start: " + e.getMessage(), e);
         }
     }
 

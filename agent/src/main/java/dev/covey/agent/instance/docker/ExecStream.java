@@ -1,6 +1,6 @@
 package dev.covey.agent.instance.docker;
 
-import dev.covey.agent.instance.ContainerOperations;
+import dev.covey.agent.instance.InstanceOperations;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -75,7 +75,7 @@ final class ExecStream implements AutoCloseable {
     }
 
     /** Copies the command's output until it ends. */
-    void copyOutput(ContainerOperations.Output out) throws IOException {
+    void copyOutput(InstanceOperations.Output out) throws IOException {
         byte[] piece = new byte[CHUNK_BYTES];
         if (terminal) {
             for (int n = response.read(piece); n >= 0; n = response.read(piece)) {

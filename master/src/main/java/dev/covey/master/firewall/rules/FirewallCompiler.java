@@ -1,7 +1,6 @@
 package dev.covey.master.firewall.rules;
 
 import dev.covey.master.firewall.rules.FirewallConfig.Section;
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.JoinStringSpec;
@@ -15,6 +14,7 @@ import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.wire.v1.FirewallAction;
 import dev.covey.wire.v1.FirewallAddressSet;
@@ -178,8 +178,9 @@ public final class FirewallCompiler {
         return rules;
     }
 
-    private List<FirewallRule> instanceRules(Resource<ContainerSpec, InstanceStatus> instance) {
-        ContainerSpec spec = instance.spec();
+    private List<FirewallRule> instanceRules(
+            Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+        WorkerInstanceSpec spec = instance.spec();
         Optional<Section> section =
                 Stream.of(instance.id(), FirewallInventory.ownerOf(instance))
                         .flatMap(id -> section(id).stream())
@@ -297,7 +298,7 @@ public final class FirewallCompiler {
                 resource.spec() instanceof ElasticClusterSpec elastic
                         ? elastic.definition().member()
                         : resource.spec();
-        if (spec instanceof ContainerSpec container) {
+        if (spec instanceof WorkerInstanceSpec container) {
             boolean needsAddress =
                     section.filter(Section::restrictsOutput).isPresent()
                             || config.usesAsAddress(reference);

@@ -1,13 +1,13 @@
 package dev.covey.master.firewall.rules;
 
 import dev.covey.master.membership.ObservedAddresses;
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.StableAddress;
 import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.pki.x509.IpAddress;
 import dev.covey.runtime.resource.Resources;
 import java.net.InetAddress;
@@ -20,13 +20,13 @@ import java.util.TreeMap;
 /** The nodes and instances of a cluster with their addresses, at one revision. Immutable. */
 public final class FirewallInventory {
     private final Resources resources;
-    private final List<Resource<ContainerSpec, InstanceStatus>> instances;
+    private final List<Resource<WorkerInstanceSpec, InstanceStatus>> instances;
     private final Map<String, List<String>> nodeAddresses = new TreeMap<>();
 
     /** Reads the inventory from the store. */
     public FirewallInventory(Resources resources) {
         this.resources = resources;
-        this.instances = resources.list(Type.CONTAINER);
+        this.instances = resources.list(Type.WORKER_INSTANCE);
         for (var node : resources.list(Type.NODE)) {
             List<String> hosts = new ArrayList<>(List.of(node.spec().publicAddress()));
             node.spec().links().forEach(link -> hosts.add(link.address()));
@@ -59,7 +59,7 @@ public final class FirewallInventory {
     }
 
     /** Returns the instance that has an address in a private network. */
-    public Optional<Resource<ContainerSpec, InstanceStatus>> instanceAt(InetAddress address) {
+    public Optional<Resource<WorkerInstanceSpec, InstanceStatus>> instanceAt(InetAddress address) {
         return instances.stream()
                 .filter(
                         instance ->
@@ -120,15 +120,15 @@ public final class FirewallInventory {
         return resources.needOwnCluster().spec().address().orElse(StableAddress.NONE);
     }
 
-    List<Resource<ContainerSpec, InstanceStatus>> instancesOn(String node) {
+    List<Resource<WorkerInstanceSpec, InstanceStatus>> instancesOn(String node) {
         return instances.stream().filter(instance -> nodeOf(instance).equals(node)).toList();
     }
 
-    static String nodeOf(Resource<ContainerSpec, InstanceStatus> instance) {
+    static String nodeOf(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
         return instance.status().map(InstanceStatus::node).orElse("");
     }
 
-    static String ownerOf(Resource<ContainerSpec, InstanceStatus> instance) {
+    static String ownerOf(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
         return instance.spec().owner().map(InstanceSpec.Owner::cluster).orElse("");
     }
 }

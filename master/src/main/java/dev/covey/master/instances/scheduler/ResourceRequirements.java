@@ -1,10 +1,10 @@
 package dev.covey.master.instances.scheduler;
 
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.PublishedPort;
+import dev.covey.model.WorkerInstanceSpec;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -52,7 +52,7 @@ public record ResourceRequirements(
     }
 
     /** Returns the requirements of an instance. */
-    public static ResourceRequirements of(ContainerSpec instance, FlavorSpec flavor) {
+    public static ResourceRequirements of(WorkerInstanceSpec instance, FlavorSpec flavor) {
         return new ResourceRequirements(
                 flavor.cpuMillis(),
                 flavor.memoryBytes(),

@@ -1,12 +1,12 @@
 package dev.covey.master.instances.scheduler;
 
 import dev.covey.master.membership.ObservedNode;
-import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -40,7 +40,7 @@ public final class WorkerInventory {
         resources
                 .list(Type.LOAD_BALANCER)
                 .forEach(b -> b.spec().ports().forEach(port -> occupy(b.spec().node(), port)));
-        resources.list(Type.CONTAINER).forEach(this::take);
+        resources.list(Type.WORKER_INSTANCE).forEach(this::take);
     }
 
     /** Returns a scheduler that starts from the current allocations. */
@@ -55,7 +55,7 @@ public final class WorkerInventory {
     }
 
     /** Returns an instance's resource requirements. */
-    public ResourceRequirements need(ContainerSpec instance) {
+    public ResourceRequirements need(WorkerInstanceSpec instance) {
         return ResourceRequirements.of(
                 instance, resources.require(Type.FLAVOR, instance.flavor()).spec());
     }
@@ -64,7 +64,7 @@ public final class WorkerInventory {
         Optional.ofNullable(hosts.get(node)).ifPresent(candidateNode -> candidateNode.occupy(port));
     }
 
-    private void take(Resource<ContainerSpec, InstanceStatus> instance) {
+    private void take(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
         instance.status()
                 .map(InstanceStatus::node)
                 .flatMap(node -> Optional.ofNullable(hosts.get(node)))

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param wish placement constraints
  * @param kind what happens to the container when its worker is lost
  */
-public record ContainerSpec(
+public record WorkerInstanceSpec(
         String image,
         String flavor,
         boolean running,
@@ -31,7 +31,7 @@ public record ContainerSpec(
     private static final int MAX_PORTS = 32;
 
     /** Creates a container without an owner. */
-    public ContainerSpec(
+    public WorkerInstanceSpec(
             String image,
             String flavor,
             boolean running,
@@ -54,7 +54,7 @@ public record ContainerSpec(
                 setting);
     }
 
-    public ContainerSpec {
+    public WorkerInstanceSpec {
         FieldChecks.that(!setting.runsInCloud(), "cloud", "none for a container", setting.cloud());
         FieldChecks.id("image", image);
         FieldChecks.id("flavor", flavor);
@@ -83,22 +83,22 @@ public record ContainerSpec(
     }
 
     @Override
-    public ContainerSpec running(boolean now) {
-        return new ContainerSpec(
+    public WorkerInstanceSpec running(boolean now) {
+        return new WorkerInstanceSpec(
                 image, flavor, now, command, environment, ports, wish, kind, owner, setting);
     }
 
     /** Returns a running copy with an additional variable. */
-    public ContainerSpec started(String variable, SealedSecret value) {
+    public WorkerInstanceSpec started(String variable, SealedSecret value) {
         Map<String, SealedSecret> more = new HashMap<>(environment);
         more.put(variable, value);
-        return new ContainerSpec(
+        return new WorkerInstanceSpec(
                 image, flavor, true, command, more, ports, wish, kind, owner, setting);
     }
 
     @Override
-    public ContainerSpec ownedBy(Owner cluster, PublishedPort port, String address) {
-        return new ContainerSpec(
+    public WorkerInstanceSpec ownedBy(Owner cluster, PublishedPort port, String address) {
+        return new WorkerInstanceSpec(
                 image,
                 flavor,
                 running,

@@ -9,7 +9,7 @@ import java.util.Set;
  * Manages the containers and images of a worker's instances. Calls are idempotent and block. Not
  * thread-safe.
  */
-public interface ContainerEngine {
+public interface InstanceEngine {
 
     /**
      * An instance's container.
@@ -33,29 +33,29 @@ public interface ContainerEngine {
     boolean isAvailable();
 
     /** Returns this node's containers by instance id. */
-    Map<String, Container> containers() throws ContainerException;
+    Map<String, Container> containers() throws InstanceException;
 
     /** Returns the size in bytes of each running instance's writable layer. May be slow. */
-    Map<String, Long> written() throws ContainerException;
+    Map<String, Long> written() throws InstanceException;
 
     /** Returns whether the engine has an image. */
-    boolean hasImage(String digest) throws ContainerException;
+    boolean hasImage(String digest) throws InstanceException;
 
     /** Imports an image from a file. */
-    void load(String digest, String layout, Path content) throws ContainerException;
+    void load(String digest, String layout, Path content) throws InstanceException;
 
     /** Creates an instance's container without starting it. */
-    void create(InstanceItem instance) throws ContainerException;
+    void create(InstanceItem instance) throws InstanceException;
 
     /** Starts an instance's container. */
-    void start(String instance) throws ContainerException;
+    void start(String instance) throws InstanceException;
 
     /** Stops an instance's container, killing it after a grace period. */
-    void stop(String instance) throws ContainerException;
+    void stop(String instance) throws InstanceException;
 
     /** Deletes an instance's container and its data. */
-    void remove(String instance) throws ContainerException;
+    void remove(String instance) throws InstanceException;
 
     /** Deletes unused images, except the given ones. */
-    void keepImages(Set<String> digests) throws ContainerException;
+    void keepImages(Set<String> digests) throws InstanceException;
 }

@@ -29,10 +29,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class ContainerReconcilerTest {
+final class InstanceReconcilerTest {
 
     /** What Podman would do, as far as the keeper can tell. */
-    private static final class PlayedEngine implements ContainerEngine, ImageFetcher {
+    private static final class PlayedEngine implements InstanceEngine, ImageFetcher {
         final Map<String, Container> containers = new HashMap<>();
         final Set<String> images = new HashSet<>();
         boolean delivered;
@@ -51,9 +51,9 @@ final class ContainerReconcilerTest {
         }
 
         @Override
-        public Map<String, Container> containers() throws ContainerException {
+        public Map<String, Container> containers() throws InstanceException {
             if (!trouble.isEmpty()) {
-                throw new ContainerException(trouble);
+                throw new InstanceException(trouble);
             }
             return Map.copyOf(containers);
         }
@@ -79,9 +79,9 @@ final class ContainerReconcilerTest {
         }
 
         @Override
-        public void start(String instance) throws ContainerException {
+        public void start(String instance) throws InstanceException {
             if (portTaken) {
-                throw new ContainerException("Address already in use.");
+                throw new InstanceException("Address already in use.");
             }
             containers.put(instance, new Container("c", true, 0));
         }
@@ -120,15 +120,15 @@ final class ContainerReconcilerTest {
     private final SingletonLeases leases = new SingletonLeases(() -> now, leash);
     private final DiskQuotaEnforcer disks = new DiskQuotaEnforcer(desired, engine);
     private boolean inTouch = true;
-    private ContainerReconciler reconciler;
+    private InstanceReconciler reconciler;
 
     @BeforeEach
     void begin(@TempDir Path directory) {
         assertThat(desired.acceptEpoch(new Epoch(1, 1))).isTrue();
         reconciler =
-                new ContainerReconciler(
+                new InstanceReconciler(
                         desired,
-                        new ContainerReconciler.Ports(
+                        new InstanceReconciler.Ports(
                                 engine,
                                 engine,
                                 Capacity::getDefaultInstance,
@@ -197,7 +197,7 @@ final class ContainerReconcilerTest {
     }
 
     @Test
-    void whatIsToBeStartedAnewIsStoppedFirst() throws ContainerException {
+    void whatIsToBeStartedAnewIsStoppedFirst() throws InstanceException {
         engine.delivered = true;
         want(item(true));
         step();
@@ -238,12 +238,12 @@ final class ContainerReconcilerTest {
         step();
         int starts = 0;
         for (int i = 0; i < 300; i++) {
-            engine.containers.put("a", new ContainerEngine.Container("c", false, 7));
+            engine.containers.put("a", new InstanceEngine.Container("c", false, 7));
             boolean _ = step().equals("failed");
             starts += engine.runs() ? 1 : 0;
         }
         assertThat(starts).isBetween(5, 30);
-        engine.containers.put("a", new ContainerEngine.Container("c", false, 7));
+        engine.containers.put("a", new InstanceEngine.Container("c", false, 7));
         step(Duration.ofMinutes(2));
         assertThat(report.current().getItems(0).getWhy()).isNotNull();
     }
@@ -367,8 +367,8 @@ final class ContainerReconcilerTest {
 
     @Test
     void aRunningContainerIsNotRestartedWhenNewMastersAddLimits() {
-        ContainerEngine.Container old =
-                new ContainerEngine.Container("of-the-previous-version", true, 0);
+        InstanceEngine.Container old =
+                new InstanceEngine.Container("of-the-previous-version", true, 0);
         engine.containers.put("a", old);
         Item item = item(true);
         want(

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  * Container operations that users request: reading logs, running commands and exporting images.
  * Blocking and thread-safe.
  */
-public interface ContainerOperations {
+public interface InstanceOperations {
 
     /** Receives a container's output. */
     interface Output {
@@ -41,14 +41,14 @@ public interface ContainerOperations {
     }
 
     /** Streams an instance's log and, if requested, follows it until the caller disconnects. */
-    void readLog(String instance, ReadLog what, Output out) throws ContainerException;
+    void readLog(String instance, ReadLog what, Output out) throws InstanceException;
 
     /** Exports an instance's current disk as an image in {@code docker save} format. */
-    void save(String instance, OutputStream to) throws ContainerException;
+    void save(String instance, OutputStream to) throws InstanceException;
 
     /** Pulls an image from a registry and exports it in {@code docker save} format. */
-    void pull(Pull what, OutputStream to) throws ContainerException;
+    void pull(Pull what, OutputStream to) throws InstanceException;
 
     /** Runs a command in an instance and returns its exit code. */
-    int run(String instance, RunCommand what, Input in, Output out) throws ContainerException;
+    int run(String instance, RunCommand what, Input in, Output out) throws InstanceException;
 }

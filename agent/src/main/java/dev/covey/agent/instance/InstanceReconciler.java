@@ -33,9 +33,9 @@ import org.slf4j.LoggerFactory;
  * Reconciles this worker's containers with its assigned instances, retrying failures with
  * exponential backoff. Not thread-safe.
  */
-public final class ContainerReconciler implements StepLoop.Step {
+public final class InstanceReconciler implements StepLoop.Step {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ContainerReconciler.class);
+    private static final Logger LOG = LoggerFactory.getLogger(InstanceReconciler.class);
     static final String PREFIX = "instance/";
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final Duration IDLE = Duration.ofSeconds(30);
@@ -49,7 +49,7 @@ public final class ContainerReconciler implements StepLoop.Step {
     private static final Duration DELETION_GRACE = Duration.ofSeconds(10);
 
     private final DesiredState desired;
-    private final ContainerEngine engine;
+    private final InstanceEngine engine;
     private final ImageFetcher images;
     private final Supplier<Capacity> capacity;
     private final BooleanSupplier connected;
@@ -93,7 +93,7 @@ public final class ContainerReconciler implements StepLoop.Step {
      * @param disks enforces disk limits
      */
     public record Ports(
-            ContainerEngine engine,
+            InstanceEngine engine,
             ImageFetcher images,
             Supplier<Capacity> capacity,
             BooleanSupplier inTouch,
@@ -107,7 +107,7 @@ public final class ContainerReconciler implements StepLoop.Step {
      *
      * @param memory persists which instances were assigned
      */
-    public ContainerReconciler(
+    public InstanceReconciler(
             DesiredState desired,
             Ports ports,
             StatusReporter report,
@@ -150,14 +150,14 @@ public final class ContainerReconciler implements StepLoop.Step {
         Map<String, ItemStatus> statuses = new TreeMap<>();
         try {
             remember(wanted.keySet(), section.said());
-            Map<String, ContainerEngine.Container> containers = engine.containers();
+            Map<String, InstanceEngine.Container> containers = engine.containers();
             unwatchRemoved(containers.keySet());
             sampler.watch(wanted, containers);
             for (InstanceItem one : wanted.values()) {
                 statuses.put(PREFIX + one.getId(), reconcile(one, containers, now));
             }
             clean(wanted, containers.keySet(), section.said(), now);
-        } catch (ContainerException e) {
+        } catch (InstanceException e) {
             String why = String.valueOf(e.getMessage());
             wanted.values()
                     .forEach(o -> statuses.put(PREFIX + o.getId(), status(o, "failed", why)));
@@ -175,15 +175,15 @@ public final class ContainerReconciler implements StepLoop.Step {
                 pruneImages(wanted);
                 history.keepOnly(wanted.keySet());
             }
-        } catch (ContainerException | IOException e) {
+        } catch (InstanceException | IOException e) {
             report.warnings("instances", List.of(String.valueOf(e.getMessage())));
         }
     }
 
     private ItemStatus reconcile(
-            InstanceItem one, Map<String, ContainerEngine.Container> containers, long now) {
+            InstanceItem one, Map<String, InstanceEngine.Container> containers, long now) {
         Optional.ofNullable(containers.get(one.getId()))
-                .filter(ContainerEngine.Container::running)
+                .filter(InstanceEngine.Container::running)
                 .ifPresent(_ -> neverStarted.remove(one.getId()));
         RetryState before = retries.get(one.getId());
         var again = restarts.take(one.getId());
@@ -201,7 +201,7 @@ public final class ContainerReconciler implements StepLoop.Step {
                 retries.remove(one.getId()); // until now, a new crash increased the backoff
             }
             return status(one, state, why(state));
-        } catch (ContainerException e) {
+        } catch (InstanceException e) {
             String why = String.valueOf(e.getMessage());
             LOG.warn("instance {} is not running: {}", one.getName(), why);
             RetryState first = new RetryState(why, FIRST_PAUSE, now + FIRST_PAUSE.toNanos());
@@ -215,11 +215,11 @@ public final class ContainerReconciler implements StepLoop.Step {
     }
 
     /** Stops an instance whose restart was requested. */
-    private Optional<ContainerEngine.Container> stopForRestart(
+    private Optional<InstanceEngine.Container> stopForRestart(
             InstanceItem one,
-            Optional<ContainerEngine.Container> container,
+            Optional<InstanceEngine.Container> container,
             CompletableFuture<String> asked)
-            throws ContainerException {
+            throws InstanceException {
         asked.complete(one.getRunning() ? "" : "The instance is stopped. Start it instead.");
         if (!one.getRunning()) {
             return container;
@@ -229,14 +229,14 @@ public final class ContainerReconciler implements StepLoop.Step {
             engine.stop(one.getId());
         }
         return container.map(
-                before -> new ContainerEngine.Container(before.id(), false, before.exitCode()));
+                before -> new InstanceEngine.Container(before.id(), false, before.exitCode()));
     }
 
     /** Moves an instance towards its desired state and returns the resulting state. */
-    private String converge(InstanceItem one, Optional<ContainerEngine.Container> container)
-            throws ContainerException {
+    private String converge(InstanceItem one, Optional<InstanceEngine.Container> container)
+            throws InstanceException {
         if (!one.getTrouble().isEmpty()) {
-            throw new ContainerException(one.getTrouble());
+            throw new InstanceException(one.getTrouble());
         }
         if (container.isEmpty()) {
             neverStarted.add(one.getId());
@@ -251,7 +251,7 @@ public final class ContainerReconciler implements StepLoop.Step {
             }
             engine.create(one);
         }
-        boolean running = container.map(ContainerEngine.Container::running).orElse(false);
+        boolean running = container.map(InstanceEngine.Container::running).orElse(false);
         if (!one.getRunning()) {
             started.remove(one.getId());
             if (running) {
@@ -264,11 +264,11 @@ public final class ContainerReconciler implements StepLoop.Step {
             return "waiting";
         }
         if (!running && started.remove(one.getId())) {
-            throw new ContainerException(
+            throw new InstanceException(
                     "It ended with %s and is started again."
                             .formatted(
                                     container
-                                            .map(ContainerEngine.Container::exitReason)
+                                            .map(InstanceEngine.Container::exitReason)
                                             .orElse("code 0")));
         }
         if (running) {
@@ -292,9 +292,9 @@ public final class ContainerReconciler implements StepLoop.Step {
     }
 
     /** A singleton may run only under the watchdog. */
-    private boolean mayRun(String instance, Optional<ContainerEngine.Container> known)
-            throws ContainerException {
-        ContainerEngine.Container container =
+    private boolean mayRun(String instance, Optional<InstanceEngine.Container> known)
+            throws InstanceException {
+        InstanceEngine.Container container =
                 known.isPresent() ? known.get() : engine.containers().get(instance);
         if (container == null) {
             return false;
@@ -305,30 +305,30 @@ public final class ContainerReconciler implements StepLoop.Step {
             if (container.running()) {
                 engine.stop(instance);
             }
-            throw new ContainerException(
+            throw new InstanceException(
                     "The singleton watchdog is unavailable on this worker: " + e.getMessage(), e);
         }
     }
 
-    private void unwatchRemoved(Set<String> containers) throws ContainerException {
+    private void unwatchRemoved(Set<String> containers) throws InstanceException {
         try {
             leases.watchdog().watchOnly(containers);
         } catch (IOException e) {
-            throw new ContainerException(
+            throw new InstanceException(
                     "Cannot update the singleton watchdog on this worker: " + e.getMessage(), e);
         }
     }
 
-    private void remember(Set<String> wanted, long said) throws ContainerException {
+    private void remember(Set<String> wanted, long said) throws InstanceException {
         try {
             history.recordAssigned(wanted, said);
         } catch (IOException e) {
-            throw new ContainerException("Disk error on this worker: " + e.getMessage(), e);
+            throw new InstanceException("Disk error on this worker: " + e.getMessage(), e);
         }
     }
 
     private void remove(Set<String> wanted, Set<String> there, long said, long now)
-            throws ContainerException {
+            throws InstanceException {
         Set<String> unnamed = new TreeSet<>(there);
         unnamed.removeAll(wanted);
         List<String> forgotten =
@@ -355,7 +355,7 @@ public final class ContainerReconciler implements StepLoop.Step {
     }
 
     /** Deletes an image once its last container is gone. */
-    private void pruneImages(Map<String, InstanceItem> wanted) throws ContainerException {
+    private void pruneImages(Map<String, InstanceItem> wanted) throws InstanceException {
         Set<String> digests = new HashSet<>();
         wanted.values().forEach(one -> digests.add(one.getImage()));
         if (!kept.equals(Optional.of(digests))) {
