@@ -20,7 +20,23 @@ public record ImageSpec(String digest, long bytes, Layout layout, boolean whole)
         /** A tar of the kind that {@code docker save} and {@code podman save} write. */
         ARCHIVE,
         /** A tar of a root file system. */
-        ROOT
+        ROOT,
+        /** The disk of a virtual machine, in QEMU's format. */
+        QCOW2,
+        /** The disk of a virtual machine, byte for byte. */
+        RAW,
+        /** An installation medium for a virtual machine. */
+        ISO;
+
+        /** Returns whether instances of such an image are virtual machines. */
+        public boolean isMachine() {
+            return isDisk() || this == ISO;
+        }
+
+        /** Returns whether such an image can fill a volume. */
+        public boolean isDisk() {
+            return this == QCOW2 || this == RAW;
+        }
     }
 
     public ImageSpec {

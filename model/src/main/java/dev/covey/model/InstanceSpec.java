@@ -3,7 +3,9 @@ package dev.covey.model;
 import java.util.List;
 import java.util.Optional;
 
-/** One running copy of an image: a container on a worker or a server in a cloud. */
+/**
+ * One running copy of an image: a container or virtual machine on a worker, or a server in a cloud.
+ */
 public sealed interface InstanceSpec extends ResourceSpec
         permits WorkerInstanceSpec, CloudServerSpec {
 
@@ -92,7 +94,7 @@ public sealed interface InstanceSpec extends ResourceSpec
     /** Returns an instance of this template; the address is empty outside worker networks. */
     InstanceSpec ownedBy(Owner cluster, PublishedPort port, String address);
 
-    /** Returns this instance if it is a container. */
+    /** Returns this instance if it runs on a worker. */
     default Optional<WorkerInstanceSpec> onWorker() {
         return switch (this) {
             case WorkerInstanceSpec container -> Optional.of(container);

@@ -1,14 +1,49 @@
 package dev.covey.model;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import java.util.Optional;
+
 /**
  * The observed state and placement of an instance.
  *
  * @param node id of the assigned worker; empty while unscheduled
  * @param why the reason for the state, in one sentence
  * @param before id of the previous worker; empty if it was never moved
+ * @param applied absent until its worker reports on it
  */
-public record InstanceStatus(State state, String node, String why, String before)
+public record InstanceStatus(
+        State state,
+        String node,
+        String why,
+        String before,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Applied> applied)
         implements ResourceStatus {
+
+    /**
+     * How far a worker has applied an instance's specification.
+     *
+     * @param generation of the specification that the worker has seen
+     * @param afterRestart the settings that take effect at the next start
+     * @param addresses the IP addresses that a virtual machine's guest agent reports
+     */
+    public record Applied(long generation, List<String> afterRestart, List<String> addresses) {
+
+        public Applied {
+            afterRestart = List.copyOf(afterRestart);
+            addresses = List.copyOf(addresses);
+        }
+    }
+
+    /** Creates a status that does not rest on a worker's report. */
+    public InstanceStatus(State state, String node, String why, String before) {
+        this(state, node, why, before, Optional.empty());
+    }
+
+    /** Returns a copy with another reason. */
+    public InstanceStatus because(String reason) {
+        return new InstanceStatus(state, node, reason, before, applied);
+    }
 
     /** Creates the status of an instance that was never moved. */
     public InstanceStatus(State state, String node, String why) {

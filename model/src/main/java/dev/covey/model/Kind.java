@@ -17,6 +17,8 @@ public enum Kind {
     IMAGE("images", ImageSpec.class, NoStatus.class),
     FLAVOR("flavors", FlavorSpec.class, NoStatus.class),
     INSTANCE("instances", InstanceSpec.class, InstanceStatus.class),
+    VOLUME("volumes", VolumeSpec.class, VolumeStatus.class),
+    POOL("pools", PoolSpec.class, NoStatus.class),
     CLOUD("clouds", CloudSpec.class, NoStatus.class),
     KEYPAIR("keypairs", KeypairSpec.class, NoStatus.class),
     NETWORK("networks", NetworkSpec.class, NoStatus.class),

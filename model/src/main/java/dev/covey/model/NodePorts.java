@@ -35,6 +35,11 @@ public record NodePorts(int https, int agents, int raft, int inbound) {
         return Set.of(https, agents, raft);
     }
 
+    /** Returns the TCP port on which a worker receives migrations and replicas: base + 2. */
+    public static int transfers(NodePorts of) {
+        return of.https() - 1;
+    }
+
     /** Returns the UDP port for private network tunnels: base + 7. */
     public static int tunnels(NodePorts of) {
         return of.https() - 3 + TUNNELS_OFFSET;

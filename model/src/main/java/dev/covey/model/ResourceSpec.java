@@ -12,6 +12,8 @@ public sealed interface ResourceSpec
                 CloudSpec,
                 FlavorSpec,
                 InstanceSpec,
+                VolumeSpec,
+                PoolSpec,
                 KeypairSpec,
                 NetworkSpec,
                 SegmentSpec,

@@ -9,5 +9,6 @@ public sealed interface ResourceStatus
                 RouteStatus,
                 UserStatus,
                 InstanceStatus,
+                VolumeStatus,
                 OperationStatus,
                 NoStatus {}

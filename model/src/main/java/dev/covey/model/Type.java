@@ -30,6 +30,10 @@ public record Type<S extends ResourceSpec, T extends ResourceStatus>(
             new Type<>(Kind.INSTANCE, InstanceSpec.class, InstanceStatus.class);
     public static final Type<WorkerInstanceSpec, InstanceStatus> WORKER_INSTANCE =
             new Type<>(Kind.INSTANCE, WorkerInstanceSpec.class, InstanceStatus.class);
+    public static final Type<VolumeSpec, VolumeStatus> VOLUME =
+            new Type<>(Kind.VOLUME, VolumeSpec.class, VolumeStatus.class);
+    public static final Type<PoolSpec, NoStatus> POOL =
+            new Type<>(Kind.POOL, PoolSpec.class, NoStatus.class);
     public static final Type<KeypairSpec, NoStatus> KEYPAIR =
             new Type<>(Kind.KEYPAIR, KeypairSpec.class, NoStatus.class);
     public static final Type<NetworkSpec, NoStatus> NETWORK =

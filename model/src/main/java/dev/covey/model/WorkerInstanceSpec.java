@@ -6,8 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An instance that runs as a container on a worker.
+ * An instance that runs on a worker, as a container or as a virtual machine.
  *
+ * @param image its id; empty for a virtual machine that needs only its root volume
+ * @param flavor its id; empty if the instance has a size of its own
  * @param command the program and its arguments; empty for the image's default
  * @param environment variables, whose values may be secrets
  * @param wish placement constraints
@@ -23,14 +25,41 @@ public record WorkerInstanceSpec(
         Placement wish,
         InstanceClass kind,
         Optional<Owner> owner,
-        LaunchSettings setting)
+        LaunchSettings setting,
+        InstanceOptions options)
         implements InstanceSpec {
 
     static final int MAX_TEXT_LENGTH = 4096;
     private static final int MAX_ENTRIES = 64;
     private static final int MAX_PORTS = 32;
 
-    /** Creates a container without an owner. */
+    /** Creates an instance with the default options. */
+    public WorkerInstanceSpec(
+            String image,
+            String flavor,
+            boolean running,
+            List<String> command,
+            Map<String, SealedSecret> environment,
+            List<PublishedPort> ports,
+            Placement placement,
+            InstanceClass kind,
+            Optional<Owner> owner,
+            LaunchSettings setting) {
+        this(
+                image,
+                flavor,
+                running,
+                command,
+                environment,
+                ports,
+                placement,
+                kind,
+                owner,
+                setting,
+                InstanceOptions.DEFAULT);
+    }
+
+    /** Creates an instance with the default options and without an owner. */
     public WorkerInstanceSpec(
             String image,
             String flavor,
@@ -56,8 +85,12 @@ public record WorkerInstanceSpec(
 
     public WorkerInstanceSpec {
         FieldChecks.that(!setting.runsInCloud(), "cloud", "none for a container", setting.cloud());
-        FieldChecks.id("image", image);
-        FieldChecks.id("flavor", flavor);
+        if (!image.isEmpty() || options.rootVolume().isEmpty()) {
+            FieldChecks.id("image", image);
+        }
+        if (options.size().isEmpty()) {
+            FieldChecks.id("flavor", flavor);
+        }
         command = List.copyOf(command);
         FieldChecks.maxCount("command", command.size(), MAX_ENTRIES);
         command.forEach(
@@ -85,7 +118,49 @@ public record WorkerInstanceSpec(
     @Override
     public WorkerInstanceSpec running(boolean now) {
         return new WorkerInstanceSpec(
-                image, flavor, now, command, environment, ports, wish, kind, owner, setting);
+                image,
+                flavor,
+                now,
+                command,
+                environment,
+                ports,
+                wish,
+                kind,
+                owner,
+                setting,
+                options);
+    }
+
+    /** Returns a copy with other options. */
+    public WorkerInstanceSpec with(InstanceOptions others) {
+        return new WorkerInstanceSpec(
+                image,
+                flavor,
+                running,
+                command,
+                environment,
+                ports,
+                wish,
+                kind,
+                owner,
+                setting,
+                others);
+    }
+
+    /** Returns a copy with other placement constraints. */
+    public WorkerInstanceSpec with(Placement other) {
+        return new WorkerInstanceSpec(
+                image,
+                flavor,
+                running,
+                command,
+                environment,
+                ports,
+                other,
+                kind,
+                owner,
+                setting,
+                options);
     }
 
     /** Returns a running copy with an additional variable. */
@@ -93,7 +168,7 @@ public record WorkerInstanceSpec(
         Map<String, SealedSecret> more = new HashMap<>(environment);
         more.put(variable, value);
         return new WorkerInstanceSpec(
-                image, flavor, true, command, more, ports, wish, kind, owner, setting);
+                image, flavor, true, command, more, ports, wish, kind, owner, setting, options);
     }
 
     @Override
@@ -108,6 +183,7 @@ public record WorkerInstanceSpec(
                 wish,
                 kind,
                 Optional.of(cluster),
-                setting.at(address));
+                setting.at(address),
+                options);
     }
 }

@@ -103,8 +103,7 @@ public final class NodeRequestHandler implements NodeRequestListener {
                         reply.send(
                                 NodeReply.newBuilder()
                                         .setFirewall(firewall.apply(errand.getInspectFirewall())));
-                case UPGRADE, TASK_NOT_SET ->
-                        reply.failed("The worker runs an older version of Covey.");
+                default -> reply.failed("The worker runs an older version of Covey.");
             }
         } catch (InstanceException e) {
             reply.failed(String.valueOf(e.getMessage()));

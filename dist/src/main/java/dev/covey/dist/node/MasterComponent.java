@@ -27,6 +27,7 @@ import dev.covey.master.instances.SnapshotJob;
 import dev.covey.master.membership.JoinCommandFormatter;
 import dev.covey.master.membership.SwapJob;
 import dev.covey.master.membership.ssh.RemoteBootstrapJob;
+import dev.covey.master.migration.MigrationJob;
 import dev.covey.master.openstack.ServerSnapshotJob;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.auth.LocalRoot;
@@ -35,10 +36,14 @@ import dev.covey.master.platform.forwarding.HttpsMasterForwarder;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobRegistry;
+import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.master.upgrade.NodeUpgradeClient;
 import dev.covey.master.upgrade.UpgradeJob;
+import dev.covey.master.volumes.PoolJob;
+import dev.covey.master.volumes.VolumeAction;
+import dev.covey.master.volumes.VolumeJob;
 import dev.covey.master.vpn.TlsProbe;
 import dev.covey.master.wiring.ApiDependencies;
 import dev.covey.master.wiring.ControlPlane;
@@ -74,6 +79,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -207,7 +213,7 @@ final class MasterComponent implements MemberComponent {
                 keys.secrets(),
                 metrics,
                 new JobRegistry(
-                        List.of(
+                        withGuestJobs(
                                 provisioning.job(store, new JoinStringIssuer(own)),
                                 new RemoteBootstrapJob(
                                         provisioning.installer(),
@@ -253,6 +259,16 @@ final class MasterComponent implements MemberComponent {
                                         TaskRunner::pause))),
                 context.tasks(),
                 addresses);
+    }
+
+    private List<OperationJob> withGuestJobs(OperationJob... others) {
+        JobCommandRunner commands = new JobCommandRunner(commands());
+        List<OperationJob> all = new ArrayList<>(List.of(others));
+        Stream.of(VolumeAction.values())
+                .forEach(action -> all.add(new VolumeJob(action, broker, commands)));
+        all.add(new PoolJob(broker, commands));
+        all.add(new MigrationJob(broker, commands, context.clock(), TaskRunner::pause));
+        return all;
     }
 
     /** Returns the join command for an elastic worker. */

@@ -1,6 +1,7 @@
 package dev.covey.master.dispatch;
 
 import dev.covey.master.deletion.DeletionRecord;
+import dev.covey.master.migration.state.InstanceMigration;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.model.ClusterTombstone;
@@ -48,6 +49,7 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
                     Kind.INSTANCE,
                     Kind.LOAD_BALANCER,
                     Kind.SEGMENT,
+                    Kind.VOLUME,
                     Kind.NODE);
 
     /**
@@ -272,6 +274,7 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
         List<String> prefixes = new ArrayList<>();
         FOLLOWED.forEach(
                 kind -> prefixes.addAll(List.of(Key.specPrefix(kind), Key.statusPrefix(kind))));
+        prefixes.add(InstanceMigration.PREFIX);
         prefixes.addAll(FirewallAssigner.WATCHED);
         for (String prefix : prefixes) {
             int place = watches.size();

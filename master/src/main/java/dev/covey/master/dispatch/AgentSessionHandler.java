@@ -243,7 +243,10 @@ final class AgentSessionHandler {
                                 new HeartbeatMetricsParser.Arrival(
                                         context.ports().time().now(),
                                         ahead(Instant.ofEpochMilli(heartbeat.getClockMillis()))),
-                                inbound -> isHere(session, new Key(Kind.INBOUND, inbound))));
+                                inbound ->
+                                        context.catalog()
+                                                .nodeOf(new Key(Kind.INBOUND, inbound))
+                                                .equals(Optional.of(session.node()))));
         context.barrier()
                 .then(
                         session.key("heartbeat"),
@@ -291,10 +294,6 @@ final class AgentSessionHandler {
         return time.settling() ? Optional.empty() : Optional.of(Duration.between(now, wall));
     }
 
-    private boolean isHere(AgentSession session, Key thing) {
-        return context.catalog().nodeOf(thing).equals(Optional.of(session.node()));
-    }
-
     private void report(AgentSession session, StatusReport report) {
         if (report.getItemsCount() <= MAX_ITEMS_A_REPORT) {
             report.getItemsList().forEach(item -> noted(session, item));
@@ -331,20 +330,29 @@ final class AgentSessionHandler {
                                 said.getContainers(),
                                 said.getLeash(),
                                 said.getBalancer(),
-                                said.getTunnelKey()))
+                                said.getTunnelKey(),
+                                Optional.of(said.getMachines())
+                                        .filter(_ -> said.hasMachines())
+                                        .map(
+                                                machines ->
+                                                        new ObservedNode.Machines(
+                                                                machines.getAccelerator(),
+                                                                machines.getVersion(),
+                                                                machines.getCpuModel(),
+                                                                machines.getUefi(),
+                                                                machines.getBridgesList()))))
                 : Optional.empty();
     }
 
     private void noted(AgentSession session, ItemStatus item) {
-        String key = item.getKey();
-        String id = key.substring(key.indexOf('/') + 1);
-        for (Kind kind : AssignmentBuilder.KINDS) {
-            Key thing = new Key(kind, id);
-            if (key.equals(thing.toString())
-                    && isHere(session, thing)
-                    && ObservedStatusRows.row(thing).isPresent()) {
-                context.reports().write(ObservedStatusRows.put(session.node(), thing, item));
-            }
+        if (context.catalog().nodeOf(item.getKey()).equals(Optional.of(session.node()))) {
+            ObservedStatusRows.row(item.getKey())
+                    .ifPresent(
+                            row ->
+                                    context.reports()
+                                            .write(
+                                                    ObservedStatusRows.put(
+                                                            session.node(), row, item)));
         }
     }
 

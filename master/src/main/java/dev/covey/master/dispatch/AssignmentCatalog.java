@@ -19,6 +19,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,7 +52,7 @@ final class AssignmentCatalog {
         refreshNodeAddresses(resources);
         for (Kind kind : AssignmentBuilder.KINDS) {
             for (String id : resources.view().ids(kind)) {
-                reloadItem(resources, new Key(kind, id));
+                build(resources, new Key(kind, id)).forEach(this::place);
             }
         }
     }
@@ -89,7 +90,12 @@ final class AssignmentCatalog {
 
     /** The node that an inbound or an instance is on. */
     Optional<String> nodeOf(Key thing) {
-        return Optional.ofNullable(places.get(thing.toString()));
+        return nodeOf(thing.toString());
+    }
+
+    /** The node that has the assignment with this key. */
+    Optional<String> nodeOf(String itemKey) {
+        return Optional.ofNullable(places.get(itemKey));
     }
 
     /** The user with a number. */
@@ -207,9 +213,10 @@ final class AssignmentCatalog {
                 : spec.usedOffsetBytes() + Math.min(room, spec.dataLimitBytes());
     }
 
-    /** Reloads an assigned resource, which may have moved to another node. */
-    void reloadItem(Resources resources, Key key) {
-        place(key.toString(), builder.of(resources, key).orElse(null));
+    /** Returns a resource's current assignments by their keys, without applying them. */
+    Map<String, AssignmentBuilder.Placed> build(Resources resources, Key key) {
+        return builder.of(resources, key).stream()
+                .collect(Collectors.toMap(placed -> placed.item().getKey(), placed -> placed));
     }
 
     /** Assigns the item with a key to a node, or to none. */

@@ -2,12 +2,10 @@ package dev.covey.master.dispatch;
 
 import dev.covey.master.certificates.ClusterTrust;
 import dev.covey.master.certificates.ObservedCertificates;
-import dev.covey.master.elastic.state.ObservedBalancer;
-import dev.covey.master.instances.ObservedInstance;
 import dev.covey.master.membership.ObservedAddresses;
 import dev.covey.master.membership.ObservedNode;
+import dev.covey.master.migration.state.InstanceMigration;
 import dev.covey.master.platform.auth.KeyChange;
-import dev.covey.master.vpn.ObservedInbound;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
@@ -24,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Applies store changes to the assignment catalog and notifies the affected agents. */
 final class AssignmentUpdater {
@@ -34,6 +33,7 @@ final class AssignmentUpdater {
                     Kind.INSTANCE,
                     Kind.LOAD_BALANCER,
                     Kind.SEGMENT,
+                    Kind.VOLUME,
                     Kind.NODE,
                     Kind.CLUSTER);
 
@@ -80,9 +80,7 @@ final class AssignmentUpdater {
 
     /** Deletes reports about resources that no longer exist. */
     private void forgetReports(StoreView view, Set<String> nodes) {
-        forgetReports(view.list(ObservedInbound.PREFIX), Kind.INBOUND);
-        forgetReports(view.list(ObservedInstance.PREFIX), Kind.INSTANCE);
-        forgetReports(view.list(ObservedBalancer.PREFIX), Kind.LOAD_BALANCER);
+        ObservedStatusRows.PREFIXES.forEach((items, rows) -> forgetReports(view.list(rows), items));
         for (StoreRow row : view.list(ObservedNode.PREFIX)) {
             if (!nodes.contains(row.id())) {
                 context.reports().write(new RowMutation.Delete(row.key()));
@@ -91,9 +89,9 @@ final class AssignmentUpdater {
         forgetCertificates(view, nodes);
     }
 
-    private void forgetReports(List<StoreRow> reports, Kind kind) {
+    private void forgetReports(List<StoreRow> reports, String itemPrefix) {
         for (StoreRow row : reports) {
-            if (context.catalog().nodeOf(new Key(kind, row.id())).isEmpty()) {
+            if (context.catalog().nodeOf(itemPrefix + row.id()).isEmpty()) {
                 context.reports().write(new RowMutation.Delete(row.key()));
             }
         }
@@ -116,6 +114,9 @@ final class AssignmentUpdater {
             for (Kind kind : FOLLOWED) {
                 id(row, kind).ifPresent(id -> keys.add(new Key(kind, id)));
             }
+            if (row.startsWith(InstanceMigration.PREFIX)) {
+                keys.add(new Key(Kind.INSTANCE, row.substring(InstanceMigration.PREFIX.length())));
+            }
         }
         if (keys.isEmpty()) {
             return;
@@ -128,7 +129,16 @@ final class AssignmentUpdater {
         for (Key key : keys) {
             switch (key.kind()) {
                 case USER -> user(resources, key.id());
-                case INBOUND, INSTANCE, LOAD_BALANCER, SEGMENT -> reloadItem(resources, key);
+                case INBOUND, LOAD_BALANCER, SEGMENT -> reloadItem(resources, key);
+                case INSTANCE -> reloadGuest(resources, key.id());
+                case VOLUME -> {
+                    reloadItem(resources, key);
+                    resources
+                            .get(Type.VOLUME, key.id())
+                            .map(volume -> volume.spec().instance())
+                            .filter(instance -> !instance.isEmpty())
+                            .ifPresent(instance -> reloadGuest(resources, instance));
+                }
                 case CLUSTER -> masters = true;
                 default -> {
                     masters = true;
@@ -141,7 +151,10 @@ final class AssignmentUpdater {
         }
     }
 
-    /** Tells the workers with inbounds if the addresses or public ports of nodes have changed. */
+    /**
+     * Tells the workers with inbounds or replicated volumes if the addresses or public ports of
+     * nodes have changed.
+     */
     void refreshNodeAddresses() {
         Resources resources = context.resources();
         if (context.catalog().refreshNodeAddresses(resources)) {
@@ -149,6 +162,10 @@ final class AssignmentUpdater {
                     .view()
                     .ids(Kind.INBOUND)
                     .forEach(id -> reloadItem(resources, new Key(Kind.INBOUND, id)));
+            resources
+                    .view()
+                    .ids(Kind.VOLUME)
+                    .forEach(id -> reloadItem(resources, new Key(Kind.VOLUME, id)));
         }
     }
 
@@ -189,18 +206,41 @@ final class AssignmentUpdater {
         }
     }
 
+    /** Reloads an instance with its volumes, so that a worker sees them change together. */
+    private void reloadGuest(Resources resources, String id) {
+        reloadItem(resources, new Key(Kind.INSTANCE, id));
+        resources
+                .get(Type.WORKER_INSTANCE, id)
+                .ifPresent(
+                        instance ->
+                                instance.spec()
+                                        .options()
+                                        .volumes()
+                                        .forEach(
+                                                mount ->
+                                                        reloadItem(
+                                                                resources,
+                                                                new Key(
+                                                                        Kind.VOLUME,
+                                                                        mount.volume()))));
+    }
+
     private void reloadItem(Resources resources, Key key) {
+        Map<String, AssignmentBuilder.Placed> items = context.catalog().build(resources, key);
+        AssignmentBuilder.itemKeys(key).forEach(name -> place(name, items.get(name)));
+    }
+
+    private void place(String name, AssignmentBuilder.@Nullable Placed placed) {
         AssignmentCatalog catalog = context.catalog();
-        Optional<String> was = catalog.nodeOf(key);
+        Optional<String> was = catalog.nodeOf(name);
         NodeAssignments had = was.map(catalog::node).orElse(NodeAssignments.EMPTY);
-        catalog.reloadItem(resources, key);
-        Optional<String> is = catalog.nodeOf(key);
-        String name = key.toString();
+        catalog.place(name, placed);
+        Optional<String> is = catalog.nodeOf(name);
         was.ifPresent(node -> itemChanged(node, name, had));
         is.filter(node -> !was.equals(Optional.of(node)))
                 .ifPresent(node -> itemChanged(node, name, catalog.node(node).with(name, null)));
         if (was.isPresent() && is.isEmpty()) {
-            ObservedStatusRows.row(key)
+            ObservedStatusRows.row(name)
                     .ifPresent(row -> context.reports().write(new RowMutation.Delete(row)));
         }
     }

@@ -1,5 +1,6 @@
 package dev.covey.master.dispatch;
 
+import dev.covey.master.migration.state.InstanceMigration;
 import dev.covey.model.EventSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -72,10 +73,22 @@ record DispatchContext(
                                 resources
                                         .get(Type.INSTANCE, id)
                                         .flatMap(Resource::status)
-                                        .filter(s -> s.node().equals(node))
-                                        .filter(s -> !s.state().isWithdrawn())
+                                        .filter(
+                                                s ->
+                                                        s.node().equals(node)
+                                                                ? !s.state().isWithdrawn()
+                                                                : isStandby(resources, id, node))
                                         .isPresent())
                 .toList();
+    }
+
+    /**
+     * A migration's other worker holds a lease so as not to lengthen the pause. It runs nothing.
+     */
+    private static boolean isStandby(Resources resources, String instance, String node) {
+        return InstanceMigration.active(resources.view(), instance)
+                .filter(migration -> migration.standby().equals(node))
+                .isPresent();
     }
 
     /** Queues an event for writing. */

@@ -6,45 +6,99 @@ import dev.covey.master.elastic.state.ObservedBalancer;
 import dev.covey.master.elastic.state.ObservedBalancer.Health;
 import dev.covey.master.instances.ObservedInstance;
 import dev.covey.master.membership.ObservedNode;
+import dev.covey.master.volumes.state.ObservedVolume;
 import dev.covey.master.vpn.ObservedInbound;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.Key;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.MemberStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Converts the status that agents report for workloads into store rows. */
 final class ObservedStatusRows {
 
     private static final int MAX_MEMBERS = 1_000;
 
+    private static final int MAX_DETAILS = 16;
+
+    /** The prefixes of the rows with reports, by the key prefix of the assignments. */
+    static final NavigableMap<String, String> PREFIXES =
+            new TreeMap<>(
+                    Map.of(
+                            "inbound/",
+                            ObservedInbound.PREFIX,
+                            "instance/",
+                            ObservedInstance.PREFIX,
+                            "load-balancer/",
+                            ObservedBalancer.PREFIX,
+                            "volume/",
+                            ObservedVolume.PREFIX,
+                            GuestItemBuilder.REPLICA,
+                            ObservedVolume.REPLICA_PREFIX));
+
     private ObservedStatusRows() {}
 
-    /** Returns a resource's observed-status row key, if agents report on its kind. */
-    static Optional<String> row(Key thing) {
-        return switch (thing.kind()) {
-            case INBOUND -> Optional.of(ObservedInbound.row(thing.id()));
-            case INSTANCE -> Optional.of(ObservedInstance.row(thing.id()));
-            case LOAD_BALANCER -> Optional.of(ObservedBalancer.row(thing.id()));
-            default -> Optional.empty();
-        };
+    /** Returns the row for reports on an assignment, if agents report on its kind. */
+    static Optional<String> row(String itemKey) {
+        int id = itemKey.indexOf('/') + 1;
+        return Optional.ofNullable(PREFIXES.get(itemKey.substring(0, id)))
+                .map(prefix -> prefix + itemKey.substring(id));
     }
 
-    /** Converts a node's report on a resource to a row write. */
-    static RowMutation put(String node, Key thing, ItemStatus said) {
+    /** Converts a node's report on an assignment to a write of its {@link #row}. */
+    static RowMutation put(String node, String row, ItemStatus said) {
         String why = ObservedNode.cut(said.getWhy());
-        return switch (thing.kind()) {
-            case INBOUND ->
-                    new ObservedInbound(
+        Record report =
+                switch (row.substring(0, row.lastIndexOf('/') + 1)) {
+                    case ObservedInbound.PREFIX ->
+                            new ObservedInbound(
                                     node,
                                     said.getGeneration(),
                                     said.getState().equals("active"),
-                                    why)
-                            .put(thing.id());
-            case LOAD_BALANCER -> balancer(node, said, why).put(thing.id());
-            default -> new ObservedInstance(node, said.getState(), why).put(thing.id());
-        };
+                                    why);
+                    case ObservedBalancer.PREFIX -> balancer(node, said, why);
+                    case ObservedInstance.PREFIX -> instance(node, said, why);
+                    default -> volume(node, said, why);
+                };
+        return new RowMutation.Put(row, Json.bytes(report));
+    }
+
+    private static ObservedInstance instance(String node, ItemStatus said, String why) {
+        var applied =
+                new InstanceStatus.Applied(
+                        said.getGeneration(),
+                        bounded(said.getAfterRestartList()),
+                        bounded(said.getAddressesList()));
+        return new ObservedInstance(
+                node,
+                said.getState(),
+                why,
+                Optional.of(applied),
+                Optional.of(said.getMigration().getNumber()).filter(number -> number > 0));
+    }
+
+    private static ObservedVolume volume(String node, ItemStatus said, String why) {
+        return new ObservedVolume(
+                node,
+                ObservedNode.cut(said.getCopy()),
+                said.getGeneration(),
+                ObservedNode.cut(said.getState()),
+                why,
+                said.getOpen(),
+                Optional.of(said.getReplicatedMillis())
+                        .filter(millis -> millis > 0)
+                        .map(Instant::ofEpochMilli));
+    }
+
+    private static List<String> bounded(List<String> words) {
+        return words.stream().limit(MAX_DETAILS).map(ObservedNode::cut).toList();
     }
 
     private static ObservedBalancer balancer(String node, ItemStatus said, String why) {

@@ -35,7 +35,7 @@ public record ElasticSecrets(Map<String, Optional<String>> environment, Optional
         Optional<SealedSecret> was = before.flatMap(b -> b.setting().userData());
         return new SealedSecrets(
                 SealedEnvironment.changed(
-                        before.flatMap(InstanceSpec::container)
+                        before.flatMap(InstanceSpec::onWorker)
                                 .map(WorkerInstanceSpec::environment)
                                 .orElse(Map.of()),
                         environment,

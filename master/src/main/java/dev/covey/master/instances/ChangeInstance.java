@@ -1,32 +1,57 @@
 package dev.covey.master.instances;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.instances.scheduler.InstanceShape;
+import dev.covey.master.instances.scheduler.VolumeRoom;
+import dev.covey.master.instances.scheduler.WorkerInventory;
+import dev.covey.master.migration.state.InstanceMigration;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.http.RequestBinder;
+import dev.covey.master.platform.version.FeatureLevel;
+import dev.covey.master.volumes.state.PlacedVolume;
+import dev.covey.model.CloudServerSpec;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Starts, stops or renames an instance; absent fields are unchanged. Its image and flavor cannot
- * change.
+ * Changes an instance. Its worker applies what it can at once, and the rest at the next start.
  *
  * @param instance id or name
  * @param revision the expected revision, if any
  */
 public record ChangeInstance(
-        String instance,
-        OptionalLong revision,
-        Optional<String> name,
-        Optional<Boolean> running,
-        LabelPatch labels)
+        String instance, OptionalLong revision, UpdateInstanceRequest request, StoreSealer seals)
         implements Command {
+
+    /**
+     * The request to update an instance. Absent fields keep their value.
+     *
+     * @param node The worker that it is pinned to, which must be its current one; empty to unpin
+     *     it.
+     */
+    public record UpdateInstanceRequest(
+            Optional<String> name,
+            Map<String, Optional<String>> labels,
+            Optional<String> node,
+            @JsonUnwrapped InstanceChanges settings) {}
 
     @Override
     public Kind kind() {
@@ -42,16 +67,145 @@ public record ChangeInstance(
     public CommandPlan plan(CommandContext context) {
         var old = context.resources().find(Type.INSTANCE, instance);
         CommandPreconditions.revision(old, revision);
-        if (running.isPresent()) {
+        TransactionBuilder builder = context.newTransaction();
+        if (request.settings().running().isPresent()) {
             WorkerInstanceCheck.expect(old);
         }
-        InstanceSpec spec = old.spec().running(running.orElse(old.spec().running()));
-        ResourceMeta next = labels.of(old.meta().named(name.orElse(old.name())));
-        TransactionBuilder builder = context.newTransaction();
-        if (!spec.equals(old.spec()) || !next.equals(old.meta())) {
-            builder.update(old, next.next(), spec);
+        InstanceSpec spec =
+                switch (old.spec()) {
+                    case WorkerInstanceSpec onWorker ->
+                            changed(context.resources(), old.narrowedTo(onWorker), builder);
+                    case CloudServerSpec server -> unchanged(old, server);
+                };
+        ResourceMeta meta =
+                new LabelPatch(request.labels())
+                        .of(old.meta().named(request.name().orElse(old.name())));
+        if (!spec.equals(old.spec()) || !meta.equals(old.meta())) {
+            InstanceMigration.requireNone(context.resources(), old, builder);
+            builder.update(old, meta.next(), spec);
         }
-        String detail = "name %s, running %s".formatted(next.name(), spec.running());
-        return CommandPlan.of(builder, old.key(), detail);
+        return CommandPlan.of(
+                builder, old.key(), "name %s, running %s".formatted(meta.name(), spec.running()));
+    }
+
+    private CloudServerSpec unchanged(Resource<?, ?> old, CloudServerSpec server) {
+        if (!request.settings().equals(RequestBinder.read(Json.object(), InstanceChanges.class))) {
+            throw owned(old);
+        }
+        return server;
+    }
+
+    private static ProblemException owned(Resource<?, ?> instance) {
+        return CommandPreconditions.conflict(
+                "owned",
+                "Expected a standalone instance, but '%s' belongs to an elastic cluster. Use 'covey cluster update'."
+                        .formatted(instance.name()));
+    }
+
+    private WorkerInstanceSpec changed(
+            Resources resources,
+            Resource<WorkerInstanceSpec, InstanceStatus> old,
+            TransactionBuilder builder) {
+        WorkerInstanceSpec next =
+                pinned(
+                        resources,
+                        old,
+                        new InstanceEditor(resources, old.key(), request.settings(), seals)
+                                .apply(old.spec(), builder));
+        if (next.running(true).equals(old.spec().running(true))) {
+            return next;
+        }
+        if (next.owner().isPresent()) {
+            throw owned(old);
+        }
+        // An older worker would ignore the change.
+        FeatureLevel.LEVEL_2.require(resources.view());
+        if (next.kind() != old.spec().kind()
+                && old.status()
+                        .filter(
+                                status ->
+                                        status.state() == InstanceStatus.State.STOPPED
+                                                || status.node().isEmpty())
+                        .isEmpty()) {
+            throw CommandPreconditions.conflict(
+                    "not_stopped",
+                    "Expected instance '%s' to be stopped, because its class decides how it is fenced. Stop it first."
+                            .formatted(old.name()));
+        }
+        growRootVolume(resources, next, builder);
+        requireRoom(resources, old, next);
+        return next;
+    }
+
+    private WorkerInstanceSpec pinned(
+            Resources resources,
+            Resource<WorkerInstanceSpec, InstanceStatus> old,
+            WorkerInstanceSpec next) {
+        if (request.node().isEmpty()) {
+            return next;
+        }
+        InstanceSpec.Placement wish = next.wish();
+        var placement =
+                AffinityValidator.feasible(
+                        resources,
+                        new InstanceSpec.Placement(
+                                request.node().get(),
+                                wish.zone(),
+                                wish.apart(),
+                                wish.together(),
+                                wish.prefer()));
+        String current = old.status().map(InstanceStatus::node).orElse("");
+        FieldChecks.that(
+                placement.node().isEmpty() || current.isEmpty() || placement.node().equals(current),
+                "node",
+                "its current worker; 'covey instance migrate' moves it",
+                request.node().get());
+        return next.with(placement);
+    }
+
+    private void growRootVolume(
+            Resources resources, WorkerInstanceSpec next, TransactionBuilder builder) {
+        next.options()
+                .rootVolume()
+                .map(id -> PlacedVolume.find(resources, id))
+                .ifPresent(
+                        root -> {
+                            long bytes = InstanceShape.size(resources, next).diskBytes();
+                            if (request.settings().diskBytes().isPresent()
+                                    || (request.settings().flavor().isPresent()
+                                            && bytes > root.spec().bytes())) {
+                                builder.update(
+                                        root.resource(), VolumeRoom.grown(resources, root, bytes));
+                            }
+                        });
+    }
+
+    /** Refuses a change that the instance's worker cannot honour. */
+    private static void requireRoom(
+            Resources resources,
+            Resource<WorkerInstanceSpec, InstanceStatus> old,
+            WorkerInstanceSpec next) {
+        old.status()
+                .map(InstanceStatus::node)
+                .filter(node -> !node.isEmpty())
+                .ifPresent(
+                        node -> {
+                            WorkerInventory workers = WorkerInventory.without(resources, old.id());
+                            Optional<String> before =
+                                    workers.scheduler()
+                                            .whyNotOn(node, workers.need(old.spec()), true);
+                            // A worker that is overfull already must not block a change that has
+                            // nothing to do with it.
+                            workers.scheduler()
+                                    .whyNotOn(node, workers.need(next), true)
+                                    .filter(why -> !before.equals(Optional.of(why)))
+                                    .ifPresent(
+                                            why -> {
+                                                throw CommandPreconditions.conflict(
+                                                        "no_room",
+                                                        "Expected the change to fit the instance's worker, but that is one %s. Migrate the instance first."
+                                                                .formatted(why));
+                                            });
+                        });
     }
 }

@@ -1,59 +1,69 @@
 package dev.covey.master.instances;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.instances.scheduler.InstanceShape;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.model.FlavorSpec;
+import dev.covey.master.platform.version.FeatureLevel;
+import dev.covey.master.volumes.state.PlacedVolume;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.LaunchSettings;
 import dev.covey.model.NoStatus;
-import dev.covey.model.PublishedPort;
+import dev.covey.model.PoolSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
+import dev.covey.model.VolumeMount;
+import dev.covey.model.VolumeSpec;
 import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
- * Creates a standalone instance, which is then scheduled on a worker.
- *
- * @param image id or name
- * @param flavor id or name
- * @param environment plain values by name
- * @param wish placement constraints; the node is an id or name
- * @param userData a script, or cloud-init configuration; empty for nothing
+ * Creates a standalone instance, which is then scheduled on a worker. Its image decides whether it
+ * is a container or a virtual machine, and a virtual machine gets a root volume.
  */
-public record CreateInstance(
-        String name,
-        String image,
-        String flavor,
-        boolean running,
-        List<String> command,
-        Map<String, Optional<String>> environment,
-        List<PublishedPort> ports,
-        InstanceSpec.Placement wish,
-        InstanceClass instanceClass,
-        InstanceAccessInput given,
-        String userData,
-        StoreSealer seals)
-        implements Command {
+public record CreateInstance(CreateInstanceRequest request, StoreSealer seals) implements Command {
 
-    /** Copies what it is given. */
-    public CreateInstance {
-        command = List.copyOf(command);
-        environment = Map.copyOf(environment);
-        ports = List.copyOf(ports);
-        InstanceAccessInput.userData(userData);
-    }
+    /** The size of a root disk for which neither the request nor the flavor names one. */
+    private static final long DEFAULT_ROOT_BYTES = 10L << 30;
+
+    /**
+     * The request to create an instance.
+     *
+     * @param vm Whether it must be a virtual machine. Default: its image decides.
+     * @param pool The pool of a virtual machine's root volume. Default: the worker's data
+     *     directory.
+     * @param apart Anti-affinity group: its instances run on different workers.
+     * @param together Affinity group: its instances share a worker.
+     * @param prefer The preferred worker.
+     */
+    public record CreateInstanceRequest(
+            String name,
+            @JsonUnwrapped InstanceChanges settings,
+            Optional<Boolean> vm,
+            Optional<String> pool,
+            Optional<List<MountRequest>> volumes,
+            Optional<String> node,
+            Optional<String> zone,
+            Optional<String> apart,
+            Optional<String> together,
+            Optional<String> prefer) {}
+
+    /**
+     * An existing volume to attach.
+     *
+     * @param path The mount point in a container.
+     */
+    public record MountRequest(String volume, Optional<String> path) {}
 
     @Override
     public Kind kind() {
@@ -67,60 +77,98 @@ public record CreateInstance(
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<ImageSpec, NoStatus> of = ImageChecks.requireComplete(context.resources(), image);
-        Resource<FlavorSpec, NoStatus> size = context.resources().find(Type.FLAVOR, flavor);
-        ResourceMeta meta = context.newMeta(name);
+        Resources resources = context.resources();
+        FieldChecks.that(request.settings().image().isPresent(), "image", "given", "missing");
+        Resource<ImageSpec, NoStatus> image =
+                ImageChecks.requireComplete(resources, request.settings().image().orElseThrow());
+        boolean machine = image.spec().layout().isMachine();
+        FieldChecks.that(
+                request.vm().orElse(machine) == machine,
+                "image",
+                machine ? "that of a container" : "a qcow2, raw or ISO image for a virtual machine",
+                image.name());
+        ResourceMeta meta = context.newMeta(request.name());
         Key key = new Key(Kind.INSTANCE, meta.id());
-        LaunchSettings setting = setting(context.resources(), key);
-        InstanceSpec spec =
-                new WorkerInstanceSpec(
-                        of.id(),
-                        size.id(),
-                        running,
-                        command,
-                        SealedEnvironment.changed(Map.of(), environment, key.specRow(), seals),
-                        ports,
-                        AffinityValidator.feasible(context.resources(), wish),
-                        instanceClass,
-                        setting);
-        return CommandPlan.of(
-                expecting(context, setting)
-                        .expect(of.key().specRow(), of.revision())
-                        .expect(size.key().specRow(), size.revision())
-                        .create(meta, spec),
-                key,
-                "name %s, image %s, flavor %s".formatted(name, of.name(), size.name()));
-    }
-
-    /** Keeps concurrent creations from getting the same address or conflicting constraints. */
-    private TransactionBuilder expecting(CommandContext context, LaunchSettings setting) {
         TransactionBuilder builder = context.newTransaction();
-        if (!setting.network().isEmpty()) {
-            builder.expectUnchanged(Key.specPrefix(Kind.INSTANCE))
-                    .expectUnchanged(Key.specPrefix(Kind.NETWORK));
-        } else if (!wish.together().isEmpty()) {
-            builder.expectUnchanged(Key.specPrefix(Kind.INSTANCE));
+        WorkerInstanceSpec spec =
+                new InstanceEditor(resources, key, request.settings(), seals)
+                        .apply(
+                                InstanceEditor.defaults(
+                                        resources, image, placement(resources, builder)),
+                                builder);
+        if (machine && spec.kind() != InstanceClass.REPLICA) {
+            spec = withRootVolume(context, meta, spec, image, builder);
+        } else {
+            FieldChecks.that(
+                    request.pool().isEmpty(),
+                    "pool",
+                    "none for an instance without a root volume",
+                    request.pool().orElse(""));
+            FieldChecks.that(
+                    image.spec().layout() != ImageSpec.Layout.ISO,
+                    "class",
+                    "keep or singleton to install from an ISO",
+                    "replica");
         }
-        return setting.keypair().isEmpty()
-                ? builder
-                : builder.expectUnchanged(Key.specPrefix(Kind.KEYPAIR));
+        for (MountRequest mount : request.volumes().orElse(List.of())) {
+            spec =
+                    VolumeAttachments.attach(
+                            resources,
+                            meta.id(),
+                            spec,
+                            PlacedVolume.find(resources, mount.volume()),
+                            mount.path().orElse(""),
+                            builder);
+        }
+        return CommandPlan.of(
+                builder.create(meta, spec),
+                key,
+                "name %s, image %s".formatted(request.name(), image.name()));
     }
 
-    private LaunchSettings setting(Resources resources, Key key) {
-        LaunchSettings setting =
-                given.setting(
-                        resources,
-                        Optional.of(userData)
-                                .filter(text -> !text.isEmpty())
-                                .map(text -> seals.seal(key.specRow(), text)));
-        return setting.network().isEmpty()
-                ? setting
-                : setting.at(IpAddressAllocator.of(resources, setting.network()).next(key.id()));
+    private InstanceSpec.Placement placement(Resources resources, TransactionBuilder builder) {
+        var wanted =
+                new InstanceSpec.Placement(
+                        request.node().orElse(""),
+                        request.zone().orElse(""),
+                        request.apart().orElse(""),
+                        request.together().orElse(""),
+                        request.prefer().orElse(""));
+        if (!wanted.together().isEmpty()) {
+            builder.expectUnchanged(
+                    Key.specPrefix(Kind.INSTANCE)); // against conflicting constraints
+        }
+        return AffinityValidator.feasible(resources, wanted);
     }
 
-    /** Omits the environment. */
-    @Override
-    public String toString() {
-        return "CreateInstance[" + name + "]";
+    private WorkerInstanceSpec withRootVolume(
+            CommandContext context,
+            ResourceMeta instance,
+            WorkerInstanceSpec spec,
+            Resource<ImageSpec, NoStatus> image,
+            TransactionBuilder builder) {
+        FeatureLevel.LEVEL_2.require(context.resources().view());
+        long bytes = InstanceShape.size(context.resources(), spec).diskBytes();
+        Optional<Resource<PoolSpec, NoStatus>> pool =
+                request.pool().map(name -> context.resources().find(Type.POOL, name));
+        pool.ifPresent(found -> builder.expect(found.key().specRow(), found.revision()));
+        var origin =
+                new VolumeSpec.Origin("", image.spec().layout().isDisk() ? image.id() : "", "");
+        String id = context.ids().id();
+        String name = "%.49s-root".formatted(instance.name());
+        // A renamed instance keeps the name of its root volume.
+        String free =
+                context.resources().named(Type.VOLUME, name).isEmpty()
+                        ? name
+                        : "%s-%.8s".formatted(name, id);
+        builder.create(
+                ResourceMeta.first(id, free, context.now()),
+                VolumeSpec.of(
+                                bytes > 0 ? bytes : DEFAULT_ROOT_BYTES,
+                                pool.map(Resource::id).orElse(""),
+                                origin)
+                        .attachedTo(instance.id()));
+        return spec.with(
+                spec.options().withVolumes(List.of(new VolumeMount(id, VolumeMount.ROOT))));
     }
 }

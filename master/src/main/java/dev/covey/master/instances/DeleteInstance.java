@@ -1,15 +1,20 @@
 package dev.covey.master.instances;
 
+import dev.covey.master.migration.state.InstanceMigration;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.volumes.state.PlacedVolume;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
+import dev.covey.model.VolumeMount;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Deletes an instance with all that is on its disk.
+ * Deletes an instance with its own disk. Other volumes are detached and stay.
  *
  * @param instance id or name
  * @param revision the expected revision, if any
@@ -30,7 +35,18 @@ public record DeleteInstance(String instance, OptionalLong revision) implements 
     public CommandPlan plan(CommandContext context) {
         var old = context.resources().find(Type.INSTANCE, instance);
         CommandPreconditions.revision(old, revision);
-        return CommandPlan.of(
-                context.newTransaction().delete(old), old.key(), "name " + old.name());
+        TransactionBuilder builder = context.newTransaction().delete(old);
+        InstanceMigration.requireNone(context.resources(), old, builder);
+        builder.delete(InstanceMigration.PREFIX + old.id());
+        for (VolumeMount mount :
+                old.spec().onWorker().map(spec -> spec.options().volumes()).orElse(List.of())) {
+            PlacedVolume volume = PlacedVolume.find(context.resources(), mount.volume());
+            if (mount.isRoot()) {
+                volume.delete(builder);
+            } else {
+                builder.update(volume.resource(), volume.spec().attachedTo(""));
+            }
+        }
+        return CommandPlan.of(builder, old.key(), "name " + old.name());
     }
 }

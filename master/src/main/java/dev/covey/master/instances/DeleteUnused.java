@@ -5,6 +5,7 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.volumes.state.PlacedVolume;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Key;
@@ -47,7 +48,11 @@ public record DeleteUnused<S extends ResourceSpec>(
         Resource<S, NoStatus> old = context.resources().find(type, name);
         CommandPreconditions.revision(old, revision);
         List<String> users =
-                Stream.concat(instances(context, old.id()), clusters(context, old.id()))
+                Stream.of(
+                                instances(context, old.id()),
+                                clusters(context, old.id()),
+                                volumes(context, old.id()))
+                        .flatMap(names -> names)
                         .sorted()
                         .toList();
         if (!users.isEmpty()) {
@@ -61,6 +66,7 @@ public record DeleteUnused<S extends ResourceSpec>(
                 context.newTransaction()
                         .delete(old)
                         .expectUnchanged(Key.specPrefix(Kind.INSTANCE))
+                        .expectUnchanged(Key.specPrefix(Kind.VOLUME))
                         .expectUnchanged(Key.specPrefix(Kind.CLUSTER)),
                 old.key(),
                 "name " + old.name());
@@ -70,6 +76,18 @@ public record DeleteUnused<S extends ResourceSpec>(
         return context.resources().list(Type.INSTANCE).stream()
                 .filter(i -> part.apply(i.spec()).equals(id))
                 .map(Resource::name);
+    }
+
+    /** Returns the volumes that are in a pool, or still wait for the content of an image. */
+    private static Stream<String> volumes(CommandContext context, String id) {
+        return context.resources().list(Type.VOLUME).stream()
+                .map(volume -> PlacedVolume.of(context.resources(), volume))
+                .filter(
+                        volume ->
+                                volume.spec().pool().equals(id)
+                                        || (volume.spec().origin().image().equals(id)
+                                                && !volume.location().provisioned()))
+                .map(PlacedVolume::name);
     }
 
     private boolean has(ElasticSpec elastic, String id) {

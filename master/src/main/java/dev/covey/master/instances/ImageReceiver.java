@@ -4,18 +4,13 @@ import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceSpec;
-import dev.covey.model.Problem;
-import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.wire.request.MessageBytes;
 import dev.covey.wire.v1.Content;
-import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.NodeRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
-import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Receives images that workers upload to the masters. */
@@ -24,14 +19,13 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
     /** The stage name shown to users. */
     static final String STAGE = "Upload it to the masters";
 
-    private static final Duration LOOK = Duration.ofSeconds(5);
     private static final int PIECES_BETWEEN_LOOKS = 256;
 
     /** Asks a worker to produce an image and stores it under {@code name}. */
     void fetch(JobContext context, String node, NodeRequest.Builder errand, String name)
             throws InterruptedException, IOException {
         try (NodeRequestBroker.ActiveRequest worker = broker.ask(node, errand)) {
-            Content content = heard(context, worker).getContent();
+            Content content = worker.next(context).getContent();
             context.stage(STAGE);
             ImageSpec image =
                     new ImageSpec(
@@ -54,7 +48,7 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
         try {
             long arrived = 0;
             for (int pieces = 1; arrived < image.bytes(); pieces++) {
-                ByteBuffer piece = MessageBytes.of(heard(context, worker).getOutput());
+                ByteBuffer piece = MessageBytes.of(worker.next(context).getOutput());
                 int length = piece.remaining();
                 long _ = images.append(image.digest(), image.bytes(), arrived, piece);
                 arrived += length;
@@ -74,22 +68,5 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
                                 Type.IMAGE, InstanceSpec::image, name, OptionalLong.empty()));
             }
         }
-    }
-
-    /** Waits for the worker's next message, checking periodically for cancellation. */
-    private static NodeReply heard(JobContext context, NodeRequestBroker.ActiveRequest worker)
-            throws InterruptedException {
-        Optional<NodeReply> said = worker.stream().next(LOOK);
-        while (said.isEmpty() && !worker.stream().isExhausted()) {
-            context.step();
-            said = worker.stream().next(LOOK);
-        }
-        String why =
-                said.map(NodeReply::getFailure)
-                        .orElse("Its worker disconnected. Try again when it is back.");
-        if (!why.isEmpty()) {
-            throw new ProblemException(new Problem.Failed("image_failed", why));
-        }
-        return said.orElseThrow();
     }
 }

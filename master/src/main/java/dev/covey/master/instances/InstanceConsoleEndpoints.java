@@ -2,6 +2,7 @@ package dev.covey.master.instances;
 
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
+import dev.covey.master.migration.state.InstanceMigration;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -24,6 +25,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.wire.request.MessageBytes;
 import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.NodeRequestInput;
@@ -294,6 +296,11 @@ public final class InstanceConsoleEndpoints {
     }
 
     private ApiResponse restart(ApiCall call) {
+        Resources resources = executor.reader().local();
+        InstanceMigration.requireNone(
+                resources,
+                resources.find(Type.INSTANCE, call.variable("instance")),
+                new TransactionBuilder(resources.view()));
         ask(call, NodeRequest.newBuilder().setRestart(Restart.getDefaultInstance())).close();
         return ApiResponse.empty();
     }

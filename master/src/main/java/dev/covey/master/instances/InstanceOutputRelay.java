@@ -59,7 +59,7 @@ record InstanceOutputRelay(NodeRequestBroker.ActiveRequest begun, SseWriter sse)
             case ERRORS -> sse.send("errors", data(MessageBytes.of(said.getErrors())));
             case EXIT_CODE -> sse.send("end", Json.object().put("code", said.getExitCode()));
             case FAILURE -> fail(said.getFailure());
-            case CONTENT, FIREWALL, UPGRADE, WHAT_NOT_SET -> { // replies to other requests
+            default -> { // replies to other requests
                 return true;
             }
         }

@@ -3,6 +3,7 @@ package dev.covey.master.instances;
 import dev.covey.master.instances.scheduler.ResourceRequirements;
 import dev.covey.master.instances.scheduler.SpreadPlacer;
 import dev.covey.master.instances.scheduler.WorkerInventory;
+import dev.covey.master.migration.state.InstanceMigration;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.InstanceStatus.State;
@@ -59,7 +60,7 @@ record InstanceRescheduler(
         boolean withdrawn = !singleton || before.state().isWithdrawn();
         if (outage.shouldReschedule(node) && withdrawn) {
             return instance.spec().running()
-                    ? reschedule(instance.spec(), before)
+                    ? failOver(instance.spec(), before)
                     : unreachable(before, "Its worker is not responding.");
         }
         if (singleton && silence.isLeaseRevoked(node)) {
@@ -73,7 +74,10 @@ record InstanceRescheduler(
             return before;
         }
         // Elastic clusters replace their own instances.
-        boolean mayMove = instance.spec().owner().isEmpty() && instance.spec().running();
+        boolean mayMove =
+                instance.spec().owner().isEmpty()
+                        && instance.spec().running()
+                        && !movesOnlyByMigration(instance);
         return (mayMove ? moved(instance, before, said) : afterStartFailure(instance, before))
                 .orElse(said);
     }
@@ -82,7 +86,9 @@ record InstanceRescheduler(
     private Optional<InstanceStatus> afterStartFailure(
             Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before) {
         String node = before.node();
-        if (!instance.spec().running() || !neverStarted(instance.id(), node)) {
+        if (!instance.spec().running()
+                || !neverStarted(instance.id(), node)
+                || movesOnlyByMigration(instance)) {
             return Optional.empty();
         }
         failures.note(instance.id(), node, true, silence.now());
@@ -96,6 +102,12 @@ record InstanceRescheduler(
                 .map(
                         candidateNode ->
                                 new InstanceStatus(State.PENDING, candidateNode.id(), why, node));
+    }
+
+    /** An instance with volumes would leave its data behind, and a migrating one has a target. */
+    private boolean movesOnlyByMigration(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+        return !instance.spec().options().volumes().isEmpty()
+                || InstanceMigration.active(resources.view(), instance.id()).isPresent();
     }
 
     private boolean neverStarted(String instance, String node) {
@@ -174,8 +186,8 @@ record InstanceRescheduler(
                 .isPresent();
     }
 
-    private InstanceStatus reschedule(WorkerInstanceSpec instance, InstanceStatus before) {
-        ResourceRequirements requirements = workers.need(instance);
+    private InstanceStatus failOver(WorkerInstanceSpec instance, InstanceStatus before) {
+        ResourceRequirements requirements = workers.needAfterLoss(instance);
         return placer.place(instance, requirements)
                 .map(
                         candidateNode ->
@@ -202,7 +214,8 @@ record InstanceRescheduler(
                 observed.map(InstanceRescheduler::state).orElse(State.PENDING),
                 before.node(),
                 observed.map(ObservedInstance::why).orElse(""),
-                before.before());
+                before.before(),
+                observed.flatMap(ObservedInstance::applied));
     }
 
     private static State state(ObservedInstance observed) {

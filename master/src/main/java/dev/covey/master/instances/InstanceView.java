@@ -12,6 +12,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.WorkerInstanceSpec;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An instance as the API returns it.
@@ -21,6 +22,7 @@ import java.util.List;
  * @param apart Anti-affinity group: its instances run on different workers.
  * @param together Affinity group: its instances share a worker.
  * @param prefer The preferred worker.
+ * @param guest Absent for a server in a cloud.
  */
 public record InstanceView(
         @JsonUnwrapped ResourceHeader header,
@@ -34,6 +36,7 @@ public record InstanceView(
         String apart,
         String together,
         String prefer,
+        Optional<GuestView> guest,
         NamedStatus status) {
     /** Builds the view of a stored resource. */
     public static InstanceView of(Resource<?, ?> resource, InstanceSpec spec, ViewContext context) {
@@ -55,6 +58,7 @@ public record InstanceView(
                 placement.apart(),
                 placement.together(),
                 placement.prefer(),
+                spec.onWorker().map(onWorker -> GuestView.of(resource.id(), onWorker, context)),
                 new NamedStatus(
                         status,
                         hostName(status.node(), context),

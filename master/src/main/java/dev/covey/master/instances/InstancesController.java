@@ -8,7 +8,10 @@ import dev.covey.master.instances.scheduler.ResourceRequirements;
 import dev.covey.master.instances.scheduler.SpreadPlacer;
 import dev.covey.master.instances.scheduler.WorkerInventory;
 import dev.covey.master.membership.ObservedNode;
+import dev.covey.master.migration.state.InstanceMigration;
 import dev.covey.master.platform.metrics.NodeLiveness;
+import dev.covey.master.volumes.state.ObservedVolume;
+import dev.covey.master.volumes.state.VolumeStatusPlanner;
 import dev.covey.model.CloudServerSpec;
 import dev.covey.model.EventSpec;
 import dev.covey.model.InstanceSpec;
@@ -39,8 +42,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Schedules instances onto workers and writes their status. Uses a single key, because instances
- * compete for capacity.
+ * Schedules instances and their volumes onto workers and writes their status. Uses a single key,
+ * because instances compete for capacity.
  */
 public final class InstancesController implements Controller {
 
@@ -50,10 +53,10 @@ public final class InstancesController implements Controller {
     /** The controller's only key. */
     public static final String ALL = "all";
 
-    /** Maximum status changes per transaction, leaving room for their events. */
-    private static final int MAX_AT_ONCE = 40;
+    /** Ends a transaction early enough for one more instance with all its volumes to fit. */
+    private static final int MAX_CONDITIONS = 80;
 
-    /** Poll interval while a singleton moves; lease expiry causes no store change. */
+    /** Poll interval while an instance moves; neither leases nor operations wake the controller. */
     private static final Duration MOVING = Duration.ofSeconds(1);
 
     /** Poll interval while an instance is failing. */
@@ -84,12 +87,20 @@ public final class InstancesController implements Controller {
                 ObservedNode.PREFIX,
                 ObservedInstance.PREFIX,
                 ObservedBalancer.PREFIX,
-                ObservedStack.PREFIX);
+                ObservedStack.PREFIX,
+                Key.specPrefix(Kind.VOLUME),
+                Key.specPrefix(Kind.POOL),
+                ObservedVolume.PREFIX,
+                ObservedVolume.REPLICA_PREFIX,
+                InstanceMigration.PREFIX);
     }
 
     @Override
     public Set<ControllerOutput> outputs() {
-        return Set.of(ControllerOutput.status(Kind.INSTANCE));
+        return Set.of(
+                ControllerOutput.status(Kind.INSTANCE),
+                ControllerOutput.rows(Key.specPrefix(Kind.VOLUME)),
+                ControllerOutput.rows(InstanceMigration.PREFIX));
     }
 
     @Override
@@ -108,7 +119,7 @@ public final class InstancesController implements Controller {
         // thousands of rows can be read without conditions.
         Resources resources = new Resources(context.untrackedView());
         List<Resource<InstanceSpec, InstanceStatus>> all = resources.list(Type.INSTANCE);
-        if (all.isEmpty()) {
+        if (all.isEmpty() && resources.view().ids(Kind.VOLUME).isEmpty()) {
             return ReconcilePlan.NOTHING;
         }
         WorkerSilenceTracker silence = new WorkerSilenceTracker(liveness, context.nanos());
@@ -125,18 +136,39 @@ public final class InstancesController implements Controller {
                         workers,
                         placer);
         TransactionBuilder builder = context.newTransaction();
+        VolumeStatusPlanner volumes = new VolumeStatusPlanner(resources, context, builder);
+        MigrationArbiter arbiter = new MigrationArbiter(resources, rescheduler, context.time());
         Set<String> watched = new HashSet<>();
+        boolean migrating = false;
         Set<String> moving = new HashSet<>();
         int changed = 0;
         for (Resource<InstanceSpec, InstanceStatus> instance : all) {
+            Optional<InstanceMigration> migration =
+                    InstanceMigration.active(resources.view(), instance.id());
+            migrating |= migration.isPresent();
             InstanceStatus status =
                     switch (instance.spec()) {
                         case CloudServerSpec _ -> instanceStatus.computeStatus(instance);
-                        case WorkerInstanceSpec container -> {
-                            var narrowed = instance.narrowedTo(container);
-                            yield placed(instance)
-                                    .map(before -> rescheduler.computeStatus(narrowed, before))
-                                    .orElseGet(() -> place(container, workers, placer));
+                        case WorkerInstanceSpec spec when migration.isPresent() ->
+                                migrate(
+                                        instance.narrowedTo(spec),
+                                        migration.get(),
+                                        arbiter,
+                                        volumes,
+                                        builder);
+                        case WorkerInstanceSpec spec -> {
+                            InstanceStatus next =
+                                    placed(instance)
+                                            .map(
+                                                    before ->
+                                                            rescheduler.computeStatus(
+                                                                    instance.narrowedTo(spec),
+                                                                    before))
+                                            .orElseGet(() -> place(spec, workers, placer));
+                            if (!next.node().isEmpty()) {
+                                volumes.follow(spec, next.node(), Map.of());
+                            }
+                            yield next;
                         }
                     };
             if (moves(instance.spec()) && !status.node().isEmpty()) {
@@ -148,20 +180,51 @@ public final class InstancesController implements Controller {
             if (!instance.status().equals(Optional.of(status))) {
                 changed++;
                 builder.status(instance.key(), status);
+                if (placed(instance)
+                        .filter(
+                                before ->
+                                        !before.node().equals(status.node())
+                                                || status.state() == State.MOVING)
+                        .isPresent()) {
+                    InstanceMigration.expectUnchanged(resources.view(), instance.id(), builder);
+                }
                 emitEvents(context, builder, instance, status);
             }
-            if (changed == MAX_AT_ONCE) {
-                return ReconcilePlan.of(builder, "some instances")
-                        .withRequeueAfter(Duration.ofMillis(1));
+            if (isFull(builder)) {
+                break;
             }
+        }
+        volumes.planOthers(() -> !isFull(builder));
+        if (isFull(builder)) {
+            return ReconcilePlan.of(builder, "some instances")
+                    .withRequeueAfter(Duration.ofMillis(1));
         }
         tracker.keepOnly(moving);
         failures.keepOnly(all.stream().map(Resource::id).collect(toSet()), context.nanos());
         return lookingAgain(
                 ReconcilePlan.of(builder, changed + " instances"),
-                !moving.isEmpty(),
+                migrating || !moving.isEmpty(),
                 watched,
                 silence);
+    }
+
+    private static boolean isFull(TransactionBuilder builder) {
+        return builder.conditions().size() >= MAX_CONDITIONS;
+    }
+
+    private static InstanceStatus migrate(
+            Resource<WorkerInstanceSpec, InstanceStatus> instance,
+            InstanceMigration migration,
+            MigrationArbiter arbiter,
+            VolumeStatusPlanner volumes,
+            TransactionBuilder builder) {
+        MigrationArbiter.Decision decision =
+                arbiter.decide(instance, instance.status().orElseThrow(), migration);
+        if (!decision.migration().equals(migration)) {
+            decision.migration().write(arbiter.resources().view(), instance.id(), builder);
+        }
+        volumes.follow(instance.spec(), decision.status().node(), decision.copies());
+        return decision.status();
     }
 
     /** Schedules the next pass, since missed heartbeats cause no store change. */

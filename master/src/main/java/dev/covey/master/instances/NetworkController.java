@@ -1,6 +1,7 @@
 package dev.covey.master.instances;
 
 import dev.covey.master.membership.ObservedNode;
+import dev.covey.master.migration.state.InstanceMigration;
 import dev.covey.model.HostPort;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
@@ -52,7 +53,8 @@ public final class NetworkController implements Controller {
                 Key.specPrefix(Kind.INSTANCE),
                 Key.statusPrefix(Kind.INSTANCE),
                 Key.specPrefix(Kind.NODE),
-                ObservedNode.PREFIX);
+                ObservedNode.PREFIX,
+                InstanceMigration.PREFIX);
     }
 
     @Override
@@ -103,6 +105,10 @@ public final class NetworkController implements Controller {
                         .sorted(Comparator.comparing(Neighbour::address))
                         .toList();
         Map<String, Set<String>> addresses = addresses(members);
+        // Both workers of a migration have tunnels, so that only a route changes at the switch.
+        members.stream()
+                .flatMap(member -> InstanceMigration.active(resources.view(), member.id()).stream())
+                .forEach(migration -> addresses.putIfAbsent(migration.standby(), Set.of()));
         for (String node : addresses.keySet()) {
             List<Peer> peers =
                     addresses.entrySet().stream()

@@ -1,7 +1,11 @@
 package dev.covey.master.instances;
 
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.model.NodeStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.request.BlockingBidiStream;
@@ -31,6 +35,7 @@ public final class NodeRequestBroker implements NodeReplyListener {
 
     private static final Duration NAMED_WITHIN = Duration.ofSeconds(10);
 
+    private static final Duration JOB_CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final int SECRET_BYTES = 16;
 
     /** Maximum number of pending requests. */
@@ -46,11 +51,40 @@ public final class NodeRequestBroker implements NodeReplyListener {
     /**
      * A node request in progress. The caller must close it.
      *
+     * @param node the node's id
      * @param first the node's first reply
      */
     public record ActiveRequest(
-            NodeReply first, BlockingBidiStream<NodeReply, NodeRequestInput> stream)
+            String node, NodeReply first, BlockingBidiStream<NodeReply, NodeRequestInput> stream)
             implements AutoCloseable {
+        /**
+         * Waits for the node's next reply on behalf of a job, which may be cancelled meanwhile.
+         *
+         * @throws ProblemException if the node reports a failure, disconnects or is lost
+         */
+        public NodeReply next(JobContext job) throws InterruptedException {
+            Optional<NodeReply> reply = stream.next(JOB_CHECK_INTERVAL);
+            while (reply.isEmpty() && !stream.isExhausted() && isReady(job)) {
+                job.step();
+                reply = stream.next(JOB_CHECK_INTERVAL);
+            }
+            String why =
+                    reply.map(NodeReply::getFailure)
+                            .orElse("Its worker disconnected. Try again when it is back.");
+            if (!why.isEmpty()) {
+                throw new ProblemException(new Problem.Failed("errand_failed", why));
+            }
+            return reply.orElseThrow();
+        }
+
+        private boolean isReady(JobContext job) {
+            return job.resources()
+                    .get(Type.NODE, node)
+                    .flatMap(Resource::status)
+                    .filter(status -> status.state() == NodeStatus.State.READY)
+                    .isPresent();
+        }
+
         @Override
         public void close() {
             stream.close();
@@ -107,6 +141,18 @@ public final class NodeRequestBroker implements NodeReplyListener {
         }
     }
 
+    /** Runs a request for a job and waits until the node has finished it, however long it takes. */
+    public void run(JobContext job, String node, NodeRequest.Builder errand)
+            throws InterruptedException {
+        job.step();
+        try (ActiveRequest request = ask(node, errand)) {
+            NodeReply reply = request.first();
+            while (!reply.hasExitCode()) {
+                reply = request.next(job);
+            }
+        }
+    }
+
     private static ProblemException unavailable(String message) {
         return new ProblemException(new Problem.Unavailable(message, Duration.ofSeconds(5)));
     }
@@ -127,7 +173,8 @@ public final class NodeRequestBroker implements NodeReplyListener {
                                     one ->
                                             one.begun()
                                                     .complete(
-                                                            new ActiveRequest(first.get(), stream)))
+                                                            new ActiveRequest(
+                                                                    node, first.get(), stream)))
                             .isPresent();
             if (!taken) {
                 stream.close();

@@ -1,5 +1,7 @@
 package dev.covey.master.instances;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.covey.model.InstanceStatus;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
@@ -9,10 +11,22 @@ import java.util.Optional;
 /**
  * What a worker last reported of an instance, in the row {@code o/instance/ID}.
  *
- * @param state active, preparing, stopped, failed or unstartable
+ * @param state active, preparing, stopped, failed, unstartable, or refused by a migration's target
  * @param why one sentence if it does not run
+ * @param migration the number of the latest migration that the worker knew of
  */
-public record ObservedInstance(String node, String state, String why) {
+public record ObservedInstance(
+        String node,
+        String state,
+        String why,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<InstanceStatus.Applied> applied,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> migration) {
+
+    /** Creates a report of the state alone. */
+    public ObservedInstance(String node, String state, String why) {
+        this(node, state, why, Optional.empty(), Optional.empty());
+    }
+
     /** The prefix of all these rows. */
     public static final String PREFIX = "o/instance/";
 

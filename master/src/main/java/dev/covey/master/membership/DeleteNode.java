@@ -4,6 +4,7 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.volumes.state.PlacedVolume;
 import dev.covey.model.BalancerDrain.Phase;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
@@ -58,6 +59,7 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
         builder.delete(old)
                 .expectUnchanged(Key.specPrefix(Kind.INBOUND))
                 .expectUnchanged(Key.statusPrefix(Kind.INSTANCE))
+                .expectUnchanged(Key.specPrefix(Kind.VOLUME))
                 .expectUnchanged(Key.specPrefix(Kind.NODE));
         return CommandPlan.of(builder, old.key(), detail);
     }
@@ -85,6 +87,7 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
     /** Refuses a node that still has instances, or a load balancer in the middle of a drain. */
     public static void checkEmpty(Resources resources, Resource<NodeSpec, NodeStatus> node) {
         checkNoInstances(resources, node);
+        checkNoVolumes(resources, node);
         boolean draining =
                 resources.list(Type.LOAD_BALANCER).stream()
                         .map(Resource::spec)
@@ -123,8 +126,28 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
         if (!guests.isEmpty()) {
             throw CommandPreconditions.conflict(
                     "has_instances",
-                    "Expected no instance on '%s', but there are: %s. Delete them first."
+                    "Expected no instance on '%s', but there are: %s. Migrate or delete them first."
                             .formatted(node.name(), String.join(", ", guests)));
+        }
+    }
+
+    /** Rejects a node that has the only current copy of a volume. */
+    private static void checkNoVolumes(Resources resources, Resource<NodeSpec, NodeStatus> node) {
+        List<String> names =
+                resources.list(Type.VOLUME).stream()
+                        .map(volume -> PlacedVolume.of(resources, volume))
+                        .filter(
+                                volume ->
+                                        volume.location().node().equals(node.id())
+                                                && !volume.isShared())
+                        .map(PlacedVolume::name)
+                        .sorted()
+                        .toList();
+        if (!names.isEmpty()) {
+            throw CommandPreconditions.conflict(
+                    "has_volumes",
+                    "Expected no volume on '%s', but there are: %s. Migrate them with an instance, or delete them."
+                            .formatted(node.name(), String.join(", ", names)));
         }
     }
 

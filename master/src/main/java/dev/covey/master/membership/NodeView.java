@@ -20,6 +20,7 @@ import java.util.Optional;
  *
  * @param standInSeconds How long another master must be lost before this worker takes its place;
  *     null: never.
+ * @param machines What it offers to virtual machines; absent if it cannot run any.
  */
 public record NodeView(
         @JsonUnwrapped ResourceHeader header,
@@ -36,7 +37,8 @@ public record NodeView(
         boolean active,
         boolean voter,
         Optional<NodeMetrics> live,
-        long trafficBytes) {
+        long trafficBytes,
+        Optional<ObservedNode.Machines> machines) {
     /** Builds the view of a stored resource. */
     public static NodeView of(Resource<?, ?> resource, NodeSpec spec, ViewContext context) {
         NodeStatus joining =
@@ -65,6 +67,7 @@ public record NodeView(
                         .filter(QuorumMember::votes)
                         .isPresent(),
                 context.metrics().latest(resource.id()),
-                UsageMark.of(context.resources().view(), resource.id()).bytes());
+                UsageMark.of(context.resources().view(), resource.id()).bytes(),
+                ObservedNode.of(context.resources().view(), resource.id()).machines());
     }
 }

@@ -1,6 +1,8 @@
 package dev.covey.master.membership;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.covey.model.HostAlert;
+import dev.covey.model.MachineSettings;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
@@ -35,6 +37,7 @@ public record ObservedNode(
      * @param leash whether it has a singleton watchdog
      * @param balancer whether it can run load balancers
      * @param tunnelKey WireGuard public key, base64; empty if tunnels are unavailable
+     * @param machines absent if it cannot run virtual machines
      */
     public record Capacity(
             int cpuMillis,
@@ -43,7 +46,8 @@ public record ObservedNode(
             boolean containers,
             boolean leash,
             boolean balancer,
-            String tunnelKey) {
+            String tunnelKey,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Machines> machines) {
 
         private static final String KEY = "[A-Za-z0-9+/]{43}=";
 
@@ -51,6 +55,42 @@ public record ObservedNode(
         public Capacity {
             tunnelKey = tunnelKey != null && tunnelKey.matches(KEY) ? tunnelKey : "";
         }
+    }
+
+    /**
+     * What a node offers to virtual machines.
+     *
+     * @param accelerator {@code kvm}, or {@code tcg} for software emulation
+     * @param version of QEMU, such as {@code 7.2}
+     * @param cpuModel the best portable processor model
+     * @param uefi whether it has UEFI firmware
+     * @param bridges the Linux bridges that guests may join
+     */
+    public record Machines(
+            String accelerator,
+            String version,
+            String cpuModel,
+            boolean uefi,
+            List<String> bridges) {
+
+        private static final int MAX_BRIDGES = 256;
+
+        /** Truncates oversized values. */
+        public Machines {
+            accelerator = cut(accelerator);
+            version = cut(version);
+            cpuModel = cut(cpuModel);
+            bridges =
+                    bridges.stream()
+                            .filter(MachineSettings::isBridgeName)
+                            .limit(MAX_BRIDGES)
+                            .toList();
+        }
+    }
+
+    /** Returns what the node offers to virtual machines; empty if it cannot run any. */
+    public Optional<Machines> machines() {
+        return capacity.flatMap(Capacity::machines);
     }
 
     private static final int MAX_WARNINGS = 16;

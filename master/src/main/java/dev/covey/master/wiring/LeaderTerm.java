@@ -24,6 +24,7 @@ import dev.covey.master.membership.MembershipController;
 import dev.covey.master.membership.StandInController;
 import dev.covey.master.membership.quorum.QuorumChangeEffect;
 import dev.covey.master.membership.quorum.QuorumController;
+import dev.covey.master.migration.DrainMigrationController;
 import dev.covey.master.notifications.AlarmsController;
 import dev.covey.master.notifications.EmailSender;
 import dev.covey.master.notifications.MailEffect;
@@ -224,6 +225,7 @@ final class LeaderTerm {
                 new RoutesController(),
                 new InstancesController(liveness()),
                 new ElasticController(new MeasuredLoads(context.metrics(), metrics, serverCpu)),
+                new DrainMigrationController(),
                 new FailureHistoryController(),
                 new ElasticWorkerController(),
                 new StackController(),

@@ -37,6 +37,7 @@ import dev.covey.master.membership.NodeCredentialIssuer;
 import dev.covey.master.membership.NodeEndpoints;
 import dev.covey.master.membership.SshConnectHandler;
 import dev.covey.master.membership.connectivity.DialBackProber;
+import dev.covey.master.migration.MigrationEndpoints;
 import dev.covey.master.notifications.EmailSender;
 import dev.covey.master.notifications.MailEndpoints;
 import dev.covey.master.notifications.WebhookEndpoints;
@@ -69,6 +70,8 @@ import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.recovery.EpochEndpoint;
 import dev.covey.master.upgrade.NodeUpgradeClient;
 import dev.covey.master.upgrade.UpgradeEndpoints;
+import dev.covey.master.volumes.PoolEndpoints;
+import dev.covey.master.volumes.VolumeEndpoints;
 import dev.covey.master.vpn.InboundEndpoints;
 import dev.covey.master.vpn.RouteEndpoints;
 import dev.covey.master.vpn.UserEndpoints;
@@ -79,6 +82,7 @@ import dev.covey.master.vpn.subscription.relay.SubscriptionRelayEndpoints;
 import dev.covey.master.watch.WatchStreams;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.pki.x509.X509Fingerprint;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
@@ -261,6 +265,7 @@ public final class MasterApi implements AutoCloseable {
                             executor, ports.trust().seals(), ports.machine().ids());
             all.addAll(FeatureLevel.LEVEL_2.gate(reader, configFiles(deletion).endpoints()));
             all.addAll(instances(clouds));
+            all.addAll(FeatureLevel.LEVEL_2.gate(reader, guests()));
             all.addAll(accounts());
             all.addAll(
                     new SystemEndpoints(
@@ -446,6 +451,15 @@ public final class MasterApi implements AutoCloseable {
                     new InstanceConsoleEndpoints(
                                     executor, ports.outside().broker(), ports.machine().ids())
                             .endpoints());
+            return all;
+        }
+
+        private List<ApiEndpoint> guests() {
+            IdGenerator ids = ports.machine().ids();
+            List<ApiEndpoint> all = new ArrayList<>();
+            all.addAll(new VolumeEndpoints(executor, lists, ids).endpoints());
+            all.addAll(new PoolEndpoints(executor, lists, ids).endpoints());
+            all.addAll(new MigrationEndpoints(executor, ids).endpoints());
             return all;
         }
 

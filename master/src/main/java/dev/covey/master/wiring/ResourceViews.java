@@ -20,6 +20,8 @@ import dev.covey.master.notifications.EventView;
 import dev.covey.master.openstack.CloudView;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.operations.OperationView;
+import dev.covey.master.volumes.PoolView;
+import dev.covey.master.volumes.VolumeView;
 import dev.covey.master.vpn.InboundView;
 import dev.covey.master.vpn.RouteView;
 import dev.covey.master.vpn.UserView;
@@ -39,6 +41,7 @@ import dev.covey.model.LoadBalancerSpec;
 import dev.covey.model.NetworkSpec;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.OperationSpec;
+import dev.covey.model.PoolSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.RouteSpec;
@@ -46,6 +49,7 @@ import dev.covey.model.SegmentSpec;
 import dev.covey.model.SessionSpec;
 import dev.covey.model.TokenSpec;
 import dev.covey.model.UserSpec;
+import dev.covey.model.VolumeSpec;
 
 /** Selects the API view for each kind of resource. A kind without a view does not compile. */
 public record ResourceViews(LinkedClusterCache linkedClusters) implements ViewContext.Factory {
@@ -68,6 +72,8 @@ public record ResourceViews(LinkedClusterCache linkedClusters) implements ViewCo
             case NetworkSpec spec -> NetworkView.of(resource, spec, context);
             case SegmentSpec spec -> SegmentView.of(resource, spec);
             case InstanceSpec spec -> InstanceView.of(resource, spec, context);
+            case VolumeSpec spec -> VolumeView.of(resource, spec, context);
+            case PoolSpec spec -> PoolView.of(resource, spec, context);
             case LoadBalancerSpec spec -> LoadBalancerView.of(resource, spec, context);
             case OperationSpec spec -> OperationView.of(resource, spec);
             case EventSpec spec -> EventView.of(resource, spec);

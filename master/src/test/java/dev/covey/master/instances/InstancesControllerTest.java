@@ -81,7 +81,8 @@ final class InstancesControllerTest {
                                                 true,
                                                 true,
                                                 false,
-                                                "")))
+                                                "",
+                                                Optional.empty())))
                         .put(id));
     }
 

@@ -1,7 +1,9 @@
 package dev.covey.model.json;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.covey.model.CloudServerSpec;
 import dev.covey.model.InstanceClass;
+import dev.covey.model.InstanceOptions;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.PublishedPort;
@@ -22,7 +24,8 @@ record StoredInstance(
         InstanceSpec.Placement wish,
         InstanceClass kind,
         Optional<StoredOwner> owner,
-        LaunchSettings setting) {
+        LaunchSettings setting,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<InstanceOptions> options) {
 
     record StoredOwner(String cluster, int version) {
         private static final int BASTION_VERSION = 0;
@@ -52,7 +55,9 @@ record StoredInstance(
                             container.wish(),
                             container.kind(),
                             owner,
-                            spec.setting());
+                            spec.setting(),
+                            Optional.of(container.options())
+                                    .filter(options -> !options.equals(InstanceOptions.DEFAULT)));
             case CloudServerSpec _ ->
                     new StoredInstance(
                             spec.image(),
@@ -64,7 +69,8 @@ record StoredInstance(
                             InstanceSpec.Placement.NONE,
                             InstanceClass.REPLICA,
                             owner,
-                            spec.setting());
+                            spec.setting(),
+                            Optional.empty());
         };
     }
 
@@ -82,6 +88,7 @@ record StoredInstance(
                         wish,
                         kind,
                         ownedBy,
-                        setting);
+                        setting,
+                        options.orElse(InstanceOptions.DEFAULT));
     }
 }

@@ -28,15 +28,21 @@ final class AutomaticRules {
     private static final List<FirewallRule> NETWORK =
             Stream.of(
                             neighborDiscovery(FirewallChain.NODE_IN),
-                                    neighborDiscovery(FirewallChain.NODE_OUT),
+                            neighborDiscovery(FirewallChain.NODE_OUT),
                             network("IGMP", "IN ACCEPT -p igmp"),
-                                    network("IGMP", "OUT ACCEPT -p igmp"),
+                            network("IGMP", "OUT ACCEPT -p igmp"),
                             network("DHCP", "IN ACCEPT -p udp -sport 67 -dport 68"),
-                                    network("DHCP", "OUT ACCEPT -p udp -sport 68 -dport 67"),
+                            network("DHCP", "OUT ACCEPT -p udp -sport 68 -dport 67"),
                             network("DHCP", "IN ACCEPT -p udp -dport 546 -dest fe80::/10"),
-                                    network("DHCP", "OUT ACCEPT -p udp -sport 546 -dport 547"),
+                            network("DHCP", "OUT ACCEPT -p udp -sport 546 -dport 547"),
                             network("DNS for containers", "IN DNS(ACCEPT) -i cvy-*"),
-                                    network("DNS for containers", "IN DNS(ACCEPT) -i podman*"))
+                            network("DNS for containers", "IN DNS(ACCEPT) -i podman*"),
+                            network(
+                                    "DHCP for virtual machines",
+                                    "IN ACCEPT -i cvy-* -p udp -dport 67"),
+                            network(
+                                    "DHCP for virtual machines",
+                                    "OUT ACCEPT -i cvy-* -p udp -sport 67"))
                     .flatMap(List::stream)
                     .toList();
 
@@ -69,9 +75,12 @@ final class AutomaticRules {
     List<FirewallRule> mandatory(String node) {
         List<Integer> tunnels = nodePorts.stream().map(NodePorts::tunnels).toList();
         // Workers probe each other's inbounds, and load balancers connect to their members.
+        List<Integer> transfers = nodePorts.stream().map(NodePorts::transfers).toList();
         List<Integer> incoming = new ArrayList<>(clusterPorts());
+        incoming.addAll(transfers);
         incoming.addAll(inboundPorts(node));
         List<Integer> outgoing = new ArrayList<>(clusterPorts());
+        outgoing.addAll(transfers);
         inbounds.forEach(inbound -> outgoing.add(inbound.port()));
         balancersOn(node)
                 .forEach(

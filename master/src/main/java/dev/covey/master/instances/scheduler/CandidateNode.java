@@ -1,8 +1,10 @@
 package dev.covey.master.instances.scheduler;
 
+import dev.covey.master.membership.ObservedNode;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A worker and its allocated resources during scheduling. For one thread. */
 public final class CandidateNode {
@@ -31,9 +33,28 @@ public final class CandidateNode {
      *
      * @param watchdog whether it has a singleton watchdog
      * @param tunnels whether it supports private network tunnels
+     * @param containers whether it has a container engine
+     * @param machines absent if it cannot run virtual machines
      */
     public record NodeCapacity(
-            int cpuMillis, long memoryBytes, long diskBytes, boolean watchdog, boolean tunnels) {}
+            int cpuMillis,
+            long memoryBytes,
+            long diskBytes,
+            boolean watchdog,
+            boolean tunnels,
+            boolean containers,
+            Optional<ObservedNode.Machines> machines) {
+
+        /** Creates the capacity of a worker that runs only containers. */
+        public NodeCapacity(
+                int cpuMillis,
+                long memoryBytes,
+                long diskBytes,
+                boolean watchdog,
+                boolean tunnels) {
+            this(cpuMillis, memoryBytes, diskBytes, watchdog, tunnels, true, Optional.empty());
+        }
+    }
 
     /**
      * Creates a worker with nothing allocated.
@@ -66,6 +87,11 @@ public final class CandidateNode {
         }
     }
 
+    /** Allocates disk space to a volume. */
+    void allocateDisk(long bytes) {
+        diskBytes += bytes;
+    }
+
     /** Marks a port as in use. */
     public void occupy(int port) {
         ports.add(port);
@@ -77,8 +103,7 @@ public final class CandidateNode {
     }
 
     /** Returns why the instance cannot run here; null if it can. */
-    @org.jspecify.annotations.Nullable
-    UnschedulableReason obstacle(ResourceRequirements requirements) {
+    @Nullable UnschedulableReason obstacle(ResourceRequirements requirements) {
         if (!requirements.placement().node().isEmpty()
                 && !requirements.placement().node().equals(id)) {
             return UnschedulableReason.ANOTHER_NODE;
@@ -92,6 +117,15 @@ public final class CandidateNode {
         }
         if (requirements.failedOn().contains(id)) {
             return UnschedulableReason.FAILED;
+        }
+        return misfit(requirements);
+    }
+
+    /** Returns what this worker lacks, whether or not it is schedulable; null if nothing. */
+    @Nullable UnschedulableReason misfit(ResourceRequirements requirements) {
+        UnschedulableReason lacking = requirements.host().obstacle(id, all);
+        if (lacking != null) {
+            return lacking;
         }
         if (requirements.watchdog() && !all.watchdog()) {
             return UnschedulableReason.LEASH;
@@ -108,12 +142,11 @@ public final class CandidateNode {
         return room(requirements);
     }
 
-    private @org.jspecify.annotations.Nullable UnschedulableReason room(
-            ResourceRequirements requirements) {
+    private @Nullable UnschedulableReason room(ResourceRequirements requirements) {
         if (memoryBytes + requirements.memoryBytes() > all.memoryBytes() - OWN_MEMORY_BYTES) {
             return UnschedulableReason.MEMORY;
         }
-        if (diskBytes + requirements.diskBytes() > all.diskBytes() - OWN_DISK_BYTES) {
+        if (requirements.diskBytes() > freeDiskBytes()) {
             return UnschedulableReason.DISK;
         }
         long promised = (long) all.cpuMillis() * CPU_OVERCOMMIT;
@@ -126,6 +159,11 @@ public final class CandidateNode {
     /** Returns why this worker is unschedulable; empty if it is not. */
     String closed() {
         return closed.orElse("");
+    }
+
+    /** Returns the unallocated space in the default pool. */
+    public long freeDiskBytes() {
+        return Math.max(0, all.diskBytes() - OWN_DISK_BYTES - diskBytes);
     }
 
     /** Returns the unallocated memory. */

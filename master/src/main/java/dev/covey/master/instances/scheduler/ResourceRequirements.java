@@ -24,7 +24,30 @@ public record ResourceRequirements(
         boolean watchdog,
         boolean network,
         InstanceSpec.Placement placement,
-        Set<String> failedOn) {
+        Set<String> failedOn,
+        HostRequirements host) {
+
+    /** Creates the requirements of a container without volumes. */
+    public ResourceRequirements(
+            int cpuMillis,
+            long memoryBytes,
+            long diskBytes,
+            Set<Integer> ports,
+            boolean watchdog,
+            boolean network,
+            InstanceSpec.Placement placement,
+            Set<String> failedOn) {
+        this(
+                cpuMillis,
+                memoryBytes,
+                diskBytes,
+                ports,
+                watchdog,
+                network,
+                placement,
+                failedOn,
+                HostRequirements.CONTAINER);
+    }
 
     /** Copies the sets. */
     public ResourceRequirements {
@@ -35,7 +58,15 @@ public record ResourceRequirements(
     /** Returns a copy that excludes the workers on which the instance failed. */
     public ResourceRequirements failedOn(Set<String> workers) {
         return new ResourceRequirements(
-                cpuMillis, memoryBytes, diskBytes, ports, watchdog, network, placement, workers);
+                cpuMillis,
+                memoryBytes,
+                diskBytes,
+                ports,
+                watchdog,
+                network,
+                placement,
+                workers,
+                host);
     }
 
     /** Returns the requirements of a flavor, without placement constraints. */
@@ -51,18 +82,20 @@ public record ResourceRequirements(
                 Set.of());
     }
 
-    /** Returns the requirements of an instance. */
-    public static ResourceRequirements of(WorkerInstanceSpec instance, FlavorSpec flavor) {
+    /** Returns the requirements of an instance that needs {@code diskBytes} of new disk space. */
+    static ResourceRequirements of(
+            WorkerInstanceSpec instance, FlavorSpec flavor, long diskBytes, HostRequirements host) {
         return new ResourceRequirements(
                 flavor.cpuMillis(),
                 flavor.memoryBytes(),
-                flavor.diskBytes(),
+                diskBytes,
                 instance.ports().stream()
                         .map(PublishedPort::outside)
                         .collect(Collectors.toUnmodifiableSet()),
                 instance.kind() == InstanceClass.SINGLETON,
                 !instance.setting().network().isEmpty(),
                 instance.wish(),
-                Set.of());
+                Set.of(),
+                host);
     }
 }

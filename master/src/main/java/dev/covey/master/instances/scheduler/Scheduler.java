@@ -1,5 +1,6 @@
 package dev.covey.master.instances.scheduler;
 
+import dev.covey.model.MachineSettings;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -118,38 +119,71 @@ public final class Scheduler {
             return hosts.isEmpty() ? "There is no worker." : "There is room for it now.";
         }
         return all.entrySet().stream()
-                .map(each -> words(each.getKey(), each.getValue(), requirements))
+                .map(
+                        each ->
+                                each.getValue().size()
+                                        + " "
+                                        + words(each.getKey(), each.getValue(), requirements))
                 .collect(Collectors.joining("; ", "No worker can take it: ", "."));
+    }
+
+    /**
+     * Explains why one worker cannot take an instance; empty if it can.
+     *
+     * @param resident whether the instance is there already, so that a drain does not matter
+     */
+    public Optional<String> whyNotOn(
+            String node, ResourceRequirements requirements, boolean resident) {
+        return hosts.stream()
+                .filter(host -> host.id().equals(node))
+                .findFirst()
+                .map(
+                        host ->
+                                Optional.ofNullable(
+                                                resident
+                                                        ? host.misfit(requirements)
+                                                        : obstacle(
+                                                                host,
+                                                                requirements,
+                                                                affinityNode(requirements)))
+                                        .map(reason -> words(reason, List.of(host), requirements)))
+                .orElse(Optional.of("not a worker"));
     }
 
     private static String words(
             UnschedulableReason reason,
             List<CandidateNode> hosts,
             ResourceRequirements requirements) {
-        String count = hosts.size() == 1 ? "1 " : hosts.size() + " ";
-        return count
-                + switch (reason) {
-                    case ANOTHER_NODE -> "not the requested node";
-                    case ANOTHER_ZONE ->
-                            "not in zone '%s'".formatted(requirements.placement().zone());
-                    case CLOSED -> closed(hosts);
-                    case FAILED -> "on which it already failed";
-                    case LEASH -> "that cannot stop a singleton by itself";
-                    case NETWORK -> "without WireGuard (packages wireguard-tools and nftables)";
-                    case TOGETHER ->
-                            "without the others of '%s'"
-                                    .formatted(requirements.placement().together());
-                    case APART -> "with another '%s'".formatted(requirements.placement().apart());
-                    case PORTS -> "where another instance has its port";
-                    case MEMORY ->
-                            "without %d MiB of free memory (the most is %d)"
-                                    .formatted(
-                                            requirements.memoryBytes() / MEBIBYTE, freest(hosts));
-                    case DISK ->
-                            "without %d MiB of free disk"
-                                    .formatted(requirements.diskBytes() / MEBIBYTE);
-                    case CPU -> "with too few processors";
-                };
+        Optional<MachineSettings> hardware = requirements.host().hardware();
+        return switch (reason) {
+            case VOLUMES -> "without its volumes, their pool or a replica";
+            case CONTAINER_ENGINE -> "without Podman or Docker";
+            case HYPERVISOR -> "without QEMU (see docs/guests.md for the packages)";
+            case CPU_MODEL ->
+                    "with a processor below " + hardware.map(MachineSettings::cpuModel).orElse("");
+            case FIRMWARE -> "without UEFI firmware (package ovmf)";
+            case BRIDGE ->
+                    "without the bridge "
+                            + String.join(
+                                    " or ",
+                                    hardware.map(MachineSettings::bridges).orElse(List.of()));
+            case ANOTHER_NODE -> "not the requested node";
+            case ANOTHER_ZONE -> "not in zone '%s'".formatted(requirements.placement().zone());
+            case CLOSED -> closed(hosts);
+            case FAILED -> "on which it already failed";
+            case LEASH -> "that cannot stop a singleton by itself";
+            case NETWORK -> "without WireGuard (packages wireguard-tools and nftables)";
+            case TOGETHER ->
+                    "without the others of '%s'".formatted(requirements.placement().together());
+            case APART -> "with another '%s'".formatted(requirements.placement().apart());
+            case PORTS -> "where another instance has its port";
+            case MEMORY ->
+                    "without %d MiB of free memory (the most is %d)"
+                            .formatted(requirements.memoryBytes() / MEBIBYTE, freest(hosts));
+            case DISK ->
+                    "without %d MiB of free disk".formatted(requirements.diskBytes() / MEBIBYTE);
+            case CPU -> "with too few processors";
+        };
     }
 
     private static String closed(List<CandidateNode> hosts) {

@@ -1,6 +1,9 @@
 package dev.covey.master.instances.scheduler;
 
 import dev.covey.master.membership.ObservedNode;
+import dev.covey.master.migration.state.InstanceMigration;
+import dev.covey.master.volumes.state.PlacedVolume;
+import dev.covey.model.FlavorSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
@@ -9,9 +12,12 @@ import dev.covey.model.Type;
 import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Reads the workers and their allocations from the store for the scheduler. */
 public final class WorkerInventory {
@@ -29,6 +35,15 @@ public final class WorkerInventory {
      * @param silent whether a node is unreachable, regardless of its stored state
      */
     public WorkerInventory(Resources resources, Predicate<String> silent) {
+        this(resources, silent, "");
+    }
+
+    /** Reads all workers as they would be without one instance, to check a change to it. */
+    public static WorkerInventory without(Resources resources, String instance) {
+        return new WorkerInventory(resources, _ -> false, instance);
+    }
+
+    private WorkerInventory(Resources resources, Predicate<String> silent, String ignored) {
         this.resources = resources;
         this.silent = silent;
         for (Resource<NodeSpec, NodeStatus> node : resources.list(Type.NODE)) {
@@ -40,7 +55,10 @@ public final class WorkerInventory {
         resources
                 .list(Type.LOAD_BALANCER)
                 .forEach(b -> b.spec().ports().forEach(port -> occupy(b.spec().node(), port)));
-        resources.list(Type.WORKER_INSTANCE).forEach(this::take);
+        resources.list(Type.WORKER_INSTANCE).stream()
+                .filter(instance -> !instance.id().equals(ignored))
+                .forEach(this::take);
+        resources.list(Type.VOLUME).forEach(volume -> take(PlacedVolume.of(resources, volume)));
     }
 
     /** Returns a scheduler that starts from the current allocations. */
@@ -54,21 +72,79 @@ public final class WorkerInventory {
         return candidateNode != null && candidateNode.closed().isEmpty();
     }
 
-    /** Returns an instance's resource requirements. */
+    /** Returns the unallocated space in a worker's default pool, in bytes. */
+    public long freeDiskBytes(String worker) {
+        return host(worker).map(CandidateNode::freeDiskBytes).orElse(0L);
+    }
+
+    /** Returns an instance's requirements while its volumes stay where they are. */
     public ResourceRequirements need(WorkerInstanceSpec instance) {
+        return need(
+                instance, PlacedVolume::isUsableOn, volume -> volume.location().node().isEmpty());
+    }
+
+    /** Returns an instance's requirements after its worker was lost and fenced. */
+    public ResourceRequirements needAfterLoss(WorkerInstanceSpec instance) {
+        return need(
+                instance,
+                (volume, node) -> volume.canFailOverTo(resources.view(), node),
+                _ -> false);
+    }
+
+    /** Returns what the target of a migration must offer, including room for the volumes. */
+    public ResourceRequirements needToMigrate(WorkerInstanceSpec instance) {
+        return need(instance, PlacedVolume::hasPoolOn, _ -> true);
+    }
+
+    private ResourceRequirements need(
+            WorkerInstanceSpec instance,
+            BiPredicate<PlacedVolume, String> usable,
+            Predicate<PlacedVolume> needsRoom) {
+        FlavorSpec size = InstanceShape.size(resources, instance);
+        List<PlacedVolume> volumes = PlacedVolume.attachedTo(resources, instance);
+        long root = instance.options().rootVolume().isPresent() ? 0 : size.diskBytes();
+        long disk =
+                root
+                        + volumes.stream()
+                                .filter(needsRoom)
+                                .mapToLong(WorkerInventory::reserved)
+                                .sum();
         return ResourceRequirements.of(
-                instance, resources.require(Type.FLAVOR, instance.flavor()).spec());
+                instance,
+                size,
+                disk,
+                new HostRequirements(
+                        InstanceShape.isMachine(resources, instance),
+                        instance.options().machine(),
+                        node -> volumes.stream().allMatch(volume -> usable.test(volume, node))));
+    }
+
+    /** Workers report the size of the default pool only. */
+    private static long reserved(PlacedVolume volume) {
+        return volume.pool().isEmpty() ? volume.spec().bytes() : 0;
+    }
+
+    private Optional<CandidateNode> host(String id) {
+        return Optional.ofNullable(hosts.get(id));
+    }
+
+    private void take(PlacedVolume volume) {
+        Stream.concat(Stream.of(volume.location().node()), volume.replicaNode().stream())
+                .flatMap(node -> host(node).stream())
+                .forEach(host -> host.allocateDisk(reserved(volume)));
     }
 
     private void occupy(String node, int port) {
-        Optional.ofNullable(hosts.get(node)).ifPresent(candidateNode -> candidateNode.occupy(port));
+        host(node).ifPresent(host -> host.occupy(port));
     }
 
     private void take(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
         instance.status()
-                .map(InstanceStatus::node)
-                .flatMap(node -> Optional.ofNullable(hosts.get(node)))
-                .ifPresent(candidateNode -> candidateNode.allocate(need(instance.spec())));
+                .flatMap(status -> host(status.node()))
+                .ifPresent(host -> host.allocate(need(instance.spec())));
+        InstanceMigration.active(resources.view(), instance.id())
+                .flatMap(migration -> host(migration.standby()))
+                .ifPresent(host -> host.allocate(needToMigrate(instance.spec())));
     }
 
     private CandidateNode host(Resource<NodeSpec, NodeStatus> node) {
@@ -82,7 +158,9 @@ public final class WorkerInventory {
                                                 c.memoryBytes(),
                                                 c.diskBytes(),
                                                 c.leash(),
-                                                !c.tunnelKey().isEmpty()))
+                                                !c.tunnelKey().isEmpty(),
+                                                c.containers(),
+                                                c.machines()))
                         .orElse(NONE);
         CandidateNode candidateNode =
                 new CandidateNode(node.id(), node.spec().zone(), closed(node, observed), capacity);
@@ -98,8 +176,10 @@ public final class WorkerInventory {
         if (node.spec().availability() != NodeSpec.Availability.ACTIVE) {
             return Optional.of("drained or in maintenance");
         }
-        return observed.capacity().filter(ObservedNode.Capacity::containers).isPresent()
+        return observed.capacity()
+                        .filter(c -> c.containers() || c.machines().isPresent())
+                        .isPresent()
                 ? Optional.empty()
-                : Optional.of("without Podman or Docker");
+                : Optional.of("without Podman, Docker or QEMU");
     }
 }

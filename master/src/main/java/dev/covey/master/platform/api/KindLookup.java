@@ -27,6 +27,8 @@ public final class KindLookup {
             case IMAGE -> Type.IMAGE;
             case FLAVOR -> Type.FLAVOR;
             case INSTANCE -> Type.INSTANCE;
+            case VOLUME -> Type.VOLUME;
+            case POOL -> Type.POOL;
             case CLOUD -> Type.CLOUD;
             case KEYPAIR -> Type.KEYPAIR;
             case NETWORK -> Type.NETWORK;

@@ -55,6 +55,11 @@ public final class JobContext {
         scope.reportProgress(stage, line);
     }
 
+    /** Returns a parameter of the operation; empty if it was not given. */
+    public String parameter(String name) {
+        return spec.parameters().getOrDefault(name, "");
+    }
+
     /**
      * Throws if the job was cancelled or this master lost leadership. Call before each externally
      * visible step.

@@ -30,7 +30,7 @@ public record FeatureLevel(int number, ReleaseVersion minVersion, String feature
             new FeatureLevel(
                     2,
                     new ReleaseVersion(1, 1, 0),
-                    "configuration files, firewall, cluster deletion");
+                    "configuration files, firewall, cluster deletion, guests");
 
     /** Returns the highest level of this release, at which new clusters start. */
     public static FeatureLevel latest() {

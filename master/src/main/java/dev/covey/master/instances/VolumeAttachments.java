@@ -1,0 +1,90 @@
+package dev.covey.master.instances;
+
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.version.FeatureLevel;
+import dev.covey.master.volumes.state.PlacedVolume;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.InstanceClass;
+import dev.covey.model.Type;
+import dev.covey.model.VolumeMount;
+import dev.covey.model.VolumeSpec;
+import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The rules for attaching a volume, which creating an instance and attaching later share. */
+public final class VolumeAttachments {
+
+    private VolumeAttachments() {}
+
+    /**
+     * Plans the volume's side of an attachment and returns the instance's side.
+     *
+     * @param id of the instance
+     * @param path the mount point in a container; empty for a virtual machine
+     */
+    public static WorkerInstanceSpec attach(
+            Resources resources,
+            String id,
+            WorkerInstanceSpec instance,
+            PlacedVolume volume,
+            String path,
+            TransactionBuilder builder) {
+        FeatureLevel.LEVEL_2.require(resources.view());
+        requireDetached(resources, volume);
+        if (!volume.spec().filling().isEmpty() || volume.spec().deleting()) {
+            throw CommandPreconditions.conflict(
+                    "volume_incomplete",
+                    "Expected volume '%s' to be complete, but it is being written or deleted. See 'covey operations'."
+                            .formatted(volume.name()));
+        }
+        if (instance.kind() == InstanceClass.REPLICA) {
+            throw CommandPreconditions.conflict(
+                    "replica_volume",
+                    "Expected an instance of class keep or singleton, because a replica can run"
+                            + " twice and only one instance may open a volume.");
+        }
+        if (instance.options().machine().isPresent()) {
+            FieldChecks.that(
+                    path.isEmpty(),
+                    "path",
+                    "none, because a virtual machine mounts its disks itself",
+                    path);
+        } else {
+            FieldChecks.that(
+                    path.length() > 1,
+                    "path",
+                    "where the container mounts the volume, such as /data",
+                    path);
+            FieldChecks.that(
+                    volume.spec().bytes() >= VolumeSpec.MIN_FILE_SYSTEM_BYTES,
+                    "volume",
+                    "at least 300 MiB for a container's file system",
+                    volume.name());
+        }
+        builder.update(volume.resource(), volume.spec().attachedTo(id));
+        List<VolumeMount> mounts = new ArrayList<>(instance.options().volumes());
+        FieldChecks.that(
+                mounts.stream().noneMatch(mount -> mount.volume().equals(volume.id())),
+                "volumes",
+                "each volume once",
+                volume.name());
+        mounts.add(new VolumeMount(volume.id(), path));
+        return instance.with(instance.options().withVolumes(mounts));
+    }
+
+    /** Refuses a volume that an instance uses. */
+    public static void requireDetached(Resources resources, PlacedVolume volume) {
+        resources
+                .get(Type.INSTANCE, volume.spec().instance())
+                .ifPresent(
+                        user -> {
+                            throw CommandPreconditions.conflict(
+                                    "in_use",
+                                    "Expected volume '%s' to be detached, but instance '%s' uses it."
+                                            .formatted(volume.name(), user.name()));
+                        });
+    }
+}

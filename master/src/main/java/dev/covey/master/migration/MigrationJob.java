@@ -1,0 +1,193 @@
+package dev.covey.master.migration;
+
+import dev.covey.master.instances.NodeRequestBroker;
+import dev.covey.master.migration.state.InstanceMigration;
+import dev.covey.master.platform.operations.JobCommandRunner;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.time.Clock;
+import dev.covey.wire.v1.MigrationProgress;
+import dev.covey.wire.v1.MigrationRequest;
+import dev.covey.wire.v1.NodeRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Migrates an instance: has its worker copy it, then commits the switch. Whatever ends the job
+ * before the commit aborts the migration, and the instance goes on at its source.
+ */
+public record MigrationJob(
+        NodeRequestBroker broker, JobCommandRunner commands, Clock clock, Consumer<Duration> pause)
+        implements OperationJob {
+
+    static final String TYPE = "instance-migrate";
+    static final String INSTANCE = "instance";
+    static final String TARGET = "node";
+    static final String RATE = "maxBytesPerSecond";
+    static final String MAX_PAUSE = "maxPauseSeconds";
+
+    /** In the order of {@link MigrationProgress.Stage}. */
+    private static final List<String> STAGES =
+            List.of(
+                    "Prepare the target",
+                    "Copy the disks",
+                    "Copy the memory or the last changes",
+                    "Switch over");
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+
+    @Override
+    public String type() {
+        return TYPE;
+    }
+
+    @Override
+    public List<String> stages() {
+        return STAGES;
+    }
+
+    @Override
+    public boolean resumable() {
+        return true;
+    }
+
+    @Override
+    public String run(JobContext context) throws InterruptedException {
+        Optional<InstanceMigration> earlier = own(context);
+        if (earlier.filter(
+                        migration ->
+                                migration.phase() != InstanceMigration.Phase.COPYING
+                                        && migration.phase() != InstanceMigration.Phase.ABORTED)
+                .isPresent()) {
+            return awaitEnd(context);
+        }
+        // The previous master's request to the source has ended with its connection.
+        advance(context, InstanceMigration.Phase.ABORTED);
+        context.stage(STAGES.getFirst());
+        advance(context, InstanceMigration.Phase.COPYING);
+        long pausedSince;
+        try {
+            long pausedMillis = copy(context, own(context).orElseThrow());
+            pausedSince = clock.nanos() - Duration.ofMillis(pausedMillis).toNanos();
+            advance(context, InstanceMigration.Phase.COMMITTED);
+        } catch (ProblemException e) {
+            advance(context, InstanceMigration.Phase.ABORTED);
+            if (own(context)
+                    .filter(migration -> migration.phase() != InstanceMigration.Phase.ABORTED)
+                    .isPresent()) {
+                return awaitEnd(context); // a commit with an unknown outcome has succeeded
+            }
+            throw e;
+        }
+        boolean running =
+                context.resources()
+                        .require(Type.INSTANCE, context.parameter(INSTANCE))
+                        .spec()
+                        .running();
+        String result = awaitEnd(context);
+        return running
+                ? "%s, paused for at most %d ms"
+                        .formatted(result, clock.since(pausedSince).toMillis())
+                : result;
+    }
+
+    /** Relays the source's progress until the hand-over, and returns the pause so far in ms. */
+    private long copy(JobContext context, InstanceMigration migration) throws InterruptedException {
+        var request =
+                MigrationRequest.newBuilder()
+                        .setNumber(migration.number())
+                        .setMaxBytesPerSecond(number(context, RATE))
+                        .setMaxPauseSeconds((int) number(context, MAX_PAUSE));
+        try (NodeRequestBroker.ActiveRequest source =
+                broker.ask(
+                        migration.source(),
+                        NodeRequest.newBuilder()
+                                .setInstance(context.parameter(INSTANCE))
+                                .setMigration(request))) {
+            MigrationProgress progress = source.next(context).getMigration();
+            while (progress.getStage() != MigrationProgress.Stage.HANDED_OVER) {
+                context.stage(
+                        STAGES.get(Math.clamp(progress.getStageValue(), 0, STAGES.size() - 1)));
+                context.log(progress.getText());
+                progress = source.next(context).getMigration();
+            }
+            return progress.getPausedMillis();
+        }
+    }
+
+    private static long number(JobContext context, String parameter) {
+        return context.parameter(parameter).isEmpty()
+                ? 0
+                : Long.parseLong(context.parameter(parameter));
+    }
+
+    /** A committed migration cannot be cancelled, so this ignores a cancellation. */
+    private String awaitEnd(JobContext context) throws InterruptedException {
+        context.scope().reportProgress(STAGES.getLast(), "");
+        while (true) {
+            InstanceMigration migration =
+                    own(context)
+                            .orElseThrow(
+                                    () -> failed("The instance was deleted or migrated again."));
+            var instance = context.resources().require(Type.INSTANCE, context.parameter(INSTANCE));
+            if (migration.phase() == InstanceMigration.Phase.ABORTED) {
+                throw failed("The migration was aborted. " + migration.why());
+            }
+            if (migration.phase() == InstanceMigration.Phase.SUCCEEDED) {
+                return "instance %s on %s"
+                        .formatted(
+                                instance.name(),
+                                context.resources()
+                                        .get(Type.NODE, migration.target())
+                                        .map(Resource::name)
+                                        .orElse(""));
+            }
+            if (migration.phase() == InstanceMigration.Phase.SWITCHED
+                    && instance.status()
+                            .filter(status -> status.state() == InstanceStatus.State.UNREACHABLE)
+                            .isPresent()) {
+                throw failed(
+                        "The target stopped responding after the switch. The source keeps its copy"
+                                + " until the target reports whether it has started the instance.");
+            }
+            if (context.scope().stopped() || Thread.currentThread().isInterrupted()) {
+                context.scope().confirmNow();
+            }
+            pause.accept(POLL_INTERVAL);
+        }
+    }
+
+    private static ProblemException failed(String why) {
+        return new ProblemException(new Problem.Failed("migration_failed", why.strip()));
+    }
+
+    private static Optional<InstanceMigration> own(JobContext context) {
+        return InstanceMigration.of(context.resources().view(), context.parameter(INSTANCE))
+                .filter(migration -> migration.operation().equals(context.operation()));
+    }
+
+    /** The row's revision keeps a step from being taken for a repetition of an earlier one. */
+    private void advance(JobContext context, InstanceMigration.Phase phase)
+            throws InterruptedException {
+        String instance = context.parameter(INSTANCE);
+        long revision =
+                context.resources()
+                        .view()
+                        .get(InstanceMigration.PREFIX + instance)
+                        .map(StoreRow::modRevision)
+                        .orElse(0L);
+        commands.run(
+                context,
+                phase + " " + revision,
+                new AdvanceMigration(
+                        instance, context.operation(), phase, context.parameter(TARGET)));
+    }
+}

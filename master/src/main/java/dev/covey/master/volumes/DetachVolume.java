@@ -1,0 +1,61 @@
+package dev.covey.master.volumes;
+
+import dev.covey.master.migration.state.InstanceMigration;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.volumes.state.PlacedVolume;
+import dev.covey.model.InstanceOptions;
+import dev.covey.model.Kind;
+import dev.covey.model.Type;
+import dev.covey.model.VolumeMount;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Detaches a volume from its instance. A running container keeps it until its next start.
+ *
+ * @param volume id or name
+ */
+public record DetachVolume(String volume) implements Command {
+
+    @Override
+    public Kind kind() {
+        return Kind.VOLUME;
+    }
+
+    @Override
+    public String verb() {
+        return "detach";
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        PlacedVolume found = PlacedVolume.find(context.resources(), volume);
+        TransactionBuilder builder = context.newTransaction();
+        context.resources()
+                .get(Type.WORKER_INSTANCE, found.spec().instance())
+                .ifPresent(
+                        instance -> {
+                            InstanceOptions options = instance.spec().options();
+                            if (options.rootVolume().equals(Optional.of(found.id()))) {
+                                throw CommandPreconditions.conflict(
+                                        "root_volume",
+                                        "Expected a data volume, but instance '%s' boots from '%s'."
+                                                .formatted(instance.name(), found.name()));
+                            }
+                            InstanceMigration.requireNone(context.resources(), instance, builder);
+                            List<VolumeMount> others =
+                                    options.volumes().stream()
+                                            .filter(mount -> !mount.volume().equals(found.id()))
+                                            .toList();
+                            builder.update(
+                                            instance,
+                                            instance.spec().with(options.withVolumes(others)))
+                                    .update(found.resource(), found.spec().attachedTo(""));
+                        });
+        return CommandPlan.of(builder, found.resource().key(), "name " + found.name());
+    }
+}

@@ -1,0 +1,124 @@
+package dev.covey.master.volumes;
+
+import dev.covey.master.instances.NodeRequestBroker;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.operations.JobCommandRunner;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.master.volumes.state.PlacedVolume;
+import dev.covey.model.Kind;
+import dev.covey.model.VolumeSpec;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.wire.v1.NodeRequest;
+import dev.covey.wire.v1.VolumeRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Has a volume's worker take, restore or delete a snapshot, or update the replica. */
+public record VolumeJob(VolumeAction action, NodeRequestBroker broker, JobCommandRunner commands)
+        implements OperationJob {
+
+    @Override
+    public String type() {
+        return action.type();
+    }
+
+    @Override
+    public List<String> stages() {
+        return List.of(action.stage());
+    }
+
+    /**
+     * A rollback that is repeated later could discard new writes. Its worker finishes it anyway.
+     */
+    @Override
+    public boolean resumable() {
+        return action != VolumeAction.ROLL_BACK;
+    }
+
+    @Override
+    public String run(JobContext context) throws InterruptedException {
+        context.stage(action.stage());
+        Resources resources = context.resources();
+        PlacedVolume volume = PlacedVolume.find(resources, context.parameter(VolumeAction.VOLUME));
+        String name = context.parameter(VolumeAction.SNAPSHOT_NAME);
+        String id = "s" + context.operation().substring(0, 8);
+        if (volume.snapshots().stream().anyMatch(each -> each.id().equals(id))) {
+            return "snapshot " + name;
+        }
+        action.check(resources, volume, name, new TransactionBuilder(resources.view()));
+        VolumeRequest.Builder request = VolumeRequest.newBuilder().setVolume(volume.id());
+        switch (action) {
+            case SNAPSHOT -> {
+                ask(context, volume, request.setTakeSnapshot(id));
+                commands.run(context, "record", new RecordSnapshot(volume, id, Optional.of(name)));
+            }
+            case ROLL_BACK ->
+                    ask(context, volume, request.setRollBack(VolumeAction.find(volume, name).id()));
+            case DELETE_SNAPSHOT -> {
+                String old = VolumeAction.find(volume, name).id();
+                ask(context, volume, request.setDeleteSnapshot(old));
+                commands.run(context, "record", new RecordSnapshot(volume, old, Optional.empty()));
+            }
+            case REPLICATE -> ask(context, volume, request.setReplicate(true));
+        }
+        return name.isEmpty() ? "volume " + volume.name() : "snapshot " + name;
+    }
+
+    private void ask(JobContext context, PlacedVolume volume, VolumeRequest.Builder request)
+            throws InterruptedException {
+        broker.run(context, volume.location().node(), NodeRequest.newBuilder().setVolume(request));
+    }
+
+    /**
+     * Records that a snapshot was taken or, without a name, deleted.
+     *
+     * @param before the volume as it was when its worker was asked
+     */
+    private record RecordSnapshot(PlacedVolume before, String id, Optional<String> name)
+            implements Command {
+
+        @Override
+        public Kind kind() {
+            return Kind.VOLUME;
+        }
+
+        @Override
+        public String verb() {
+            return name.isPresent() ? "snapshot" : "delete-snapshot";
+        }
+
+        @Override
+        public CommandPlan plan(CommandContext context) {
+            PlacedVolume volume = PlacedVolume.find(context.resources(), before.id());
+            TransactionBuilder builder = context.newTransaction();
+            List<VolumeSpec.VolumeSnapshot> all = new ArrayList<>(volume.snapshots());
+            all.removeIf(each -> each.id().equals(id));
+            if (name.isPresent()) {
+                VolumeAction.SNAPSHOT.check(context.resources(), volume, name.get(), builder);
+                if (!volume.location().copy().equals(before.location().copy())) {
+                    throw CommandPreconditions.conflict(
+                            "volume_moved",
+                            "The volume moved to another worker meanwhile. Take the snapshot"
+                                    + " again.");
+                }
+                all.add(
+                        new VolumeSpec.VolumeSnapshot(
+                                id,
+                                name.get(),
+                                context.now(),
+                                volume.spec().bytes(),
+                                volume.location().failovers()));
+            }
+            return CommandPlan.of(
+                    builder.update(volume.resource(), volume.spec().withSnapshots(all)),
+                    volume.resource().key(),
+                    "name " + volume.name());
+        }
+    }
+}

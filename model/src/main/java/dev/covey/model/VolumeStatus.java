@@ -1,0 +1,72 @@
+package dev.covey.model;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * The observed state and the location of a volume.
+ *
+ * @param why the reason for the state, or why replication fails; empty if all is well
+ * @param generation of the specification that its worker has applied
+ * @param replica present while replication is configured
+ * @param failover the latest one, if there was any
+ */
+public record VolumeStatus(
+        State state,
+        String why,
+        long generation,
+        Location location,
+        Optional<Replica> replica,
+        Optional<Failover> failover)
+        implements ResourceStatus {
+
+    /** The lifecycle states of a volume. */
+    public enum State implements StateEnum {
+        /** It has no worker yet, or its worker is creating it. */
+        PENDING,
+        READY,
+        FAILED,
+        /** Its worker is not responding. */
+        UNREACHABLE,
+        DELETING
+    }
+
+    /**
+     * Where the current data of a volume is.
+     *
+     * @param node id of the only worker that may open it; empty while it has none
+     * @param copy the name of the data in that worker's pool
+     * @param provisioned whether the copy was ever created; from then on it is never created again
+     * @param released whether another worker may take over this volume of a shared pool
+     * @param previousNode id of the worker that had it before; empty if it never moved
+     * @param failovers how often a replica has taken the place of the volume
+     */
+    public record Location(
+            String node,
+            String copy,
+            boolean provisioned,
+            boolean released,
+            String previousNode,
+            int failovers) {
+
+        /** Returns the location after a move to another worker. */
+        public Location movedTo(String otherNode, String otherCopy) {
+            return new Location(otherNode, otherCopy, provisioned, false, node, failovers);
+        }
+    }
+
+    /**
+     * The standby copy of a volume.
+     *
+     * @param node id of its worker
+     * @param dataFrom when its data was current; absent until the first replication is complete
+     */
+    public record Replica(String node, Optional<Instant> dataFrom) {}
+
+    /**
+     * A switch to the replica after the volume's worker was lost.
+     *
+     * @param dataFrom writes between this time and the failover are missing from the volume
+     */
+    public record Failover(Instant at, Instant dataFrom) {}
+}
