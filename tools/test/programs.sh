@@ -6,7 +6,8 @@
 test_packages=(nftables iproute2 openssh-server openssh-client openssl curl procps iputils-ping
     wireguard-tools wireguard-go fuse3 shellcheck faketime bind9 systemd gpg gpg-agent gpgv
     vim-tiny nano rsync git inotify-tools python3-jsonschema yq socat ufw fail2ban
-    haproxy podman runc iptables netavark aardvark-dns busybox-static docker-registry)
+    haproxy podman runc iptables netavark aardvark-dns busybox-static docker-registry
+    qemu-system-x86 qemu-utils ovmf genisoimage dnsmasq-base xfsprogs btrfs-progs restic)
 
 install_test_packages() {
     local package missing=() packages=("${test_packages[@]}")
@@ -71,6 +72,20 @@ export_go_programs() {
     COVEY_S3_SERVER=$(find_s3_server) COVEY_PEBBLE=$(find_pebble)
     etcd=$(need_etcd) && fs=$(need_fs) || exit 1
     export COVEY_XRAY COVEY_SING_BOX COVEY_S3_SERVER COVEY_PEBBLE
+}
+
+# Builds the images that the chosen tests boot, and tells the tests where they are.
+export_guest_images() {
+    local extra=()
+    grep -qE '(Guest|VirtualMachine|Migration|Qemu)[^. ]*$' <<<"$classes" || return 0
+    if ! { is_root && grep -qsx ID=debian /etc/os-release && [ "$(machine)" = amd64 ]; }; then
+        say "Tests that boot a guest are skipped: its image needs root on Debian for amd64."
+        return 0
+    fi
+    [[ $classes != *.DebianGuestTest* ]] || extra=(debian)
+    COVEY_GUEST_IMAGES=$(tools/test/guest/build "${extra[@]}") ||
+        die "Expected tools/test/guest/build to build the guest images, but it failed."
+    export COVEY_GUEST_IMAGES
 }
 
 # Prints the package of the last release, without its console. Builds it from the history, once.
