@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 
 /**
  * Holds the items that the masters have assigned to this node. The session updates it and the
@@ -87,6 +88,18 @@ public final class DesiredState {
         return new Section(
                 new TreeMap<>(items.subMap(prefix, prefix + Character.MAX_VALUE)),
                 sourceIncarnation);
+    }
+
+    /** Returns the items whose keys start with any of several prefixes, as of one moment. */
+    public synchronized Section withPrefixes(String... prefixes) {
+        Map<String, Item> found = new TreeMap<>();
+        Stream.of(prefixes).forEach(prefix -> found.putAll(withPrefix(prefix).items()));
+        return new Section(found, sourceIncarnation);
+    }
+
+    /** Returns the item with a key. */
+    public synchronized Optional<Item> get(String key) {
+        return Optional.ofNullable(items.get(key));
     }
 
     /** Returns the number of items. */

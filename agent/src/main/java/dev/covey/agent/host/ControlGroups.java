@@ -47,10 +47,11 @@ public final class ControlGroups {
         try {
             if (Files.exists(root.resolve("cgroup.controllers"))) {
                 Path group = group(root, container);
+                Path memory = group.resolve("memory.current"); // the controller may be off
                 return Optional.of(
                         new Usage(
                                 cpuMicros(group) * NANOS_PER_MICRO,
-                                number(group.resolve("memory.current"))));
+                                Files.exists(memory) ? number(memory) : 0));
             }
             return Optional.of(
                     new Usage(
@@ -97,6 +98,65 @@ public final class ControlGroups {
                 .flatMap(file -> cpuFile(container, file).lines())
                 .limit(MAX_THREADS)
                 .toList();
+    }
+
+    /**
+     * Raises or sets the limits of a running container until its next start.
+     *
+     * @param cpuMillis thousandths of a processor
+     * @param memoryBytes not less than its current limit
+     */
+    public void limit(String container, int cpuMillis, long memoryBytes) throws IOException {
+        long periodMicros = QUOTA_PERIOD_NANOS / NANOS_PER_MICRO;
+        String quota = String.valueOf(cpuMillis * periodMicros / 1000);
+        if (Files.exists(root.resolve("cgroup.controllers"))) {
+            Path group = find(root, container);
+            // Under systemd, crun repeats the limits in a subgroup.
+            for (Path each :
+                    Stream.of(group, group.resolve("container"))
+                            .filter(Files::isDirectory)
+                            .toList()) {
+                Files.writeString(each.resolve("cpu.max"), quota + " " + periodMicros);
+                Files.writeString(each.resolve("memory.max"), String.valueOf(memoryBytes));
+            }
+            return;
+        }
+        Files.writeString(
+                find(root.resolve("cpu").toRealPath(), container).resolve("cpu.cfs_quota_us"),
+                quota);
+        Path memory = find(root.resolve("memory").toRealPath(), container);
+        Path withSwap = memory.resolve("memory.memsw.limit_in_bytes");
+        if (Files.exists(withSwap)) {
+            Files.writeString(withSwap, String.valueOf(2 * memoryBytes)); // as the engines set it
+        }
+        Files.writeString(memory.resolve("memory.limit_in_bytes"), String.valueOf(memoryBytes));
+    }
+
+    /** Moves a process into a new group, unless systemd has put it into one with that name. */
+    public void enter(String name, long pid) throws IOException {
+        if (Files.readString(Path.of("/proc", String.valueOf(pid), "cgroup")).contains(name)) {
+            return;
+        }
+        for (Path hierarchy : hierarchies()) {
+            Path group = hierarchy.resolve(name);
+            if (!Files.isDirectory(group)) {
+                Files.createDirectory(group);
+            }
+            Files.writeString(group.resolve("cgroup.procs"), String.valueOf(pid));
+        }
+    }
+
+    /** Deletes the empty group that {@link #enter} made, if there is one. */
+    public void delete(String name) throws IOException {
+        for (Path hierarchy : hierarchies()) {
+            Files.deleteIfExists(hierarchy.resolve(name));
+        }
+    }
+
+    private List<Path> hierarchies() {
+        return Files.exists(root.resolve("cgroup.controllers"))
+                ? List.of(root)
+                : Stream.of("cpu", "cpuacct", "memory").map(root::resolve).toList();
     }
 
     /** Drops what is cached about a container that no longer runs. */

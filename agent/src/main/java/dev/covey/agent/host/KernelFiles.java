@@ -9,11 +9,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads small files of /proc and /sys that may be missing or vanish at any time. */
-final class KernelFiles {
+public final class KernelFiles {
     private KernelFiles() {}
 
     /** Returns the text, or an empty one if the file cannot be read. */
-    static String read(Path file) {
+    public static String read(Path file) {
         try {
             return Files.readString(file, StandardCharsets.ISO_8859_1);
         } catch (IOException e) {

@@ -6,14 +6,15 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Persists the cluster incarnation in which each instance was last assigned to this worker. A
- * restored cluster does not know instances created after the backup, and their disks must not be
- * deleted. Not thread-safe.
+ * Persists the cluster incarnation in which each instance or volume was last assigned to this
+ * worker. A restored cluster does not know instances created after the backup, and their disks must
+ * not be deleted. Not thread-safe.
  */
-final class AssignmentHistory {
+public final class AssignmentHistory {
 
     private final MasterAddressBook.TextStorage storage;
     private final Map<String, Long> incarnations = new TreeMap<>();
@@ -22,7 +23,7 @@ final class AssignmentHistory {
      * Loads one line per instance, with its id and incarnation. Corrupt lines are skipped, so their
      * instances are never deleted.
      */
-    AssignmentHistory(MasterAddressBook.TextStorage storage) {
+    public AssignmentHistory(MasterAddressBook.TextStorage storage) {
         this.storage = storage;
         for (String line : storage.read().orElse("").lines().toList()) {
             if (line.matches("[a-z0-9-]+ [0-9]{1,18}")) {
@@ -33,30 +34,30 @@ final class AssignmentHistory {
         }
     }
 
-    /** Returns whether no instance can have left anything on this worker. */
-    boolean isEmpty() {
-        return incarnations.isEmpty();
+    /** Returns all that can have left something on this worker. */
+    public Set<String> known() {
+        return new TreeSet<>(incarnations.keySet());
     }
 
     /**
      * Records the incarnation that assigned these instances. 0 means unknown and overwrites
      * nothing.
      */
-    void recordAssigned(Set<String> instances, long incarnation) throws IOException {
+    public void recordAssigned(Set<String> instances, long incarnation) throws IOException {
         Map<String, Long> now = new TreeMap<>(incarnations);
         instances.forEach(each -> now.merge(each, incarnation, Math::max));
         write(now);
     }
 
     /** Forgets all instances except the given ones. */
-    void keepOnly(Set<String> instances) throws IOException {
+    public void keepOnly(Set<String> instances) throws IOException {
         Map<String, Long> now = new TreeMap<>(incarnations);
         now.keySet().retainAll(instances);
         write(now);
     }
 
     /** Returns whether an unassigned instance was deleted, rather than lost in a restore. */
-    boolean wasDeleted(String instance, long incarnation) {
+    public boolean wasDeleted(String instance, long incarnation) {
         return incarnation > 0 && incarnations.getOrDefault(instance, 0L) == incarnation;
     }
 

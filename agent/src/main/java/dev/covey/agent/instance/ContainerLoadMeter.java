@@ -57,7 +57,7 @@ final class ContainerLoadMeter {
                         .map(PortItem::getInside)
                         .collect(Collectors.toSet());
         queued[next] =
-                threads.isEmpty() || ports.isEmpty()
+                threads.isEmpty() || ports.isEmpty() || instance.hasMachine()
                         ? 0
                         : contention.queuedConnections(threads.getFirst(), ports);
         // Without PSI per group (cgroup v1), the machine's pressure counts while it has work to do.

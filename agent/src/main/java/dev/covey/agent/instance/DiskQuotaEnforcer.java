@@ -37,7 +37,10 @@ public final class DiskQuotaEnforcer implements StepLoop.Step {
     public Duration step(long now) {
         boolean limited =
                 desired.withPrefix(InstanceReconciler.PREFIX).items().values().stream()
-                        .anyMatch(item -> item.getInstance().getDiskBytes() > 0);
+                        .anyMatch(
+                                item ->
+                                        item.getInstance().getDiskBytes() > 0
+                                                && !item.getInstance().hasMachine());
         if (limited) {
             try {
                 written.putAll(engine.written());
@@ -56,7 +59,7 @@ public final class DiskQuotaEnforcer implements StepLoop.Step {
         Long bytes = written.remove(instance.getId());
         long most = instance.getDiskBytes();
         if (bytes != null && most > 0 && bytes > most) {
-            engine.stop(instance.getId());
+            engine.stop(instance.getId(), 0);
             throw new InstanceException(
                     "The instance was stopped because it wrote %d MB and its flavor allows %d MB of disk."
                             .formatted(bytes / MEGABYTE, most / MEGABYTE));

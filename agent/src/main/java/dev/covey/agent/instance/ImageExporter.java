@@ -1,6 +1,8 @@
 package dev.covey.agent.instance;
 
+import dev.covey.pki.Sha256Digests;
 import dev.covey.wire.v1.Content;
+import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.Pull;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 
@@ -23,12 +24,6 @@ public record ImageExporter(InstanceOperations operations, Path directory) {
 
     private static final int CHUNK_BYTES = 256 << 10;
 
-    /** Receives an exported image. */
-    interface Output extends InstanceOperations.Output {
-        /** Announces the digest and length of the output that follows. */
-        void content(Content content) throws IOException;
-    }
-
     /** Writes an image as {@code docker save} does. */
     @FunctionalInterface
     private interface Source {
@@ -36,20 +31,20 @@ public record ImageExporter(InstanceOperations operations, Path directory) {
     }
 
     /** Sends a snapshot of an instance's disk. */
-    void snapshot(String instance, Output out) throws InstanceException, IOException {
+    void snapshot(String instance, NodeReplyStream out) throws InstanceException, IOException {
         send(to -> operations.save(instance, to), out);
     }
 
     /** Pulls an image from a registry and sends it. */
-    void pull(Pull what, Output out) throws InstanceException, IOException {
+    void pull(Pull what, NodeReplyStream out) throws InstanceException, IOException {
         send(to -> operations.pull(what, to), out);
     }
 
-    private void send(Source image, Output out) throws InstanceException, IOException {
+    private void send(Source image, NodeReplyStream out) throws InstanceException, IOException {
         out.begun();
         Path file = file();
         try {
-            out.content(saved(image, file));
+            out.send(NodeReply.newBuilder().setContent(saved(image, file)));
             try (InputStream in = Files.newInputStream(file)) {
                 byte[] piece = new byte[CHUNK_BYTES];
                 for (int n = in.readNBytes(piece, 0, CHUNK_BYTES);
@@ -74,7 +69,7 @@ public record ImageExporter(InstanceOperations operations, Path directory) {
 
     private Content saved(Source image, Path file) throws InstanceException {
         try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            MessageDigest digest = Sha256Digests.newDigest();
             try (OutputStream to = new DigestOutputStream(Files.newOutputStream(file), digest)) {
                 image.write(to);
             }
@@ -84,8 +79,6 @@ public record ImageExporter(InstanceOperations operations, Path directory) {
                     .build();
         } catch (IOException e) {
             throw new InstanceException("Disk error on this worker: " + e.getMessage(), e);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
         }
     }
 }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Downloads images from the masters to a worker in the background. Non-blocking; not thread-safe.
+ * Downloads images from the masters to a worker in the background. Non-blocking and thread-safe.
  */
 public interface ImageFetcher {
 

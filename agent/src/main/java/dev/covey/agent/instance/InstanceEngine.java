@@ -2,17 +2,30 @@ package dev.covey.agent.instance;
 
 import dev.covey.wire.v1.InstanceItem;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * Manages the containers and images of a worker's instances. Calls are idempotent and block. Not
- * thread-safe.
+ * Runs one type of instance on a worker. Calls are idempotent and block. Calls for different
+ * instances may come from different threads.
  */
 public interface InstanceEngine {
 
+    /** The types of instances; each has an engine and a reconciler. */
+    enum Workload {
+        CONTAINERS,
+        MACHINES;
+
+        /** Returns the type of an instance. */
+        public static Workload of(InstanceItem instance) {
+            return instance.hasMachine() ? MACHINES : CONTAINERS;
+        }
+    }
+
     /**
-     * An instance's container.
+     * The process of an instance.
      *
      * @param id by which the kernel's control groups know it
      * @param exitCode of its last run, if it does not run
@@ -29,31 +42,63 @@ public interface InstanceEngine {
         }
     }
 
-    /** Returns whether a container engine is available, if possible without contacting it. */
+    /**
+     * What a running instance reports beyond its state.
+     *
+     * @param afterRestart the settings that could not be applied while it runs
+     * @param addresses its IP addresses, if the engine learns them from the guest
+     */
+    record Details(List<String> afterRestart, List<String> addresses) {
+        /** Nothing to report. */
+        public static final Details NONE = new Details(List.of(), List.of());
+    }
+
+    /** Returns the type of instance that this engine runs. */
+    Workload workload();
+
+    /** Returns whether the engine is available, if possible without contacting it. */
     boolean isAvailable();
 
-    /** Returns this node's containers by instance id. */
+    /** Returns this node's instances by id. */
     Map<String, Container> containers() throws InstanceException;
 
     /** Returns the size in bytes of each running instance's writable layer. May be slow. */
     Map<String, Long> written() throws InstanceException;
 
-    /** Returns whether the engine has an image. */
-    boolean hasImage(String digest) throws InstanceException;
+    /** Returns whether the engine must {@link #load} the instance's image. */
+    boolean needsImage(InstanceItem instance) throws InstanceException;
 
     /** Imports an image from a file. */
     void load(String digest, String layout, Path content) throws InstanceException;
 
-    /** Creates an instance's container without starting it. */
+    /** Returns why an instance cannot start yet, such as a volume that is being created. */
+    Optional<String> whyNotReady(InstanceItem instance) throws InstanceException;
+
+    /** Creates an instance without starting it. */
     void create(InstanceItem instance) throws InstanceException;
 
-    /** Starts an instance's container. */
-    void start(String instance) throws InstanceException;
+    /**
+     * Returns whether a stopped instance must be {@linkplain #rebuild rebuilt} before it starts.
+     */
+    boolean isOutdated(InstanceItem instance) throws InstanceException;
 
-    /** Stops an instance's container, killing it after a grace period. */
-    void stop(String instance) throws InstanceException;
+    /** Gives a stopped instance its new settings, and keeps its disk. May take minutes. */
+    void rebuild(InstanceItem instance) throws InstanceException;
 
-    /** Deletes an instance's container and its data. */
+    /** Starts an instance. */
+    void start(InstanceItem instance) throws InstanceException;
+
+    /** Applies to a running instance what can change while it runs, and resumes a paused one. */
+    Details update(InstanceItem instance) throws InstanceException;
+
+    /**
+     * Asks an instance to shut down, and kills it if it is still running after a timeout.
+     *
+     * @param timeoutSeconds 0 for the engine's default
+     */
+    void stop(String instance, int timeoutSeconds) throws InstanceException;
+
+    /** Deletes an instance and the data that is not in volumes. */
     void remove(String instance) throws InstanceException;
 
     /** Deletes unused images, except the given ones. */

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * How busy this worker's instances are. The keeper's thread says what to watch, the gauge's own
@@ -27,7 +28,8 @@ public final class InstanceLoadSampler implements StepLoop.Step {
     private final ContentionReader contention;
     private final Clock clock;
     private final Map<String, ContainerLoadMeter> meters = new TreeMap<>();
-    private volatile Map<String, InstanceItem> byContainer = Map.of();
+    private final Map<InstanceEngine.Workload, Map<String, InstanceItem>> watched =
+            new ConcurrentHashMap<>();
     private volatile List<InstanceLoad> loads = List.of();
     private ContentionReader.CpuTicks ticks = new ContentionReader.CpuTicks(0, 0);
     private long readAt;
@@ -44,9 +46,11 @@ public final class InstanceLoadSampler implements StepLoop.Step {
         this.readAt = clock.nanos();
     }
 
-    /** Updates the set of containers to sample. */
+    /** Updates the set of instances to sample of one engine. */
     void watch(
-            Map<String, InstanceItem> instances, Map<String, InstanceEngine.Container> containers) {
+            InstanceEngine.Workload workload,
+            Map<String, InstanceItem> instances,
+            Map<String, InstanceEngine.Container> containers) {
         Map<String, InstanceItem> running = new HashMap<>();
         containers.forEach(
                 (id, container) -> {
@@ -55,12 +59,13 @@ public final class InstanceLoadSampler implements StepLoop.Step {
                         running.put(container.id(), instance);
                     }
                 });
-        byContainer = running;
+        watched.put(workload, running);
     }
 
     @Override
     public Duration step(long now) {
-        Map<String, InstanceItem> running = byContainer;
+        Map<String, InstanceItem> running = new HashMap<>();
+        watched.values().forEach(running::putAll);
         meters.keySet().stream().filter(id -> !running.containsKey(id)).forEach(groups::forget);
         meters.keySet().retainAll(running.keySet());
         running.forEach(

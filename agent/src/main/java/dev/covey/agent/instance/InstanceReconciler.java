@@ -1,8 +1,5 @@
 package dev.covey.agent.instance;
 
-import static java.util.stream.Collectors.joining;
-import static java.util.stream.Collectors.toSet;
-
 import dev.covey.agent.desired.DesiredState;
 import dev.covey.agent.report.StatusReporter;
 import dev.covey.agent.session.MasterAddressBook;
@@ -13,77 +10,50 @@ import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Reconciles this worker's containers with its assigned instances, retrying failures with
- * exponential backoff. Not thread-safe.
+ * Reconciles the instances of one engine with those that are assigned to this worker, and deletes
+ * those that no longer are. {@link InstanceLifecycle} handles each one. Not thread-safe.
  */
 public final class InstanceReconciler implements StepLoop.Step {
 
-    private static final Logger LOG = LoggerFactory.getLogger(InstanceReconciler.class);
-    static final String PREFIX = "instance/";
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
-    private static final Duration IDLE = Duration.ofSeconds(30);
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-    private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
+    /** The key prefix of the instances that this worker owns. */
+    public static final String PREFIX = "instance/";
 
-    /**
-     * How long an instance must stay unassigned, while connected to a master, before its disk is
-     * deleted. Lost or outdated assignments must not destroy data.
-     */
-    private static final Duration DELETION_GRACE = Duration.ofSeconds(10);
+    /** The key prefix of the instances that this worker only holds during a migration. */
+    public static final String HELD_PREFIX = "migration/";
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration BUSY_POLL_INTERVAL = Duration.ofMillis(250);
+    private static final Duration IDLE = Duration.ofSeconds(30);
 
     private final DesiredState desired;
+    private final Ports ports;
     private final InstanceEngine engine;
-    private final ImageFetcher images;
-    private final Supplier<Capacity> capacity;
-    private final BooleanSupplier connected;
-    private final RestartRequests restarts;
-    private final SingletonLeases leases;
-    private final InstanceLoadSampler sampler;
-    private final DiskQuotaEnforcer disks;
     private final StatusReporter report;
     private final AssignmentHistory history;
-    private final Map<String, RetryState> retries = new HashMap<>();
-    private final Map<String, Long> unassignedSince = new HashMap<>();
-
-    /** The instances that were running at the last check. */
-    private final Set<String> started = new HashSet<>();
-
-    private final Set<String> awaited = new HashSet<>();
-
-    /** Instances known never to have run here. They have no data, so masters may move them. */
-    private final Set<String> neverStarted = new HashSet<>();
+    private final UnassignedGrace grace;
+    private final String source;
+    private final Map<String, InstanceLifecycle> lifecycles = new HashMap<>();
 
     /** The images kept by the last pruning; empty before this agent's first one. */
     private Optional<Set<String>> kept = Optional.empty();
 
-    /** An instance's last failure and the time of the next attempt. */
-    private record RetryState(String why, Duration pause, long retryAt) {
-        RetryState again(String reason, long now) {
-            Duration longer = pause.multipliedBy(2);
-            Duration next = longer.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : longer;
-            return new RetryState(reason, next, now + next.toNanos());
-        }
-    }
-
     /**
-     * The reconciler's dependencies.
+     * The reconciler's dependencies. All but the first two are shared between the engines.
      *
      * @param capacity the machine's resources
      * @param inTouch whether a master acknowledges this node's heartbeats
@@ -91,6 +61,7 @@ public final class InstanceReconciler implements StepLoop.Step {
      * @param leases decides which singletons may run
      * @param sampler samples the instances' load
      * @param disks enforces disk limits
+     * @param background runs shutdowns and rebuilds, which must not hold up other instances
      */
     public record Ports(
             InstanceEngine engine,
@@ -100,7 +71,10 @@ public final class InstanceReconciler implements StepLoop.Step {
             RestartRequests restarts,
             SingletonLeases leases,
             InstanceLoadSampler sampler,
-            DiskQuotaEnforcer disks) {}
+            DiskQuotaEnforcer disks,
+            InstanceMarks marks,
+            BootSequence boot,
+            Executor background) {}
 
     /**
      * Creates a reconciler.
@@ -113,267 +87,183 @@ public final class InstanceReconciler implements StepLoop.Step {
             StatusReporter report,
             MasterAddressBook.TextStorage memory) {
         this.desired = desired;
+        this.ports = ports;
         this.engine = ports.engine();
-        this.images = ports.images();
-        this.capacity = ports.capacity();
-        this.connected = ports.inTouch();
-        this.restarts = ports.restarts();
-        this.leases = ports.leases();
-        this.sampler = ports.sampler();
-        this.disks = ports.disks();
         this.report = report;
         this.history = new AssignmentHistory(memory);
+        this.grace = new UnassignedGrace(ports.inTouch());
+        this.source = PREFIX + engine.workload();
     }
 
     @Override
     public Duration step(long now) {
-        boolean there = engine.isAvailable();
-        report.capacity(
-                capacity.get().toBuilder()
-                        .setContainers(there)
-                        .setLeash(there && leases.watchdog().isAvailable())
-                        .build());
-        Map<String, InstanceItem> wanted = new TreeMap<>();
-        DesiredState.Section section = desired.withPrefix(PREFIX);
-        for (Item item : section.items().values()) {
-            wanted.put(item.getInstance().getId(), item.getInstance());
-        }
-        leases.setDesired(
-                wanted.values().stream()
-                        .filter(InstanceItem::getSingleton)
-                        .map(InstanceItem::getId)
-                        .collect(toSet()));
-        if (wanted.isEmpty() && (history.isEmpty() || !there)) {
-            report.items(PREFIX, Map.of());
+        report.capacity(ports.capacity().get());
+        DesiredState.Section section = desired.withPrefixes(PREFIX, HELD_PREFIX);
+        ports.leases()
+                .setDesired(
+                        instances(section, "")
+                                .filter(InstanceItem::getSingleton)
+                                .map(InstanceItem::getId)
+                                .collect(Collectors.toSet()));
+        Map<String, InstanceItem> wanted = own(instances(section, PREFIX));
+        Map<String, InstanceItem> assigned = own(instances(section, ""));
+        if (assigned.isEmpty() && (history.known().isEmpty() || !engine.isAvailable())) {
+            report.items(source, Map.of());
             return IDLE;
         }
         Map<String, ItemStatus> statuses = new TreeMap<>();
         try {
-            remember(wanted.keySet(), section.said());
+            remember(assigned.keySet(), section.said());
             Map<String, InstanceEngine.Container> containers = engine.containers();
-            unwatchRemoved(containers.keySet());
-            sampler.watch(wanted, containers);
+            unwatch(assigned, containers.keySet());
+            ports.sampler().watch(engine.workload(), wanted, containers);
+            List<InstanceItem> neighbours = instances(section, PREFIX).toList();
             for (InstanceItem one : wanted.values()) {
-                statuses.put(PREFIX + one.getId(), reconcile(one, containers, now));
+                InstanceLifecycle lifecycle =
+                        lifecycles.computeIfAbsent(one.getId(), _ -> new InstanceLifecycle(ports));
+                statuses.put(
+                        PREFIX + one.getId(),
+                        lifecycle.step(
+                                one,
+                                Optional.ofNullable(containers.get(one.getId())),
+                                neighbours,
+                                now));
             }
-            clean(wanted, containers.keySet(), section.said(), now);
+            lifecycles.keySet().retainAll(wanted.keySet());
+            clean(assigned, containers.keySet(), section.said(), now);
         } catch (InstanceException e) {
-            String why = String.valueOf(e.getMessage());
             wanted.values()
-                    .forEach(o -> statuses.put(PREFIX + o.getId(), status(o, "failed", why)));
+                    .forEach(
+                            one ->
+                                    statuses.put(
+                                            PREFIX + one.getId(),
+                                            InstanceLifecycle.status(
+                                                    one,
+                                                    "failed",
+                                                    String.valueOf(e.getMessage()))));
         }
-        report.items(PREFIX, statuses);
-        return POLL_INTERVAL;
+        report.items(source, statuses);
+        return lifecycles.values().stream().anyMatch(InstanceLifecycle::isBusy)
+                ? BUSY_POLL_INTERVAL
+                : POLL_INTERVAL;
     }
 
-    /** A failed cleanup is only a warning, because it affects no instance. */
-    private void clean(Map<String, InstanceItem> wanted, Set<String> there, long said, long now) {
-        try {
-            remove(wanted.keySet(), there, said, now);
-            boolean told = wanted.values().stream().allMatch(one -> one.getTrouble().isEmpty());
-            if (told && wanted.keySet().containsAll(there)) {
-                pruneImages(wanted);
-                history.keepOnly(wanted.keySet());
-            }
-        } catch (InstanceException | IOException e) {
-            report.warnings("instances", List.of(String.valueOf(e.getMessage())));
-        }
+    private static Stream<InstanceItem> instances(DesiredState.Section section, String prefix) {
+        return section.items().values().stream()
+                .filter(item -> item.getKey().startsWith(prefix))
+                .map(Item::getInstance);
     }
 
-    private ItemStatus reconcile(
-            InstanceItem one, Map<String, InstanceEngine.Container> containers, long now) {
-        Optional.ofNullable(containers.get(one.getId()))
-                .filter(InstanceEngine.Container::running)
-                .ifPresent(_ -> neverStarted.remove(one.getId()));
-        RetryState before = retries.get(one.getId());
-        var again = restarts.take(one.getId());
-        if (before != null && now - before.retryAt() < 0 && again.isEmpty()) {
-            return failed(one, before.why());
-        }
-        try {
-            var container = Optional.ofNullable(containers.get(one.getId()));
-            if (again.isPresent()) {
-                container = stopForRestart(one, container, again.get());
-            }
-            String state = converge(one, container);
-            boolean lately = before != null && now - before.retryAt() < MAX_PAUSE.toNanos();
-            if (!lately) {
-                retries.remove(one.getId()); // until now, a new crash increased the backoff
-            }
-            return status(one, state, why(state));
-        } catch (InstanceException e) {
-            String why = String.valueOf(e.getMessage());
-            LOG.warn("instance {} is not running: {}", one.getName(), why);
-            RetryState first = new RetryState(why, FIRST_PAUSE, now + FIRST_PAUSE.toNanos());
-            retries.put(one.getId(), before == null ? first : before.again(why, now));
-            return failed(one, why);
-        }
+    private Map<String, InstanceItem> own(Stream<InstanceItem> instances) {
+        return instances
+                .filter(one -> InstanceEngine.Workload.of(one) == engine.workload())
+                .collect(
+                        Collectors.toMap(
+                                InstanceItem::getId,
+                                one -> one,
+                                (first, _) -> first,
+                                TreeMap::new));
     }
 
-    private ItemStatus failed(InstanceItem one, String why) {
-        return status(one, neverStarted.contains(one.getId()) ? "unstartable" : "failed", why);
-    }
-
-    /** Stops an instance whose restart was requested. */
-    private Optional<InstanceEngine.Container> stopForRestart(
-            InstanceItem one,
-            Optional<InstanceEngine.Container> container,
-            CompletableFuture<String> asked)
+    private void unwatch(Map<String, InstanceItem> assigned, Set<String> there)
             throws InstanceException {
-        asked.complete(one.getRunning() ? "" : "The instance is stopped. Start it instead.");
-        if (!one.getRunning()) {
-            return container;
-        }
-        started.remove(one.getId());
-        if (container.isPresent()) {
-            engine.stop(one.getId());
-        }
-        return container.map(
-                before -> new InstanceEngine.Container(before.id(), false, before.exitCode()));
-    }
-
-    /** Moves an instance towards its desired state and returns the resulting state. */
-    private String converge(InstanceItem one, Optional<InstanceEngine.Container> container)
-            throws InstanceException {
-        if (!one.getTrouble().isEmpty()) {
-            throw new InstanceException(one.getTrouble());
-        }
-        if (container.isEmpty()) {
-            neverStarted.add(one.getId());
-            if (!engine.hasImage(one.getImage())) {
-                Optional<Path> content = images.get(one.getImage(), one.getImageLength());
-                if (content.isEmpty()) {
-                    awaited.add(one.getImage());
-                    return "preparing";
-                }
-                engine.load(one.getImage(), one.getLayout(), content.get());
-                awaited.remove(one.getImage());
-            }
-            engine.create(one);
-        }
-        boolean running = container.map(InstanceEngine.Container::running).orElse(false);
-        if (!one.getRunning()) {
-            started.remove(one.getId());
-            if (running) {
-                engine.stop(one.getId());
-            }
-            return "stopped";
-        }
-        if (one.getSingleton() && !mayRun(one.getId(), container)) {
-            started.remove(one.getId());
-            return "waiting";
-        }
-        if (!running && started.remove(one.getId())) {
-            throw new InstanceException(
-                    "It ended with %s and is started again."
-                            .formatted(
-                                    container
-                                            .map(InstanceEngine.Container::exitReason)
-                                            .orElse("code 0")));
-        }
-        if (running) {
-            started.remove(one.getId()); // so that a quota stop is not taken for a crash
-            disks.enforce(one);
-        } else {
-            engine.start(one.getId());
-        }
-        started.add(one.getId());
-        neverStarted.remove(one.getId());
-        return "active";
-    }
-
-    private static String why(String state) {
-        return switch (state) {
-            case "preparing" -> "Downloading the image.";
-            case "waiting" ->
-                    "Waiting for the masters to confirm that the instance runs nowhere else.";
-            default -> "";
-        };
-    }
-
-    /** A singleton may run only under the watchdog. */
-    private boolean mayRun(String instance, Optional<InstanceEngine.Container> known)
-            throws InstanceException {
-        InstanceEngine.Container container =
-                known.isPresent() ? known.get() : engine.containers().get(instance);
-        if (container == null) {
-            return false;
-        }
+        Set<String> free = history.known();
+        free.removeIf(
+                id ->
+                        there.contains(id)
+                                && (!assigned.containsKey(id) || assigned.get(id).getSingleton()));
         try {
-            return leases.watchAndCheck(instance, container.id());
-        } catch (IOException e) {
-            if (container.running()) {
-                engine.stop(instance);
-            }
-            throw new InstanceException(
-                    "The singleton watchdog is unavailable on this worker: " + e.getMessage(), e);
-        }
-    }
-
-    private void unwatchRemoved(Set<String> containers) throws InstanceException {
-        try {
-            leases.watchdog().watchOnly(containers);
+            ports.leases().watchdog().unwatch(free);
         } catch (IOException e) {
             throw new InstanceException(
                     "Cannot update the singleton watchdog on this worker: " + e.getMessage(), e);
         }
     }
 
-    private void remember(Set<String> wanted, long said) throws InstanceException {
+    private void remember(Set<String> assigned, long said) throws InstanceException {
         try {
-            history.recordAssigned(wanted, said);
+            history.recordAssigned(assigned, said);
         } catch (IOException e) {
             throw new InstanceException("Disk error on this worker: " + e.getMessage(), e);
         }
     }
 
-    private void remove(Set<String> wanted, Set<String> there, long said, long now)
+    /** A failed cleanup is only a warning, because it affects no instance. */
+    private void clean(Map<String, InstanceItem> assigned, Set<String> there, long said, long now) {
+        try {
+            remove(assigned.keySet(), there, said, now);
+            boolean told = assigned.values().stream().allMatch(one -> one.getTrouble().isEmpty());
+            if (told && assigned.keySet().containsAll(there)) {
+                pruneImages(assigned);
+                forgetOthers(assigned.keySet());
+            }
+        } catch (InstanceException | IOException e) {
+            report.warnings(source, List.of(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private void forgetOthers(Set<String> assigned) throws InstanceException, IOException {
+        for (String instance : history.known()) {
+            if (!assigned.contains(instance)) {
+                ports.marks().clear(instance);
+                ports.boot().forget(instance);
+            }
+        }
+        history.keepOnly(assigned);
+    }
+
+    private void remove(Set<String> assigned, Set<String> there, long said, long now)
             throws InstanceException {
         Set<String> unnamed = new TreeSet<>(there);
-        unnamed.removeAll(wanted);
+        unnamed.removeAll(assigned);
         List<String> forgotten =
                 unnamed.stream().filter(each -> !history.wasDeleted(each, said)).toList();
         report.warnings(
-                "instances", forgotten.isEmpty() ? List.of() : List.of(orphanWarning(forgotten)));
+                source, forgotten.isEmpty() ? List.of() : List.of(orphanWarning(forgotten)));
         forgotten.forEach(unnamed::remove);
-        if (!connected.getAsBoolean()) {
-            unassignedSince.clear();
-            return;
-        }
-        unassignedSince.keySet().retainAll(unnamed);
-        for (String instance : unnamed) {
-            long since = unassignedSince.computeIfAbsent(instance, _ -> now);
-            if (now - since >= DELETION_GRACE.toNanos()) {
-                engine.remove(instance);
+        for (String instance : grace.expired(unnamed, now)) {
+            if (ports.marks().tryLock(instance)) {
+                try {
+                    engine.remove(instance);
+                } finally {
+                    ports.marks().unlock(instance);
+                }
             }
         }
     }
 
-    private static String orphanWarning(List<String> forgotten) {
-        return "The cluster was restored and has no record of these containers on this worker: %s. Save any data you need, then delete them with podman or docker."
-                .formatted(forgotten.stream().map(each -> "covey-" + each).collect(joining(", ")));
+    private String orphanWarning(List<String> forgotten) {
+        String names =
+                forgotten.stream().map(each -> "covey-" + each).collect(Collectors.joining(", "));
+        return switch (engine.workload()) {
+            case CONTAINERS ->
+                    "The cluster was restored and has no record of these containers on this worker: %s. Save any data you need, then delete them with podman or docker."
+                            .formatted(names);
+            case MACHINES ->
+                    "The cluster was restored and has no record of these virtual machines on this worker: %s. See docs/guests.md."
+                            .formatted(names);
+        };
     }
 
-    /** Deletes an image once its last container is gone. */
-    private void pruneImages(Map<String, InstanceItem> wanted) throws InstanceException {
-        Set<String> digests = new HashSet<>();
-        wanted.values().forEach(one -> digests.add(one.getImage()));
+    /** Deletes an image once its last instance is gone. */
+    private void pruneImages(Map<String, InstanceItem> assigned) throws InstanceException {
+        Set<String> digests =
+                assigned.values().stream().map(InstanceItem::getImage).collect(Collectors.toSet());
         if (!kept.equals(Optional.of(digests))) {
             engine.keepImages(digests);
             kept = Optional.of(digests);
         }
-        images.keepOnly(awaited);
-        retries.keySet().retainAll(wanted.keySet());
-        started.retainAll(wanted.keySet());
-        neverStarted.retainAll(wanted.keySet());
-    }
-
-    private static ItemStatus status(InstanceItem one, String state, String why) {
-        return ItemStatus.newBuilder()
-                .setKey(PREFIX + one.getId())
-                .setGeneration(one.getGeneration())
-                .setState(state)
-                .setWhy(why)
-                .build();
+        // The target of a migration may be downloading an image, too.
+        ports.images()
+                .keepOnly(
+                        assigned.values().stream()
+                                .filter(
+                                        one ->
+                                                !lifecycles.containsKey(one.getId())
+                                                        || lifecycles
+                                                                .get(one.getId())
+                                                                .awaitsImage())
+                                .map(InstanceItem::getImage)
+                                .collect(Collectors.toSet()));
     }
 }

@@ -70,7 +70,11 @@ public final class LogArchive implements StepLoop.Step {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        byte[] log = Files.readAllBytes(file);
+        return Optional.of(lastLines(Files.readAllBytes(file), lines));
+    }
+
+    /** Returns the end of a log that has at most this many lines. */
+    public static byte[] lastLines(byte[] log, int lines) {
         int start = log.length;
         int found = 0;
         while (start > 0 && found < lines) {
@@ -79,7 +83,7 @@ public final class LogArchive implements StepLoop.Step {
                 found++;
             }
         }
-        return Optional.of(Arrays.copyOfRange(log, start, log.length));
+        return Arrays.copyOfRange(log, start, log.length);
     }
 
     private Path file(String instance) throws IOException {

@@ -51,6 +51,28 @@ public record HostPrograms(String path) {
         }
     }
 
+    /**
+     * Runs a command to its end and returns its output.
+     *
+     * @throws IOException with a message for users, if the program is missing or fails
+     */
+    public String output(String... command) throws IOException {
+        return pipe("", command);
+    }
+
+    /** Like {@link #output}, with standard input. */
+    public String pipe(String input, String... command) throws IOException {
+        if (find(command[0]).isEmpty()) {
+            throw new IOException(
+                    "The program %s is not installed on this worker.".formatted(command[0]));
+        }
+        RunResult result = run(input, command);
+        if (result.code() != 0) {
+            throw new IOException("%s failed: %s".formatted(command[0], result.text()));
+        }
+        return result.text();
+    }
+
     /** Runs a command and returns whether it succeeded. */
     public boolean tryRun(String... command) {
         try {

@@ -77,6 +77,11 @@ public final class HostsFiles {
         known = now;
     }
 
+    /** Returns the content of a network's hosts file; only localhost for an unknown network. */
+    public synchronized String entries(String network) {
+        return known.getOrDefault(BridgeNames.name(node, network), LOCALHOST_ENTRIES);
+    }
+
     private static String text(SegmentItem segment) {
         StringBuilder text = new StringBuilder(LOCALHOST_ENTRIES);
         for (NeighbourItem each : segment.getNeighboursList()) {

@@ -54,6 +54,11 @@ final class DaemonSandbox {
         return allIds ? HIGH_UIDS + hash % HIGH_UID_COUNT : LOW_UIDS + hash % LOW_UID_COUNT;
     }
 
+    /** Returns the user that the daemon will run as; root where it cannot be confined. */
+    int user() throws IOException {
+        return DetachedCommand.works(join(UNSHARE, SETPRIV)) ? uid() : 0;
+    }
+
     /** Gives the daemon access to its directory and returns the words that precede the program. */
     List<String> prepare(Path program) throws IOException {
 

@@ -105,6 +105,18 @@ public final class ManagedDaemon {
         return builder.start();
     }
 
+    /** Returns the variable for {@link #start} that gives the daemon these device files. */
+    public static Map<String, String> withDevices(List<String> devices) {
+        return Map.of("SANDBOX_DEVICES", String.join(" ", devices));
+    }
+
+    /**
+     * Returns the user id that a daemon will have, for a file that it must write from its start.
+     */
+    public int futureUser() throws IOException {
+        return new DaemonSandbox(directory).user();
+    }
+
     /** Returns the user id of a started daemon; empty if it runs as the agent's user. */
     public OptionalInt ownUser() throws IOException {
         int uid = (Integer) Files.getAttribute(runDirectory(), "unix:uid");

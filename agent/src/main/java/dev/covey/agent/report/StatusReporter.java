@@ -7,7 +7,6 @@ import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.StatusReport;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +19,7 @@ public final class StatusReporter {
 
     private static final int MAX_WARNINGS = 20;
 
-    private final NavigableMap<String, ItemStatus> items = new TreeMap<>();
+    private final Map<String, Map<String, ItemStatus>> items = new TreeMap<>();
     private final Map<String, List<String>> warnings = new TreeMap<>();
     private final Map<String, List<HostAlert>> alerts = new TreeMap<>();
     private @Nullable Capacity capacity;
@@ -33,15 +32,13 @@ public final class StatusReporter {
         listener = wake;
     }
 
-    /** Replaces the statuses of all items whose keys begin with a prefix. */
-    public void items(String prefix, Map<String, ItemStatus> now) {
+    /** Replaces the item statuses of one source, by their keys. */
+    public void items(String source, Map<String, ItemStatus> now) {
         synchronized (this) {
-            Map<String, ItemStatus> there = items.subMap(prefix, prefix + Character.MAX_VALUE);
-            if (now.equals(there)) {
+            if (now.equals(items.getOrDefault(source, Map.of()))) {
                 return;
             }
-            there.clear();
-            items.putAll(now);
+            items.put(source, new TreeMap<>(now));
             seq++;
         }
         listener.run();
@@ -86,8 +83,8 @@ public final class StatusReporter {
 
     /** Returns the current report. */
     public synchronized StatusReport current() {
-        StatusReport.Builder report =
-                StatusReport.newBuilder().setSeq(seq).addAllItems(items.values());
+        StatusReport.Builder report = StatusReport.newBuilder().setSeq(seq);
+        items.values().forEach(statuses -> report.addAllItems(statuses.values()));
         warnings.values().forEach(report::addAllWarnings);
         alerts.values().stream()
                 .flatMap(List::stream)

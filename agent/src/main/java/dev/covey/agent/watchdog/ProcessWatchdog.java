@@ -204,8 +204,8 @@ public final class ProcessWatchdog implements SingletonWatchdog {
     }
 
     @Override
-    public synchronized void watchOnly(Set<String> instances) throws IOException {
-        if (!watched.keySet().retainAll(instances)) {
+    public synchronized void unwatch(Set<String> instances) throws IOException {
+        if (!watched.keySet().removeAll(instances)) {
             return;
         }
         if (watched.isEmpty()) {

@@ -26,6 +26,6 @@ public interface SingletonWatchdog {
      */
     void watch(String instance, String container) throws IOException;
 
-    /** Stops watching all other instances, whose containers have been deleted. */
-    void watchOnly(Set<String> instances) throws IOException;
+    /** Stops watching instances that have been deleted or are no singletons any more. */
+    void unwatch(Set<String> instances) throws IOException;
 }

@@ -36,6 +36,10 @@ for path in /etc/hosts /etc/resolv.conf; do
 done
 expose /dev/null rw
 expose /dev/urandom ro
+# New device files, because the machine's own may be for root or a group only.
+for device in ${SANDBOX_DEVICES:-}; do
+    mkdir -p "$root${device%/*}" && cp -a "$device" "$root$device" && chmod 666 "$root$device"
+done
 expose "$program" ro
 expose "$directory" ro
 expose "$directory/run" rw,noexec,nodev

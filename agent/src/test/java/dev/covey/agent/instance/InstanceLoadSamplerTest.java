@@ -44,6 +44,7 @@ final class InstanceLoadSamplerTest {
                         .setCpuMillis(1000)
                         .addPorts(PortItem.newBuilder().setInside(port));
         sampler.watch(
+                InstanceEngine.Workload.CONTAINERS,
                 Map.of("a", instance.build()),
                 Map.of("a", new InstanceEngine.Container("c0ffee", true, 0)));
         return sampler;

@@ -64,8 +64,31 @@ final class InstanceReconcilerTest {
         }
 
         @Override
-        public boolean hasImage(String digest) {
-            return images.contains(digest);
+        public Workload workload() {
+            return Workload.CONTAINERS;
+        }
+
+        @Override
+        public boolean needsImage(InstanceItem instance) {
+            return !images.contains(instance.getImage());
+        }
+
+        @Override
+        public Optional<String> whyNotReady(InstanceItem instance) {
+            return Optional.empty();
+        }
+
+        @Override
+        public boolean isOutdated(InstanceItem instance) {
+            return false;
+        }
+
+        @Override
+        public void rebuild(InstanceItem instance) {}
+
+        @Override
+        public Details update(InstanceItem instance) {
+            return Details.NONE;
         }
 
         @Override
@@ -79,15 +102,15 @@ final class InstanceReconcilerTest {
         }
 
         @Override
-        public void start(String instance) throws InstanceException {
+        public void start(InstanceItem instance) throws InstanceException {
             if (portTaken) {
                 throw new InstanceException("Address already in use.");
             }
-            containers.put(instance, new Container("c", true, 0));
+            containers.put(instance.getId(), new Container("c", true, 0));
         }
 
         @Override
-        public void stop(String instance) {
+        public void stop(String instance, int timeoutSeconds) {
             stops++;
             containers.put(instance, new Container("c", false, 0));
         }
@@ -137,7 +160,12 @@ final class InstanceReconcilerTest {
                                 leases,
                                 new InstanceLoadSampler(
                                         new ControlGroups(directory), Clock.system()),
-                                disks),
+                                disks,
+                                new InstanceMarks(
+                                        MasterAddressBook.TextStorage.file(
+                                                directory.resolve("marks"))),
+                                new BootSequence(),
+                                Runnable::run),
                         report,
                         MasterAddressBook.TextStorage.file(directory.resolve("instances")));
     }
@@ -324,7 +352,7 @@ final class InstanceReconcilerTest {
         engine.portTaken = false;
         assertThat(step(Duration.ofMinutes(1))).isEqualTo("active");
         engine.portTaken = true;
-        engine.stop("a");
+        engine.stop("a", 0);
         assertThat(step(Duration.ofMinutes(1))).isEqualTo("failed");
         assertThat(step(Duration.ofMinutes(1))).as("it has data now").isEqualTo("failed");
     }
@@ -347,7 +375,7 @@ final class InstanceReconcilerTest {
         leases.confirmed(Set.of("a"), now);
         assertThat(step()).isEqualTo("active");
         assertThat(leash.tied).containsEntry("a", "c");
-        engine.stop("a"); // as the leash does
+        engine.stop("a", 0); // as the leash does
         assertThat(step(SingletonTimeouts.STOPPED)).isEqualTo("waiting");
         leases.confirmed(Set.of("a"), now);
         assertThat(step()).isEqualTo("active");

@@ -42,7 +42,7 @@ public final class FakeWatchdog implements SingletonWatchdog {
     }
 
     @Override
-    public void watchOnly(Set<String> instances) {
-        tied.keySet().retainAll(instances);
+    public void unwatch(Set<String> instances) {
+        tied.keySet().removeAll(instances);
     }
 }

@@ -51,7 +51,7 @@ final class ProcessWatchdogTest {
         assertThat(next.leaseDeadlines()).as("what an agent before was permitted").containsKey("a");
         next.watch("a", CONTAINER);
         assertThat(process().orElseThrow().pid()).isEqualTo(process);
-        next.watchOnly(Set.of());
+        next.unwatch(Set.of("a"));
         await().atMost(BOUND).until(() -> process().isEmpty());
         await().atMost(BOUND).until(() -> Files.notExists(root.resolve("node")));
     }
@@ -68,7 +68,7 @@ final class ProcessWatchdogTest {
                             leash.watch("a", CONTAINER);
                             return process().isPresent();
                         });
-        leash.watchOnly(Set.of());
+        leash.unwatch(Set.of("a"));
         await().atMost(BOUND).until(() -> process().isEmpty());
     }
 

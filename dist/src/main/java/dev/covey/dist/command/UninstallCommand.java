@@ -1,5 +1,6 @@
 package dev.covey.dist.command;
 
+import dev.covey.agent.volume.VolumeStore;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.GlobalOptions;
@@ -65,6 +66,12 @@ final class UninstallCommand implements Runnable {
     }
 
     private static void erase(DataDirectory directory) {
+        if (VolumeStore.hasData(directory.guests().resolve("volumes"))) {
+            throw new CliException(
+                    ExitCode.FAILED,
+                    "The node is stopped, but it has the disks of guests. Save what you need, delete %s and try again, or use --keep-data."
+                            .formatted(directory.guests()));
+        }
         directory
                 .findBackup()
                 .ifPresent(

@@ -65,6 +65,11 @@ public final class DataDirectory {
         return root.resolve("agent");
     }
 
+    /** The worker's volumes and virtual machines, which keep running when the node stops. */
+    public Path guests() {
+        return root.resolve("guests");
+    }
+
     /** The node's unencrypted copy of the configuration files. */
     public Path configFiles() {
         return agent().resolve("files");
@@ -304,6 +309,7 @@ public final class DataDirectory {
     /** Moves the whole directory aside, to a name that says which cluster it belonged to. */
     public Path moveAside() {
         stopDaemons();
+        ManagedDaemon.stopAll(guests());
         firewall().remove();
         String cluster = node().map(n -> n.clusterId().substring(0, 8)).orElse("unknown");
         return io(

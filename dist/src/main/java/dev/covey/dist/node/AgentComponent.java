@@ -8,20 +8,11 @@ import dev.covey.agent.driver.VpnDriver;
 import dev.covey.agent.firewall.FirewallReconciler;
 import dev.covey.agent.health.HostMonitor;
 import dev.covey.agent.host.BootClock;
-import dev.covey.agent.host.ControlGroups;
 import dev.covey.agent.host.HostMetrics;
 import dev.covey.agent.host.HostMetricsReader;
 import dev.covey.agent.host.LocalAddresses;
-import dev.covey.agent.instance.DiskQuotaEnforcer;
-import dev.covey.agent.instance.ImageExporter;
-import dev.covey.agent.instance.InstanceLoadSampler;
-import dev.covey.agent.instance.InstanceOperations;
-import dev.covey.agent.instance.InstanceReconciler;
-import dev.covey.agent.instance.LogArchive;
 import dev.covey.agent.instance.NodeRequestHandler;
-import dev.covey.agent.instance.RestartRequests;
-import dev.covey.agent.instance.docker.DockerClientWarmup;
-import dev.covey.agent.instance.docker.DockerEngine;
+import dev.covey.agent.instance.NodeTask;
 import dev.covey.agent.meter.HeartbeatMetrics;
 import dev.covey.agent.meter.TrafficMeter;
 import dev.covey.agent.meter.UsageJournal;
@@ -49,9 +40,13 @@ import dev.covey.store.EtcdStore;
 import dev.covey.wire.RefusalCodes;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.Metrics;
+import dev.covey.wire.v1.NodeReply;
+import dev.covey.wire.v1.NodeRequest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -67,7 +62,7 @@ final class AgentComponent implements AutoCloseable {
     private final StatusReporter report = new StatusReporter();
     private final VpnDriver driver;
     private final SingletonLeases leases;
-    private final InstanceLoadSampler sampler;
+    private final GuestComponent guests;
     private final HaproxyDriver proxy;
     private final WireGuardDriver tunnels;
     private final FirewallReconciler firewall;
@@ -103,16 +98,12 @@ final class AgentComponent implements AutoCloseable {
         TrafficMeter meter = new TrafficMeter(driver, journal, metrics, vitals(), report);
         AgentCertificateAdapter certificates =
                 new AgentCertificateAdapter(context, manager::shouldBeMaster);
-        HostsFiles files = DriverFactory.hostsFiles(context.directory(), context.node());
-        DockerEngine engine = stack.add(docker(files));
-        RestartRequests restarts = new RestartRequests();
+        guests = stack.add(new GuestComponent(context, desired, report, time));
         leases = createLeases();
         proxy = haproxy(directory);
         tunnels = DriverFactory.tunnels(context.directory(), context.node(), context.ids());
         firewall = stack.add(new DriverFactory(context).firewall(desired, report, time));
-        sampler =
-                new InstanceLoadSampler(
-                        new ControlGroups(Path.of("/sys/fs/cgroup")), context.clock());
+
         MasterSessionHandler.Dependencies dependencies =
                 new MasterSessionHandler.Dependencies(
                         self(links),
@@ -121,7 +112,7 @@ final class AgentComponent implements AutoCloseable {
                         journal,
                         certificates,
                         manager::onRoleAssigned,
-                        attendant(engine.operations(context.tasks()), restarts),
+                        attendant(),
                         time,
                         leases,
                         Optional.of(stack.add(new DriverFactory(context).prober(report))));
@@ -145,18 +136,14 @@ final class AgentComponent implements AutoCloseable {
         connector.onWork(talking::wake);
         StepLoop working = loop("worker", reconciler);
         desired.onChange(working::wake);
-        DiskQuotaEnforcer disks = new DiskQuotaEnforcer(desired, engine);
-        StepLoop keeping = loop("instances", keeper(desired, engine, restarts, disks, report));
-        wake(keeping, desired, restarts);
-        leases.onChange(talking::wake, keeping::wake);
+        leases.onChange(talking::wake, guests::wake);
         driver.onChange(working::wake);
         report.onChange(talking::wake);
         meter.onChange(talking::wake);
         working.start();
         loop("meter", meter).start();
-        keeping.start();
-        others(desired, files, report).forEach(StepLoop::start);
-        loop("disks", disks).start();
+        guests.start(capacity(), leases, () -> connector.status().live());
+        others(desired, guests.names(), report).forEach(StepLoop::start);
         talking.start();
     }
 
@@ -179,24 +166,21 @@ final class AgentComponent implements AutoCloseable {
                 host.alerts());
     }
 
-    /** Wakes the container loop on changes that a user may be waiting for. */
-    private void wake(StepLoop keeping, DesiredState desired, RestartRequests restarts) {
-        desired.onChange(keeping::wake);
-        restarts.onRequested(keeping::wake);
-        context.images().onSettled(keeping::wake);
-    }
-
-    private NodeRequestListener attendant(InstanceOperations operations, RestartRequests restarts) {
-        Path passing = context.directory().agent().resolve("images");
-        var instances =
-                new NodeRequestHandler(
-                        operations,
-                        restarts,
-                        new ImageExporter(operations, passing),
-                        firewall::inspect,
-                        context.tasks());
+    private NodeRequestListener attendant() {
+        Map<NodeRequest.TaskCase, NodeTask> tasks = new EnumMap<>(guests.tasks());
+        tasks.put(
+                NodeRequest.TaskCase.INSPECT_FIREWALL,
+                (request, reply) -> {
+                    reply.send(
+                            NodeReply.newBuilder()
+                                    .setFirewall(firewall.inspect(request.getInspectFirewall())));
+                    return 0;
+                });
         return new UpgradeOrderHandler(
-                context.directory(), context.clock(), context.tasks(), instances);
+                context.directory(),
+                context.clock(),
+                context.tasks(),
+                new NodeRequestHandler(tasks, context.tasks()));
     }
 
     /** Creates the loops that depend only on the desired state. */
@@ -218,27 +202,11 @@ final class AgentComponent implements AutoCloseable {
                 () ->
                         metrics.metrics().toBuilder()
                                 .addAllLinks(links.sights())
-                                .addAllInstances(sampler.read())
+                                .addAllInstances(guests.loads())
                                 .addAllMembers(proxy.loads())
                                 .build(),
                 context.clock(),
                 context.ids());
-    }
-
-    private DockerEngine docker(HostsFiles files) {
-
-        if (System.getenv("COVEY_TRAIN") != null) {
-            Path own = context.directory().ready().resolveSibling("rehearsal.sock");
-            context.tasks()
-                    .execute(
-                            () ->
-                                    DockerClientWarmup.run(
-                                            own, files, context.tasks(), context.clock()));
-        }
-        LogArchive logs = DriverFactory.instanceLogs(context.directory(), context.clock());
-        loop("instance-logs", logs).start();
-        return DriverFactory.containers(
-                context.directory(), context.node(), files, logs, context.clock());
     }
 
     private HaproxyDriver haproxy(Path directory) {
@@ -249,37 +217,15 @@ final class AgentComponent implements AutoCloseable {
         return new HostMetricsReader(Path.of("/proc"), context.directory().root());
     }
 
-    private InstanceReconciler keeper(
-            DesiredState desired,
-            DockerEngine engine,
-            RestartRequests restarts,
-            DiskQuotaEnforcer disks,
-            StatusReporter report)
-            throws IOException {
+    private Capacity capacity() throws IOException {
         HostMetrics hostMetrics = vitals().read(context.clock().nanos());
-        Capacity capacity =
-                Capacity.newBuilder()
-                        .setCpuMillis(Runtime.getRuntime().availableProcessors() * 1000)
-                        .setMemoryBytes(hostMetrics.memoryTotalBytes())
-                        .setDiskBytes(hostMetrics.diskTotalBytes())
-                        .setBalancer(proxy.isAvailable())
-                        .setTunnelKey(tunnels.key())
-                        .build();
-        loop("gauge", sampler).start();
-        return new InstanceReconciler(
-                desired,
-                new InstanceReconciler.Ports(
-                        engine,
-                        context.images(),
-                        () -> capacity,
-                        () -> connector.status().live(),
-                        restarts,
-                        leases,
-                        sampler,
-                        disks),
-                report,
-                MasterAddressBook.TextStorage.file(
-                        context.directory().agent().resolve("instances")));
+        return Capacity.newBuilder()
+                .setCpuMillis(Runtime.getRuntime().availableProcessors() * 1000)
+                .setMemoryBytes(hostMetrics.memoryTotalBytes())
+                .setDiskBytes(hostMetrics.diskTotalBytes())
+                .setBalancer(proxy.isAvailable())
+                .setTunnelKey(tunnels.key())
+                .build();
     }
 
     private SingletonLeases createLeases() throws IOException {

@@ -5,9 +5,6 @@ import dev.covey.agent.driver.VpnDriver;
 import dev.covey.agent.driver.xray.XrayDriver;
 import dev.covey.agent.driver.xray.XraySettings;
 import dev.covey.agent.firewall.FirewallReconciler;
-import dev.covey.agent.instance.LogArchive;
-import dev.covey.agent.instance.docker.DockerEngine;
-import dev.covey.agent.network.HostsFiles;
 import dev.covey.agent.network.wireguard.WireGuardDriver;
 import dev.covey.agent.probe.InboundProber;
 import dev.covey.agent.report.StatusReporter;
@@ -17,7 +14,6 @@ import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.XrayLocator;
 import dev.covey.model.NodePorts;
 import dev.covey.runtime.ids.IdGenerator;
-import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -57,24 +53,6 @@ final class DriverFactory {
         Path binary = XrayLocator.find().orElse(Path.of("xray"));
         return new XrayDriver(
                 new XraySettings(binary, home), context.clock(), context.ids(), context.tasks());
-    }
-
-    static HostsFiles hostsFiles(DataDirectory directory, NodeFile node) {
-        return new HostsFiles(node.nodeId(), directory.agent().resolve("names"));
-    }
-
-    static LogArchive instanceLogs(DataDirectory directory, Clock clock) {
-        return new LogArchive(directory.agent().resolve("instance-logs"), clock);
-    }
-
-    static DockerEngine containers(
-            DataDirectory directory,
-            NodeFile node,
-            HostsFiles files,
-            LogArchive logs,
-            Clock clock) {
-        Path socket = directory.ready().resolveSibling("podman.sock");
-        return new DockerEngine(node.nodeId(), socket, files, logs, System.getenv(), clock);
     }
 
     static WireGuardDriver tunnels(DataDirectory directory, NodeFile node, IdGenerator ids)

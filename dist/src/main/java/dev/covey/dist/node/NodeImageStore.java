@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,13 +29,15 @@ import org.slf4j.LoggerFactory;
  * Stores images on this node: all of them on a master, the needed ones on a worker. Safe from any
  * thread.
  */
-final class NodeImageStore implements ImageFetcher {
+final class NodeImageStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeImageStore.class);
 
     /** A component that needs images. */
-    private enum User {
-        AGENT,
+    enum User {
+        CONTAINERS,
+        MACHINES,
+        VOLUMES,
         MASTER
     }
 
@@ -65,8 +68,28 @@ final class NodeImageStore implements ImageFetcher {
         settled = runnable;
     }
 
-    @Override
-    public Optional<Path> get(String digest, long bytes) throws InstanceException {
+    /** Returns the downloads as one component sees them; it discards only its own. */
+    ImageFetcher fetcher(User user) {
+        return new ImageFetcher() {
+            @Override
+            public Optional<Path> get(String digest, long bytes) throws InstanceException {
+                needed.merge(
+                        user,
+                        Set.of(digest),
+                        (old, more) ->
+                                Stream.concat(old.stream(), more.stream())
+                                        .collect(Collectors.toUnmodifiableSet()));
+                return NodeImageStore.this.get(digest, bytes);
+            }
+
+            @Override
+            public void keepOnly(Set<String> digests) {
+                keep(user, digests);
+            }
+        };
+    }
+
+    private Optional<Path> get(String digest, long bytes) throws InstanceException {
         Optional<Path> here = blobs.find(digest);
         if (here.isPresent()) {
             return here;
@@ -96,12 +119,7 @@ final class NodeImageStore implements ImageFetcher {
         }
     }
 
-    @Override
-    public void keepOnly(Set<String> digests) {
-        keep(User.AGENT, digests);
-    }
-
-    private void keep(User user, Set<String> digests) {
+    private synchronized void keep(User user, Set<String> digests) {
         if (Set.copyOf(digests).equals(needed.put(user, Set.copyOf(digests)))) {
             return;
         }

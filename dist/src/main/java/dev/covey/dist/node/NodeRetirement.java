@@ -1,11 +1,12 @@
 package dev.covey.dist.node;
 
+import dev.covey.agent.instance.InstanceEngine;
 import dev.covey.agent.instance.InstanceException;
-import dev.covey.agent.instance.docker.DockerEngine;
 import dev.covey.agent.network.TunnelException;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +45,7 @@ public final class NodeRetirement {
     }
 
     /**
-     * Stops daemons, containers and tunnels, and removes the firewall. Containers keep their disks.
+     * Stops daemons, instances and tunnels, and removes the firewall. Instances keep their disks.
      */
     public static void stopWorkloads(DataDirectory directory, NodeFile node) {
         directory.stopDaemons();
@@ -53,31 +54,31 @@ public final class NodeRetirement {
     }
 
     private static void stopInstances(DataDirectory directory, NodeFile node) {
-        if (!Files.exists(directory.agent().resolve("instances"))) {
+        boolean containers = Files.exists(directory.agent().resolve("instances"));
+        if (!containers && !Files.exists(directory.guests())) {
             return; // no instance was ever assigned to this node
         }
-        Clock clock = Clock.system();
-        try (DockerEngine engine =
-                DriverFactory.containers(
-                        directory,
-                        node,
-                        DriverFactory.hostsFiles(directory, node),
-                        DriverFactory.instanceLogs(directory, clock),
-                        clock)) {
-            for (String instance : engine.containers().keySet()) {
-                stop(engine, instance);
+        try (TaskRunner tasks = new TaskRunner("retirement");
+                GuestEngines engines =
+                        GuestEngines.of(
+                                directory, node, Clock.system(), IdGenerator.secure(), tasks)) {
+            stopAll(engines.qemu());
+            if (containers) {
+                stopAll(engines.docker());
             }
             DriverFactory.tunnels(directory, node, IdGenerator.secure()).reconcile(List.of());
         } catch (InstanceException | TunnelException | IOException e) {
-            LOG.error("containers or tunnels may still be running: {}", e.getMessage());
+            LOG.error("instances or tunnels may still be running: {}", e.getMessage());
         }
     }
 
-    private static void stop(DockerEngine engine, String instance) {
-        try {
-            engine.stop(instance);
-        } catch (InstanceException e) {
-            LOG.error("container covey-{} is still running: {}", instance, e.getMessage());
+    private static void stopAll(InstanceEngine engine) throws InstanceException {
+        for (String instance : engine.containers().keySet()) {
+            try {
+                engine.stop(instance, 0);
+            } catch (InstanceException e) {
+                LOG.error("instance covey-{} is still running: {}", instance, e.getMessage());
+            }
         }
     }
 }

@@ -25,10 +25,10 @@ final class NodeImageStoreTest {
         try (TaskRunner tasks = new TaskRunner("test")) {
             NodeImageStore images = new NodeImageStore(directory, Clock.system(), tasks);
             images.claim();
-            images.keepOnly(Set.of());
+            images.fetcher(NodeImageStore.User.CONTAINERS).keepOnly(Set.of());
             assertThat(content).exists();
             images.release();
-            images.keepOnly(Set.of("cd".repeat(32)));
+            images.fetcher(NodeImageStore.User.CONTAINERS).keepOnly(Set.of("cd".repeat(32)));
             assertThat(content).as("a worker keeps what it is about to use").doesNotExist();
         }
     }

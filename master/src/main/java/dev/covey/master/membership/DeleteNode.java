@@ -126,7 +126,7 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
         if (!guests.isEmpty()) {
             throw CommandPreconditions.conflict(
                     "has_instances",
-                    "Expected no instance on '%s', but there are: %s. Migrate or delete them first."
+                    "Expected no instance on '%s', but there are: %s. Delete them first, or migrate them."
                             .formatted(node.name(), String.join(", ", guests)));
         }
     }

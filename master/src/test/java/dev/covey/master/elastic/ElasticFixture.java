@@ -111,7 +111,8 @@ final class ElasticFixture {
                                                 true,
                                                 true,
                                                 true,
-                                                "A".repeat(43) + "=")))
+                                                "A".repeat(43) + "=",
+                                                Optional.empty())))
                         .put(id));
     }
 

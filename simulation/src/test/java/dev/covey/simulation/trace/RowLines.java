@@ -22,6 +22,7 @@ import dev.covey.model.ResourceStatus;
 import dev.covey.model.RouteStatus;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
+import dev.covey.model.VolumeStatus;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import dev.covey.model.json.RowCodec;
@@ -162,6 +163,8 @@ public final class RowLines {
             case JoinStringStatus s ->
                     trace.say(who(key), "used by " + s.usedBy().size() + " machines");
             case InstanceStatus s -> instance(key, before.map(InstanceStatus.class::cast), s);
+            case VolumeStatus s ->
+                    moved(key, before.map(b -> ((VolumeStatus) b).state()), s.state(), s.why());
             case NoStatus _ -> {}
         }
     }

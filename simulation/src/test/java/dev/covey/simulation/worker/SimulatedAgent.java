@@ -6,8 +6,10 @@ import dev.covey.agent.desired.DesiredStateLog;
 import dev.covey.agent.disk.AppendOnlyLog;
 import dev.covey.agent.host.ControlGroups;
 import dev.covey.agent.host.HostMetrics;
+import dev.covey.agent.instance.BootSequence;
 import dev.covey.agent.instance.DiskQuotaEnforcer;
 import dev.covey.agent.instance.InstanceLoadSampler;
+import dev.covey.agent.instance.InstanceMarks;
 import dev.covey.agent.instance.InstanceReconciler;
 import dev.covey.agent.instance.RestartRequests;
 import dev.covey.agent.meter.HeartbeatMetrics;
@@ -145,7 +147,10 @@ public final class SimulatedAgent {
                         leases,
                         new InstanceLoadSampler(
                                 new ControlGroups(Path.of("/nowhere")), body.clock()),
-                        new DiskQuotaEnforcer(desired, body.containers())),
+                        new DiskQuotaEnforcer(desired, body.containers()),
+                        new InstanceMarks(body.disk().shelf("instance-marks")),
+                        new BootSequence(),
+                        Runnable::run),
                 report,
                 body.disk().shelf("instances"));
     }

@@ -34,6 +34,8 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
                     .setMemoryBytes(16L << 30)
                     .setDiskBytes(100L << 30)
                     .setBalancer(true)
+                    .setContainers(true)
+                    .setLeash(true)
                     .build();
 
     /** What is not permitted at all is found at the next look. */
@@ -166,8 +168,8 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     }
 
     @Override
-    public void watchOnly(Set<String> instances) {
-        tied.retainAll(instances);
+    public void unwatch(Set<String> instances) {
+        tied.removeAll(instances);
     }
 
     @Override
@@ -183,8 +185,31 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     }
 
     @Override
-    public boolean hasImage(String digest) {
-        return true;
+    public Workload workload() {
+        return Workload.CONTAINERS;
+    }
+
+    @Override
+    public boolean needsImage(InstanceItem instance) {
+        return false;
+    }
+
+    @Override
+    public Optional<String> whyNotReady(InstanceItem instance) {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean isOutdated(InstanceItem instance) {
+        return false;
+    }
+
+    @Override
+    public void rebuild(InstanceItem instance) {}
+
+    @Override
+    public Details update(InstanceItem instance) {
+        return Details.NONE;
     }
 
     @Override
@@ -196,13 +221,13 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     }
 
     @Override
-    public void start(String instance) {
-        put(instance, true, "starts");
+    public void start(InstanceItem instance) {
+        put(instance.getId(), true, "starts");
         judge();
     }
 
     @Override
-    public void stop(String instance) {
+    public void stop(String instance, int timeoutSeconds) {
         put(instance, false, "stops");
     }
 

@@ -5,22 +5,24 @@ import com.github.dockerjava.api.model.HostConfig;
 import dev.covey.model.ContainerPrivileges;
 import dev.covey.wire.v1.InstanceItem;
 
-/** The resource limits and capabilities of a new container. Existing containers keep theirs. */
+/** The resource limits and capabilities of a new container. */
 final class ContainerLimits {
     private ContainerLimits() {}
 
     static HostConfig of(InstanceItem instance) {
-        long processes =
-                instance.getMaxProcesses() > 0
-                        ? instance.getMaxProcesses()
-                        : ContainerPrivileges.DEFAULT.maxProcesses();
         // Engines differ in their defaults, so each capability is added or dropped explicitly.
         return HostConfig.newHostConfig()
                 .withMemory(instance.getMemoryBytes())
                 .withNanoCPUs(instance.getCpuMillis() * 1_000_000L)
-                .withPidsLimit(processes)
+                .withPidsLimit(processes(instance))
                 .withCapAdd(capabilities(instance, true))
                 .withCapDrop(capabilities(instance, false));
+    }
+
+    static long processes(InstanceItem instance) {
+        return instance.getMaxProcesses() > 0
+                ? instance.getMaxProcesses()
+                : ContainerPrivileges.DEFAULT.maxProcesses();
     }
 
     private static Capability[] capabilities(InstanceItem instance, boolean requested) {

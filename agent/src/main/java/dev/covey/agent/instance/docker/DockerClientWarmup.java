@@ -41,12 +41,18 @@ public final class DockerClientWarmup {
      * @param socket where the stub listens
      * @return the number of containers: 1, or 0 after a harmless failure
      */
-    public static int run(Path socket, HostsFiles files, TaskRunner tasks, Clock clock) {
+    public static int run(
+            Path socket,
+            HostsFiles files,
+            DockerEngine.Storage storage,
+            TaskRunner tasks,
+            Clock clock) {
         Map<String, String> environment = Map.of(EngineSocket.VARIABLE, "unix://" + socket);
         LogArchive unused = new LogArchive(socket.resolveSibling("logs"), clock);
         try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
                 DockerEngine engine =
-                        new DockerEngine("rehearsal", socket, files, unused, environment, clock)) {
+                        new DockerEngine(
+                                "rehearsal", socket, files, unused, storage, environment, clock)) {
             server.bind(UnixDomainSocketAddress.of(socket));
             tasks.execute(() -> answer(server));
             return engine.containers().size();

@@ -7,6 +7,7 @@ import com.github.dockerjava.api.command.LoadImageCallback;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.exception.NotModifiedException;
+import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.ContainerConfig;
 import com.github.dockerjava.api.model.ExposedPort;
@@ -14,15 +15,21 @@ import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Image;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
+import com.github.dockerjava.api.model.Volume;
+import dev.covey.agent.host.ControlGroups;
 import dev.covey.agent.instance.InstanceEngine;
 import dev.covey.agent.instance.InstanceException;
 import dev.covey.agent.instance.InstanceOperations;
 import dev.covey.agent.instance.LogArchive;
 import dev.covey.agent.network.HostPrograms;
 import dev.covey.agent.network.HostsFiles;
+import dev.covey.agent.volume.VolumeMounts;
+import dev.covey.agent.volume.VolumeStore;
+import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;
+import dev.covey.wire.v1.VolumeItem;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,7 +39,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +73,19 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
     private final DockerConnection access;
     private final DockerNetworks networks;
     private final LogArchive logs;
+    private final Storage storage;
+    private final AppliedSettings applied;
+    private final ContainerRoots roots;
+
+    /** The assignment whose sizes each running container has; none since its last start. */
+    private final Map<String, InstanceItem> resized = new ConcurrentHashMap<>();
+
+    /**
+     * Where containers keep what the engine does not.
+     *
+     * @param directory for this engine's own files
+     */
+    public record Storage(Path directory, VolumeStore volumes, VolumeMounts mounts) {}
 
     /**
      * Runs the containers of one node.
@@ -77,8 +99,11 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
             Path socket,
             HostsFiles files,
             LogArchive logs,
+            Storage storage,
             Map<String, String> environment,
             Clock clock) {
+        this.storage = storage;
+        this.applied = new AppliedSettings(storage.directory());
         this.node = node;
         this.logs = logs;
         this.repository = REPOSITORY + node;
@@ -86,6 +111,12 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
                 new DockerNetworks(
                         node, files, new HostPrograms(environment.getOrDefault("PATH", "")));
         this.access = new DockerConnection(new EngineSocket(socket, environment, clock));
+        this.roots = new ContainerRoots(access, repository + "-root");
+    }
+
+    @Override
+    public Workload workload() {
+        return Workload.CONTAINERS;
     }
 
     @Override
@@ -154,17 +185,30 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
     }
 
     @Override
-    public boolean hasImage(String digest) throws InstanceException {
-        return access.call(
-                "to look up an image",
-                docker -> {
-                    try {
-                        docker.inspectImageCmd(image(digest)).exec();
-                        return true;
-                    } catch (NotFoundException e) {
-                        return false;
-                    }
-                });
+    public boolean needsImage(InstanceItem instance) throws InstanceException {
+        return !exists(imageOf(instance));
+    }
+
+    private boolean exists(String image) throws InstanceException {
+        return access.call("to look up an image", docker -> imageId(docker, image).isPresent());
+    }
+
+    private static Optional<String> imageId(DockerClient docker, String image) {
+        try {
+            return Optional.ofNullable(docker.inspectImageCmd(image).exec().getId());
+        } catch (NotFoundException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the instance's own root image if it has one, unless another image was assigned. */
+    private String imageOf(InstanceItem instance) throws InstanceException {
+        String root = roots.image(instance.getId());
+        boolean same =
+                applied.find(instance.getId())
+                        .filter(old -> old.getImage().equals(instance.getImage()))
+                        .isPresent();
+        return same && exists(root) ? root : image(instance.getImage());
     }
 
     private String image(String digest) {
@@ -180,13 +224,14 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
                             layout.equals("root")
                                     ? new RootArchive(content, digest, image(digest)).open()
                                     : Files.newInputStream(content)) {
-                        docker.tagImageCmd(archive(docker, in), repository, digest).exec();
+                        docker.tagImageCmd(loadArchive(docker, in), repository, digest).exec();
                         return null;
                     }
                 });
     }
 
-    private static String archive(DockerClient docker, InputStream in) throws IOException {
+    /** Loads an image archive and returns a name of its image. */
+    static String loadArchive(DockerClient docker, InputStream in) throws IOException {
         String said = docker.loadImageAsyncCmd(in).exec(new LoadImageCallback()).awaitMessage();
         Matcher loaded = LOADED.matcher(said);
         if (!loaded.find()) {
@@ -196,7 +241,30 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
     }
 
     @Override
+    public Optional<String> whyNotReady(InstanceItem instance) throws InstanceException {
+        return instance.getRunning()
+                ? storage.volumes().whyNotReady(instance.getVolumesList())
+                : Optional.empty();
+    }
+
+    @Override
     public void create(InstanceItem instance) throws InstanceException {
+        String image = imageOf(instance);
+        // A root image has the files already, and the user may have changed them since.
+        boolean bootstrap =
+                !image.equals(roots.image(instance.getId()))
+                        || applied.find(instance.getId())
+                                .filter(
+                                        old ->
+                                                old.getAuthorizedKey()
+                                                                .equals(instance.getAuthorizedKey())
+                                                        && old.getUserData()
+                                                                .equals(instance.getUserData()))
+                                .isEmpty();
+        if (!image.equals(roots.image(instance.getId()))) {
+            access.call("to delete the old disk", docker -> removeRoot(docker, instance.getId()));
+        }
+        applied.save(instance);
         Ports bindings = new Ports();
         instance.getPortsList()
                 .forEach(
@@ -210,7 +278,7 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
                 "to create the container",
                 docker -> {
                     var make =
-                            docker.createContainerCmd(image(instance.getImage()))
+                            docker.createContainerCmd(image)
                                     .withName(DockerConnection.name(instance.getId()))
                                     .withHostName(HostsFiles.host(instance.getName()))
                                     .withLabels(Map.of(NODE, node, INSTANCE, instance.getId()))
@@ -221,18 +289,86 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
                         networks.attach(docker, instance.getNetwork(), limits);
                         make.withIpv4Address(instance.getNetwork().getAddress());
                     }
-                    command(docker, instance, make);
+                    bindVolumes(instance, limits);
+                    command(docker, instance, image, make);
                     make.exec();
-                    copyBootstrapFiles(docker, instance);
+                    if (bootstrap) {
+                        copyBootstrapFiles(docker, instance);
+                    }
                     return null;
                 });
     }
 
-    private void command(DockerClient docker, InstanceItem instance, CreateContainerCmd make) {
+    private void bindVolumes(InstanceItem instance, HostConfig container) throws IOException {
+        List<Bind> binds = new ArrayList<>(List.of(container.getBinds()));
+        for (VolumeItem volume : instance.getVolumesList()) {
+            binds.add(
+                    new Bind(
+                            storage.mounts().mountPoint(volume).toString(),
+                            new Volume(volume.getPath())));
+        }
+        container.withBinds(binds);
+    }
+
+    @Override
+    public boolean isOutdated(InstanceItem instance) throws InstanceException {
+        InstanceItem old = applied.of(instance);
+        return !AppliedSettings.differences(old, instance).isEmpty()
+                || old.getCpuMillis() != instance.getCpuMillis()
+                || old.getMemoryBytes() != instance.getMemoryBytes();
+    }
+
+    /** Returns whether the container's files come from the image that is assigned to it now. */
+    boolean hasAssignedImage(InstanceItem instance) throws InstanceException {
+        return applied.of(instance).getImage().equals(instance.getImage());
+    }
+
+    ContainerRoots roots() {
+        return roots;
+    }
+
+    /** The root image exists before the container is deleted, so a crash loses nothing. */
+    @Override
+    public void rebuild(InstanceItem instance) throws InstanceException {
+        String id = instance.getId();
+        Optional<String> previous =
+                access.call("to look up an image", docker -> imageId(docker, roots.image(id)));
+        if (hasAssignedImage(instance)) {
+            Path file = storage.directory().resolve(id + ".tar");
+            try {
+                roots.export(id, file);
+                roots.load(id, file, roots.configuration(id));
+            } finally {
+                SecretFile.delete(file);
+            }
+        }
+        access.call(
+                "to replace the container",
+                docker -> {
+                    removeContainer(docker, id);
+                    previous.filter(
+                                    old ->
+                                            !Optional.of(old)
+                                                    .equals(imageId(docker, roots.image(id))))
+                            .ifPresent(old -> remove(docker, old));
+                    return null;
+                });
+        create(instance);
+    }
+
+    /** Creates a container from the files of one that has migrated here. */
+    void createFromRoot(InstanceItem instance, Path root, byte[] configuration)
+            throws InstanceException {
+        roots.load(instance.getId(), root, configuration);
+        applied.save(instance);
+        create(instance);
+    }
+
+    private void command(
+            DockerClient docker, InstanceItem instance, String image, CreateContainerCmd make) {
         InstanceBootstrapFiles bootstrapFiles = new InstanceBootstrapFiles(instance);
         if (bootstrapFiles.hasScript()) {
-            ContainerConfig own =
-                    docker.inspectImageCmd(image(instance.getImage())).exec().getConfig();
+            ContainerConfig own = docker.inspectImageCmd(image).exec().getConfig();
             List<String> usual = new ArrayList<>(words(own == null ? null : own.getEntrypoint()));
             usual.addAll(
                     instance.getCommandCount() > 0
@@ -268,13 +404,17 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
     }
 
     @Override
-    public void start(String instance) throws InstanceException {
+    public void start(InstanceItem instance) throws InstanceException {
+        resized.remove(instance.getId());
         access.call(
                 "to start the container",
                 docker -> {
-                    String name = DockerConnection.name(instance);
+                    String name = DockerConnection.name(instance.getId());
                     try {
-                        docker.startContainerCmd(name).exec();
+                        storage.mounts()
+                                .whileMounted(
+                                        instance.getVolumesList(),
+                                        () -> docker.startContainerCmd(name).exec());
                         networks.pinMacAddresses(docker, name);
                     } catch (NotModifiedException e) {
                         return null; // already running
@@ -284,13 +424,82 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
     }
 
     @Override
-    public void stop(String instance) throws InstanceException {
+    public Details update(InstanceItem instance) throws InstanceException {
+        InstanceItem created = applied.of(instance);
+        InstanceItem current = resized.getOrDefault(instance.getId(), created);
+        InstanceItem.Builder next = current.toBuilder();
+        List<String> pending = new ArrayList<>(AppliedSettings.differences(created, instance));
+        // Less memory could make the kernel kill it.
+        long memory = Math.max(current.getMemoryBytes(), instance.getMemoryBytes());
+        if ((current.getCpuMillis() != instance.getCpuMillis()
+                        || current.getMemoryBytes() != memory)
+                && limit(instance, memory)) {
+            next.setCpuMillis(instance.getCpuMillis()).setMemoryBytes(memory);
+        }
+        if (next.getCpuMillis() != instance.getCpuMillis()) {
+            pending.add("cpu");
+        }
+        if (next.getMemoryBytes() != instance.getMemoryBytes()) {
+            pending.add("memory");
+        }
+        next.clearVolumes();
+        for (VolumeItem mounted : current.getVolumesList()) {
+            next.addVolumes(grown(mounted, instance));
+        }
+        resized.put(instance.getId(), next.build());
+        return new Details(pending, List.of());
+    }
+
+    /** Podman 4.3 has no Docker-compatible call for this, so it writes to the control group. */
+    private boolean limit(InstanceItem instance, long memoryBytes) throws InstanceException {
+        String container =
+                access.call(
+                        "to inspect the container",
+                        docker ->
+                                docker.inspectContainerCmd(DockerConnection.name(instance.getId()))
+                                        .exec()
+                                        .getId());
+        try {
+            new ControlGroups(Path.of("/sys/fs/cgroup"))
+                    .limit(container, instance.getCpuMillis(), memoryBytes);
+            return true;
+        } catch (IOException e) {
+            LOG.debug(
+                    "cannot change the limits of instance {} while it runs", instance.getName(), e);
+            return false;
+        }
+    }
+
+    /** Grows a mounted volume's file system once the volume has its new size. */
+    private VolumeItem grown(VolumeItem mounted, InstanceItem instance) throws InstanceException {
+        Optional<VolumeItem> larger =
+                instance.getVolumesList().stream()
+                        .filter(
+                                volume ->
+                                        volume.getId().equals(mounted.getId())
+                                                && volume.getSize() > mounted.getSize()
+                                                && storage.volumes().isReady(volume)
+                                                && !storage.volumes().isBusy(volume))
+                        .findFirst();
+        try {
+            storage.mounts().whileMounted(larger.stream().toList(), () -> {});
+        } catch (IOException e) {
+            throw new InstanceException(e);
+        }
+        return larger.orElse(mounted);
+    }
+
+    @Override
+    public void stop(String instance, int timeoutSeconds) throws InstanceException {
         access.call(
                 "to stop the container",
                 docker -> {
                     try {
                         docker.stopContainerCmd(DockerConnection.name(instance))
-                                .withTimeout(STOPPED_WITHIN_SECONDS)
+                                .withTimeout(
+                                        timeoutSeconds > 0
+                                                ? timeoutSeconds
+                                                : STOPPED_WITHIN_SECONDS)
                                 .exec();
                     } catch (NotModifiedException e) {
                         return null; // already stopped
@@ -304,18 +513,34 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
         access.call(
                 "to delete the container",
                 docker -> {
-                    LogCollector.archive(docker, instance, logs);
-                    try {
-                        docker.removeContainerCmd(DockerConnection.name(instance))
-                                .withForce(true)
-                                .withRemoveVolumes(true)
-                                .exec();
-                    } catch (NotFoundException e) {
-                        return null; // already deleted
-                    }
-                    networks.prune(docker);
-                    return null;
+                    removeContainer(docker, instance);
+                    return removeRoot(docker, instance);
                 });
+        applied.delete(instance);
+        resized.remove(instance);
+    }
+
+    private void removeContainer(DockerClient docker, String instance) throws IOException {
+        try {
+            var _ = docker.inspectContainerCmd(DockerConnection.name(instance)).exec();
+            LogCollector.archive(docker, instance, logs);
+            docker.removeContainerCmd(DockerConnection.name(instance))
+                    .withForce(true)
+                    .withRemoveVolumes(true)
+                    .exec();
+        } catch (NotFoundException e) {
+            return; // already deleted
+        }
+        networks.prune(docker);
+    }
+
+    /** Returns whether the instance had a root image. */
+    private boolean removeRoot(DockerClient docker, String instance) {
+        boolean present = imageId(docker, roots.image(instance)).isPresent();
+        if (present) {
+            remove(docker, roots.image(instance));
+        }
+        return present;
     }
 
     @Override

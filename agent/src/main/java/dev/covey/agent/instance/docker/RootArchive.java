@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Wraps a root file system in a single-layer image archive for {@code docker load} (Docker Image
@@ -19,14 +20,20 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
  *
  * @param digest SHA-256 of the file, hexadecimal
  * @param name the image's name
+ * @param settings the image's execution parameters, such as its entry point
  */
-record RootArchive(Path file, String digest, String name) {
+record RootArchive(Path file, String digest, String name, JsonNode settings) {
 
     private static final int BLOCK = 512;
     private static final String LAYER = "layer.tar";
     private static final String CONFIG = "config.json";
     private static final String PATH =
             "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+    /** Creates an archive whose only parameter is the usual {@code PATH}. */
+    RootArchive(Path file, String digest, String name) {
+        this(file, digest, name, Json.tree(Map.of("Env", List.of(PATH))));
+    }
 
     /** Opens the archive as a stream. */
     InputStream open() throws IOException {
@@ -50,7 +57,7 @@ record RootArchive(Path file, String digest, String name) {
                         "os",
                         "linux",
                         "config",
-                        Map.of("Env", List.of(PATH)),
+                        settings,
                         "rootfs",
                         Map.of("type", "layers", "diff_ids", List.of("sha256:" + digest))));
     }

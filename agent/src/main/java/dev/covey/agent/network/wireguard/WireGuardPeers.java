@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The WireGuard peers of a node, merged across all its networks.
@@ -52,18 +53,17 @@ record WireGuardPeers(Map<String, Peer> byKey) {
         StringBuilder text = new StringBuilder("[Interface]\n");
         text.append("PrivateKey = %s\nListenPort = %d\n".formatted(privateKey, port));
         byKey.forEach(
-                (key, peer) ->
+                (key, peer) -> {
+                    text.append(
+                            "[Peer]\nPublicKey = %s\nEndpoint = %s\nPersistentKeepalive = %d\n"
+                                    .formatted(key, peer.at(), KEEP_ALIVE_SECONDS));
+                    if (!peer.addresses().isEmpty()) { // the target of a migration has none yet
                         text.append(
-                                "[Peer]\nPublicKey = %s\nEndpoint = %s\nPersistentKeepalive = %d\nAllowedIPs = %s\n"
-                                        .formatted(
-                                                key,
-                                                peer.at(),
-                                                KEEP_ALIVE_SECONDS,
-                                                String.join(
-                                                        ", ",
-                                                        peer.addresses().stream()
-                                                                .map(a -> a + "/32")
-                                                                .toList()))));
+                                peer.addresses().stream()
+                                        .map(address -> address + "/32")
+                                        .collect(Collectors.joining(", ", "AllowedIPs = ", "\n")));
+                    }
+                });
         return text.toString();
     }
 }

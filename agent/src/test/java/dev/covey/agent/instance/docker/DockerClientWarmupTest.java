@@ -2,7 +2,11 @@ package dev.covey.agent.instance.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.agent.network.HostPrograms;
 import dev.covey.agent.network.HostsFiles;
+import dev.covey.agent.volume.VolumeMounts;
+import dev.covey.agent.volume.VolumeStore;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.nio.file.Path;
@@ -16,7 +20,19 @@ final class DockerClientWarmupTest {
     private int rehearsed(Path socket) {
         HostsFiles files = new HostsFiles("n", directory.resolve("names"));
         try (TaskRunner tasks = new TaskRunner("test")) {
-            return DockerClientWarmup.run(socket, files, tasks, Clock.system());
+            HostPrograms programs = new HostPrograms("");
+            VolumeStore volumes =
+                    new VolumeStore(
+                            "node",
+                            socket.resolveSibling("volumes"),
+                            programs,
+                            IdGenerator.secure());
+            var storage =
+                    new DockerEngine.Storage(
+                            socket.resolveSibling("containers"),
+                            volumes,
+                            new VolumeMounts(volumes, programs));
+            return DockerClientWarmup.run(socket, files, storage, tasks, Clock.system());
         }
     }
 

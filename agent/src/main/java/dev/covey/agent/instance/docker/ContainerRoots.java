@@ -1,0 +1,145 @@
+package dev.covey.agent.instance.docker;
+
+import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.model.ContainerConfig;
+import dev.covey.agent.instance.InstanceException;
+import dev.covey.agent.volume.DiskFiles;
+import dev.covey.model.json.Json;
+import dev.covey.pki.Sha256Digests;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+
+/**
+ * Turns a container's own files into an image, so that they outlive the container when its settings
+ * change or it migrates. A commit would not do: it keeps the container's environment, and leaves
+ * out the directories that the image declares as volumes, where databases keep their data.
+ *
+ * @param repository holds at most one such image for each instance, tagged with its id
+ */
+record ContainerRoots(DockerConnection access, String repository) {
+
+    /** Returns the name of an instance's root image. */
+    String image(String instance) {
+        return repository + ":" + instance;
+    }
+
+    /** Returns the configuration of a container's image as JSON, such as its entry point. */
+    byte[] configuration(String instance) throws InstanceException {
+        return access.call(
+                "to inspect the container",
+                docker -> {
+                    String image =
+                            docker.inspectContainerCmd(DockerConnection.name(instance))
+                                    .exec()
+                                    .getImageId();
+                    ContainerConfig config = docker.inspectImageCmd(image).exec().getConfig();
+                    return Json.bytes(config == null ? Map.of() : config.getRawValues());
+                });
+    }
+
+    /** Writes a container's files as a tar file, without those in Covey's volumes. */
+    void export(String instance, Path file) throws InstanceException {
+        String name = DockerConnection.name(instance);
+        access.call(
+                "to save the container's files",
+                docker -> {
+                    List<String> anonymous =
+                            Objects.requireNonNullElse(
+                                            docker.inspectContainerCmd(name).exec().getMounts(),
+                                            List.<InspectContainerResponse.Mount>of())
+                                    .stream()
+                                    .filter(
+                                            mount ->
+                                                    mount.getName() != null
+                                                            && !mount.getName().isEmpty())
+                                    .map(
+                                            mount ->
+                                                    Objects.requireNonNull(mount.getDestination())
+                                                            .getPath()
+                                                            .replaceAll("^/+|/+$", ""))
+                                    .sorted()
+                                    .toList();
+                    Files.deleteIfExists(file);
+                    DiskFiles.extend(file, 0);
+                    try (TarArchiveOutputStream tar =
+                            new TarArchiveOutputStream(
+                                    new BufferedOutputStream(Files.newOutputStream(file)))) {
+                        tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+                        tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
+                        tar.setAddPaxHeadersForNonAsciiNames(true);
+                        append(docker.exportContainerCmd(name).exec(), "", anonymous, tar);
+                        for (String path : anonymous) {
+                            append(
+                                    docker.copyArchiveFromContainerCmd(name, "/" + path).exec(),
+                                    path.substring(0, path.lastIndexOf('/') + 1),
+                                    anonymous.stream()
+                                            .filter(other -> other.startsWith(path + "/"))
+                                            .toList(),
+                                    tar);
+                        }
+                    }
+                    return null;
+                });
+    }
+
+    /** Copies the entries of an archive below {@code prefix}, except those in some directories. */
+    private static void append(
+            InputStream archive, String prefix, List<String> excluded, TarArchiveOutputStream to)
+            throws IOException {
+        try (TarArchiveInputStream from =
+                new TarArchiveInputStream(new BufferedInputStream(archive))) {
+            for (TarArchiveEntry entry = from.getNextEntry();
+                    entry != null;
+                    entry = from.getNextEntry()) {
+                String name = prefix + entry.getName();
+                if (excluded.stream().noneMatch(path -> (name + "/").startsWith(path + "/"))) {
+                    entry.setName(name);
+                    entry.setLinkName(
+                            entry.isLink() ? prefix + entry.getLinkName() : entry.getLinkName());
+                    to.putArchiveEntry(entry);
+                    from.transferTo(to);
+                    to.closeArchiveEntry();
+                }
+            }
+        }
+    }
+
+    /** Makes an exported file the instance's root image. */
+    void load(String instance, Path file, byte[] configuration) throws InstanceException {
+        access.call(
+                "to import the container's files",
+                docker -> {
+                    MessageDigest digest = Sha256Digests.newDigest();
+                    try (InputStream in =
+                            new DigestInputStream(Files.newInputStream(file), digest)) {
+                        in.transferTo(OutputStream.nullOutputStream());
+                    }
+                    try (InputStream in =
+                            new RootArchive(
+                                            file,
+                                            HexFormat.of().formatHex(digest.digest()),
+                                            image(instance),
+                                            Json.readTree(configuration))
+                                    .open()) {
+                        docker.tagImageCmd(
+                                        DockerEngine.loadArchive(docker, in), repository, instance)
+                                .exec();
+                    }
+                    return null;
+                });
+    }
+}

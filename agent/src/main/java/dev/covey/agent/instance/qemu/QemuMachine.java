@@ -1,0 +1,392 @@
+package dev.covey.agent.instance.qemu;
+
+import dev.covey.agent.host.ControlGroups;
+import dev.covey.agent.host.DescriptorPassing;
+import dev.covey.agent.instance.InstanceEngine;
+import dev.covey.agent.instance.InstanceException;
+import dev.covey.agent.process.ManagedDaemon;
+import dev.covey.model.json.Json;
+import dev.covey.pki.Sha256Digests;
+import dev.covey.pki.secretfile.SecretFile;
+import dev.covey.runtime.task.TaskRunner;
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import jdk.net.ExtendedSocketOptions;
+
+/**
+ * The process, files and sockets of one virtual machine. The process outlives the agent, and the
+ * next agent finds it again. Thread-safe.
+ */
+final class QemuMachine {
+
+    /** The file with the UEFI variables, in the process's working directory. */
+    static final String UEFI_VARIABLES = "uefi-variables.fd";
+
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+    private static final int MAX_FILE_BYTES = 4 << 20;
+    private static final int KILLED = 137;
+
+    private final QemuHost host;
+    private final String id;
+    private final Path directory;
+    private final String group;
+    private final ManagedDaemon daemon;
+    private final GuestNetwork network;
+    private final GuestAgent agent;
+
+    /** QEMU serves one connection at a time. Holding it also makes a series of commands atomic. */
+    private final ReentrantLock monitorLock = new ReentrantLock();
+
+    private volatile Optional<ProcessHandle> process;
+    private volatile Optional<VirtualHardware> hardware = Optional.empty();
+    private volatile int exitCode = KILLED;
+
+    /** Whether a migration or an agent that died may have left it paused or half configured. */
+    private volatile boolean needsRecovery = true;
+
+    QemuMachine(QemuHost host, String id) {
+        this.host = host;
+        this.id = id;
+        this.directory = host.machines().resolve(id);
+        // The watchdog and the load sampler find a process by 64 digits in its control group's
+        // name.
+        this.group = Sha256Digests.hex(host.node() + "/" + id);
+        this.daemon = new ManagedDaemon("vm-" + group, directory);
+        this.network = new GuestNetwork(host, id);
+        this.agent = new GuestAgent(this);
+        this.process = daemon.processes().stream().findFirst();
+    }
+
+    QemuHost host() {
+        return host;
+    }
+
+    String id() {
+        return id;
+    }
+
+    GuestNetwork network() {
+        return network;
+    }
+
+    GuestAgent agent() {
+        return agent;
+    }
+
+    Path seed() {
+        return directory.resolve("seed.iso");
+    }
+
+    boolean isRunning() {
+        return process.filter(daemon::runs).isPresent();
+    }
+
+    InstanceEngine.Container state() {
+        return new InstanceEngine.Container(group, isRunning(), exitCode);
+    }
+
+    boolean needsRecovery() {
+        return needsRecovery;
+    }
+
+    void needsRecovery(boolean now) {
+        needsRecovery = now;
+    }
+
+    /** Creates its folder, whose existence is what makes it a machine of this worker. */
+    void create() {
+        SecretFile.ensurePrivateDirectory(daemon.runDirectory());
+    }
+
+    /** Returns the hardware of the running process. */
+    VirtualHardware hardware() throws IOException {
+        if (hardware.isEmpty()) {
+            hardware =
+                    SecretFile.read(directory.resolve("hardware.json"), MAX_FILE_BYTES)
+                            .map(json -> Json.read(json, VirtualHardware.class));
+        }
+        return hardware.orElseThrow(
+                () ->
+                        new IOException(
+                                "The record of the virtual machine's hardware is missing. Restart"
+                                        + " it."));
+    }
+
+    void save(VirtualHardware now) {
+        SecretFile.write(directory.resolve("hardware.json"), Json.bytes(now));
+        hardware = Optional.of(now);
+    }
+
+    /** Starts a paused process that has no disks and no network cards yet. */
+    void launch(QemuInstallation qemu, VirtualHardware wanted, boolean incoming, boolean singleton)
+            throws IOException {
+        create();
+        save(wanted);
+        if (wanted.boot().uefi() && uefiVariables().length == 0) {
+            uefiVariables(Files.readAllBytes(QemuInstallation.UEFI_VARIABLES));
+        }
+        if (wanted.boot().uefi()) {
+            Files.setAttribute(
+                    ownFile(UEFI_VARIABLES),
+                    "unix:uid",
+                    daemon.futureUser(),
+                    LinkOption.NOFOLLOW_LINKS);
+        }
+        Files.deleteIfExists(ownFile("agent.sock"));
+        exitCode = KILLED;
+        List<String> devices =
+                qemu.accelerator().equals("kvm")
+                        ? List.of("/dev/net/tun", "/dev/kvm")
+                        : List.of("/dev/net/tun");
+        Process started =
+                daemon.start(
+                        qemu.program(),
+                        QemuInstallation.arguments(id, wanted.boot(), incoming),
+                        ManagedDaemon.withDevices(devices));
+        process = Optional.of(started.toHandle());
+        awaitSockets(started);
+        try {
+            new ControlGroups(Path.of("/sys/fs/cgroup")).enter("covey-vm-" + group, started.pid());
+        } catch (IOException e) {
+            if (singleton) {
+                throw new IOException(
+                        "The watchdog cannot stop it, because it has no control group: "
+                                + InstanceException.reason(e),
+                        e);
+            }
+        }
+    }
+
+    private void awaitSockets(Process started) throws IOException {
+        long start = host.clock().nanos();
+        while (!isRunning() || !Files.exists(ownFile("agent.sock")) || !answers()) {
+            if (!started.isAlive() || host.clock().since(start).compareTo(START_TIMEOUT) > 0) {
+                started.destroyForcibly();
+                throw new IOException("QEMU did not start: " + lastOutput());
+            }
+            TaskRunner.pause(POLL_INTERVAL);
+        }
+    }
+
+    private boolean answers() {
+        try (QmpSession _ = monitor()) {
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Returns QEMU's last message, which says why it has ended. */
+    String lastOutput() throws IOException {
+        return Files.exists(daemon.log())
+                ? new String(Files.readAllBytes(daemon.log()), StandardCharsets.UTF_8)
+                        .strip()
+                        .lines()
+                        .reduce("", (_, last) -> last)
+                : "";
+    }
+
+    /** Returns the user that its tap devices belong to. */
+    int user() throws IOException {
+        return daemon.ownUser().orElse(0);
+    }
+
+    /** Ends the process at once, as pulling the plug would, and removes its network devices. */
+    void kill(boolean shutDownCleanly) throws IOException {
+        exitCode = shutDownCleanly ? 0 : KILLED;
+        if (isRunning()) {
+            daemon.stop();
+        }
+        if (isRunning()) {
+            throw new IOException(
+                    "The virtual machine's process does not end; its storage may be stuck.");
+        }
+        network.disconnect();
+    }
+
+    /** Ends the process and deletes its files. */
+    void remove() throws IOException {
+        kill(false);
+        daemon.remove();
+        hardware = Optional.empty();
+        try {
+            new ControlGroups(Path.of("/sys/fs/cgroup")).delete("covey-vm-" + group);
+        } catch (IOException e) {
+            // An empty group costs nothing, and a reboot removes it.
+        }
+    }
+
+    /** Opens a session with QEMU, after any other has ended. */
+    QmpSession monitor() throws IOException {
+        monitorLock.lock();
+        QmpSession session;
+        try {
+            session =
+                    new QmpSession(
+                            connect("qmp"), COMMAND_TIMEOUT, host.tasks(), monitorLock::unlock);
+        } catch (IOException e) {
+            monitorLock.unlock();
+            throw e;
+        }
+        try {
+            session.run("qmp_capabilities");
+            return session;
+        } catch (IOException e) {
+            session.close();
+            throw e;
+        }
+    }
+
+    /** Returns whether a session is open, so that another would have to wait. */
+    boolean isMonitorBusy() {
+        return monitorLock.isLocked();
+    }
+
+    /** Connects to one of QEMU's sockets, which a guest that took over QEMU could have replaced. */
+    SocketChannel connect(String socket) throws IOException {
+        SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket(socket)));
+        if (!channel.getOption(ExtendedSocketOptions.SO_PEERCRED)
+                .user()
+                .equals(Files.getOwner(daemon.runDirectory()))) {
+            channel.close();
+            throw new IOException("Another program listens on the virtual machine's socket.");
+        }
+        return channel;
+    }
+
+    /** Opens a socket on which QEMU can connect to the agent as {@code NAME.sock}. */
+    ServerSocketChannel listen(String name) throws IOException {
+        Path path = socket(name);
+        Files.deleteIfExists(path);
+        ServerSocketChannel server =
+                ServerSocketChannel.open(StandardProtocolFamily.UNIX)
+                        .bind(UnixDomainSocketAddress.of(path));
+        Files.setAttribute(path, "unix:uid", user(), LinkOption.NOFOLLOW_LINKS);
+        return server;
+    }
+
+    /** A socket's path may have 107 bytes, whatever the data directory is called. */
+    private Path socket(String name) throws IOException {
+        return Path.of("/proc", String.valueOf(pid()), "cwd", name + ".sock");
+    }
+
+    private long pid() throws IOException {
+        return process.filter(daemon::runs)
+                .orElseThrow(() -> new IOException("The virtual machine is not running."))
+                .pid();
+    }
+
+    /**
+     * Gives QEMU a file that it could not open itself, as a block node.
+     *
+     * @param flags of {@link DescriptorPassing}
+     */
+    void addBlockNode(QmpSession monitor, String node, Path file, int flags) throws IOException {
+        int set;
+        try (DescriptorPassing files = new DescriptorPassing()) {
+            files.connect(socket("files"), pid());
+            files.send(
+                    QmpSession.request("qmp_capabilities") + QmpSession.request("add-fd"),
+                    file,
+                    flags);
+            QmpSession.answer(files.input());
+            set =
+                    QmpSession.result("add-fd", QmpSession.answer(files.input()))
+                            .path("fdset-id")
+                            .asInt(0);
+        }
+        try {
+            // The masters fence the old worker; a lock that it still holds on NFS would block the
+            // new one.
+            monitor.run(
+                    "blockdev-add",
+                    "node-name",
+                    node,
+                    "driver",
+                    Files.isRegularFile(file) ? "file" : "host_device",
+                    "filename",
+                    "/dev/fdset/" + set,
+                    "locking",
+                    "off",
+                    "read-only",
+                    flags == DescriptorPassing.READ_ONLY,
+                    "cache",
+                    Map.of("direct", (flags & DescriptorPassing.DIRECT) != 0),
+                    "discard",
+                    "unmap",
+                    "detect-zeroes",
+                    "unmap");
+        } finally {
+            monitor.tryRun("remove-fd", "fdset-id", set);
+        }
+    }
+
+    /** Returns the UEFI variables; none if it never booted with UEFI here. */
+    byte[] uefiVariables() throws IOException {
+        return tailOf(UEFI_VARIABLES, MAX_FILE_BYTES);
+    }
+
+    /** Replaces the UEFI variables of a machine that is not running. */
+    void uefiVariables(byte[] content) throws IOException {
+        Files.deleteIfExists(ownFile(UEFI_VARIABLES));
+        Files.write(ownFile(UEFI_VARIABLES), content, StandardOpenOption.CREATE_NEW);
+    }
+
+    /** Returns up to {@code most} bytes from the end of a file that QEMU writes. */
+    byte[] tailOf(String name, int most) throws IOException {
+        return read(name, Math.max(0, sizeOf(name) - most), most);
+    }
+
+    /** Returns the size of a file that QEMU writes; 0 if it has put anything else in its place. */
+    long sizeOf(String name) throws IOException {
+        return Files.isRegularFile(ownFile(name), LinkOption.NOFOLLOW_LINKS)
+                ? Files.size(ownFile(name))
+                : 0;
+    }
+
+    /** Returns a part of a file that QEMU writes. */
+    byte[] read(String name, long offset, int most) throws IOException {
+        if (sizeOf(name) <= offset) {
+            return new byte[0];
+        }
+        try (FileChannel file =
+                FileChannel.open(
+                        ownFile(name), StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
+            return Channels.newInputStream(file.position(offset)).readNBytes(most);
+        }
+    }
+
+    /** Cuts a log down to its end once it exceeds a limit. QEMU appends, so it continues there. */
+    void trimLogs(String name, int keptBytes, long limitBytes) throws IOException {
+        daemon.trimLog();
+        if (sizeOf(name) > limitBytes) {
+            Files.write(
+                    ownFile(name),
+                    tailOf(name, keptBytes),
+                    StandardOpenOption.WRITE,
+                    StandardOpenOption.TRUNCATE_EXISTING,
+                    LinkOption.NOFOLLOW_LINKS);
+        }
+    }
+
+    private Path ownFile(String name) {
+        return daemon.runDirectory().resolve(name);
+    }
+}
