@@ -85,6 +85,11 @@ final class ApiRequests {
         throw usage("a size up to 1000 PB such as 50GB, 1.5TB, 500MiB or 0", text);
     }
 
+    /** Reads a size of memory or disk. As in QEMU and Docker, {@code 2G} means 2 GiB. */
+    static long capacity(String text) {
+        return size(text.matches("(?i)[0-9.]+[KMGTP]") ? text + "i" : text);
+    }
+
     /** Converts a number from 0 to 1000 to thousandths. */
     static int milli(String option, BigDecimal number) {
         BigDecimal milli = number.movePointRight(3).setScale(0, RoundingMode.HALF_UP);

@@ -35,6 +35,8 @@ final class CompletionParser {
                     Map.entry("KEYPAIR", ApiRequests.of("keypairs")),
                     Map.entry("NETWORK", ApiRequests.of("networks")),
                     Map.entry("INSTANCE", ApiRequests.of("instances")),
+                    Map.entry("VOLUME", ApiRequests.of("volumes")),
+                    Map.entry("POOL", ApiRequests.of("pools")),
                     Map.entry("USER", ApiRequests.of("users")),
                     Map.entry("OPERATION", ApiRequests.of("operations")),
                     Map.entry("ADMIN", "/v1/admins"),

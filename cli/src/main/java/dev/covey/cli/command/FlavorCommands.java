@@ -28,7 +28,7 @@ public final class FlavorCommands {
                 .list(options.client().list(ApiRequests.of(ALL)), table, "There are no flavors.");
     }
 
-    private static String cpus(long millis) {
+    static String cpus(long millis) {
         return BigDecimal.valueOf(millis, 3).stripTrailingZeros().toPlainString();
     }
 
@@ -60,9 +60,9 @@ public final class FlavorCommands {
                         "cpuMillis",
                         ApiRequests.milli("--cpu", cpu),
                         "memoryBytes",
-                        ApiRequests.size(memory),
+                        ApiRequests.capacity(memory),
                         "diskBytes",
-                        disk == null ? null : ApiRequests.size(disk));
+                        disk == null ? null : ApiRequests.capacity(disk));
         options.output()
                 .done(
                         options.client().post(ApiRequests.of(ALL), body).json(),

@@ -32,6 +32,7 @@ public final class ImageCommands {
         TextTable table =
                 new TextTable(
                         TableColumn.at("NAME", "/name"),
+                        TableColumn.at("FORMAT", "/layout"),
                         TableColumn.bytes("SIZE", "/bytes"),
                         new TableColumn(
                                 "STATE",
@@ -45,15 +46,16 @@ public final class ImageCommands {
     @Command(
             name = "import",
             description = {
-                "Imports an image from a tar file. The file can be a root file system or the output"
-                        + " of 'podman save' or 'docker save'.",
+                "Imports an image from a file.",
+                "For containers: a tar file with a root file system, or the output of 'podman save'"
+                    + " or 'docker save'. For virtual machines: a qcow2 or raw disk, or an ISO.",
                 "Repeat the command to resume an interrupted upload."
             })
     void load(
             @Mixin GlobalOptions options,
             @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new resource.")
                     String name,
-            @Parameters(index = "1", paramLabel = "FILE", description = "Tar file to import.")
+            @Parameters(index = "1", paramLabel = "FILE", description = "File to import.")
                     Path path) {
         ImageFile file = new ImageFile(path);
         String layout = file.layout();

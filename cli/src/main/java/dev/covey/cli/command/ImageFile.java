@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Set;
 
-/** A local tar file to upload as an image. */
+/** A local file to upload as an image: a tar file, a virtual machine's disk, or an ISO. */
 record ImageFile(Path path) {
 
     /** The upload chunk size, in bytes. */
@@ -26,6 +26,9 @@ record ImageFile(Path path) {
     private static final int SIZE_AT = 124;
     private static final int SIZE_DIGITS = 12;
     private static final int NAME_LENGTH = 100;
+
+    /** The identifier of the first volume descriptor (ECMA-119, 8.1.2). */
+    private static final int ISO_MAGIC_AT = 32_769;
 
     /** Top-level entries that distinguish an image archive from a root file system. */
     private static final Set<String> OF_ARCHIVES = Set.of("manifest.json", "oci-layout");
@@ -55,8 +58,30 @@ record ImageFile(Path path) {
         }
     }
 
-    /** Returns {@code archive} or {@code root}, based on the entry names (POSIX.1-1988, ustar). */
+    /** Returns the file's layout as the API names it, judged by its content. */
     String layout() {
+        byte[] start;
+        try (InputStream in = Files.newInputStream(path)) {
+            start = Arrays.copyOf(in.readNBytes(ISO_MAGIC_AT + 5), ISO_MAGIC_AT + 5);
+        } catch (IOException e) {
+            throw unread(e.getClass().getSimpleName() + ": " + e.getMessage());
+        }
+        if (text(start, 0, 4).equals("QFI\u00fb")) {
+            return "qcow2";
+        }
+        if (text(start, BLOCK / 2 + 1, 5).equals("ustar")) {
+            return tarLayout();
+        }
+        if (text(start, ISO_MAGIC_AT, 5).equals("CD001")) {
+            return "iso";
+        }
+        // A partitioned disk ends its first sector with the boot signature, also with GPT.
+        boolean partitioned = text(start, BLOCK - 2, 2).equals("U\u00aa");
+        return partitioned || path.toString().endsWith(".raw") ? "raw" : tarLayout();
+    }
+
+    /** Returns {@code archive} or {@code root}, based on the entry names (POSIX.1-1988, ustar). */
+    private String tarLayout() {
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
             byte[] header = new byte[BLOCK];
             boolean any = false;
@@ -67,7 +92,9 @@ record ImageFile(Path path) {
                     break;
                 }
                 if (!text(header, BLOCK / 2 + 1, 5).equals("ustar")) {
-                    throw unread("it is not a tar file. If it is compressed, decompress it first");
+                    throw unread(
+                            "it is not a tar file, a disk or an ISO. If it is compressed,"
+                                    + " decompress it first");
                 }
                 any = true;
                 if (OF_ARCHIVES.contains(text(header, 0, NAME_LENGTH))) {
@@ -117,7 +144,7 @@ record ImageFile(Path path) {
     private CliException unread(@org.jspecify.annotations.Nullable String why) {
         return new CliException(
                 ExitCode.USAGE,
-                "Expected '%s' to be a tar file with an image, but: %s."
+                "Expected '%s' to be an image, but: %s."
                         .formatted(CellFormatter.quoted(path.toString()), why));
     }
 }

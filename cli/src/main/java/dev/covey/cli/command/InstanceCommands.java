@@ -1,11 +1,8 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.client.CliException;
-import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
-import dev.covey.model.InstanceClass;
 import dev.covey.model.json.Json;
 import java.time.InstantSource;
 import java.util.List;
@@ -16,11 +13,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The {@code covey instance} commands. */
-@Command(name = "instance", description = "Manages instances (containers on workers).")
+@Command(name = "instance", description = "Manages containers and virtual machines.")
 public final class InstanceCommands {
 
     private static final String ALL = "instances";
@@ -38,18 +34,48 @@ public final class InstanceCommands {
         TextTable table =
                 new TextTable(
                         TableColumn.at("NAME", "/name"),
+                        new TableColumn("TYPE", InstanceCommands::type),
                         TableColumn.at("STATE", STATE),
                         TableColumn.at("WORKER", "/status/nodeName"),
                         TableColumn.at("IMAGE", "/imageName"),
-                        TableColumn.at("FLAVOR", "/flavorName"),
+                        new TableColumn("SIZE", InstanceCommands::size),
+                        new TableColumn("ADDRESS", InstanceCommands::address),
                         new TableColumn("PORTS", InstanceCommands::ports),
-                        TableColumn.at("WHY", "/status/why"));
+                        new TableColumn("WHY", InstanceCommands::why));
         globalOptions
                 .output()
                 .list(
                         globalOptions.client().list(ApiRequests.of(ALL)),
                         table,
                         "There are no instances.");
+    }
+
+    private static String type(JsonNode instance) {
+        if (!instance.path("guest").isObject()) {
+            return "";
+        }
+        return instance.at("/guest/vm").asBoolean(false) ? "vm" : "container";
+    }
+
+    private static String size(JsonNode instance) {
+        String flavor = CellFormatter.text(instance.path("flavorName"));
+        return flavor.isEmpty()
+                ? "%s CPU, %s"
+                        .formatted(
+                                FlavorCommands.cpus(instance.at("/guest/cpuMillis").asLong(0)),
+                                CellFormatter.capacity(instance.at("/guest/memoryBytes")))
+                : flavor;
+    }
+
+    private static String address(JsonNode instance) {
+        String reported = CellFormatter.text(instance.at("/status/applied/addresses"));
+        return reported.isEmpty() ? CellFormatter.text(instance.path("address")) : reported;
+    }
+
+    private static String why(JsonNode instance) {
+        String why = CellFormatter.text(instance.at("/status/why"));
+        String pending = InstanceWaiter.afterRestart(instance);
+        return why.isEmpty() && !pending.isEmpty() ? "After restart: " + pending : why;
     }
 
     private static String ports(JsonNode instance) {
@@ -69,7 +95,7 @@ public final class InstanceCommands {
         globalOptions.output().show(globalOptions.client().get(ApiRequests.of(ALL, name)).json());
     }
 
-    /** The options that control an instance's placement and failover. */
+    /** The options that control an instance's placement. */
     static final class PlacementOptions {
         @Option(names = "--node", paramLabel = "NODE", description = "Run only on this worker.")
         @Nullable String node;
@@ -95,24 +121,13 @@ public final class InstanceCommands {
                 description = "Affinity group: its instances share a worker.")
         @Nullable String together;
 
-        @Option(
-                names = "--class",
-                paramLabel = "CLASS",
-                description = {
-                    "What happens when the worker is lost. keep (default): the instance waits for"
-                        + " it, with its disk. replica: a replacement starts elsewhere. singleton:"
-                        + " a replacement starts once the old one is certain to have stopped."
-                })
-        @Nullable InstanceClass instanceClass;
-
         ObjectNode body() {
             return ApiRequests.body(
                     "prefer", prefer,
                     "node", node,
                     "zone", zone,
                     "apart", apart,
-                    "together", together,
-                    "class", instanceClass);
+                    "together", together);
         }
     }
 
@@ -121,63 +136,246 @@ public final class InstanceCommands {
             @Mixin GlobalOptions globalOptions,
             @Mixin WaitOptions waitOptions,
             @Mixin PlacementOptions placementOptions,
-            @Mixin LaunchOptions given,
+            @Mixin InstanceSettingsOptions settings,
             @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new resource.")
                     String name,
             @Option(
                             names = "--image",
                             required = true,
                             paramLabel = "IMAGE",
-                            description = "Image to run.")
+                            description =
+                                    "Image to run. A disk image or an ISO makes it a virtual"
+                                            + " machine.")
                     String image,
             @Option(
-                            names = "--flavor",
-                            required = true,
-                            paramLabel = "FLAVOR",
-                            description = "Flavor (CPU, memory, disk) of the instance.")
-                    String flavor,
+                            names = "--vm",
+                            description = "Refuse an image that is not for a virtual machine.")
+                    boolean vm,
             @Option(
-                            names = "--port",
-                            paramLabel = "OUT:IN",
-                            description =
-                                    "Publish the instance's port IN as port OUT on the worker.")
-                    @Nullable List<String> ports,
+                            names = "--pool",
+                            paramLabel = "POOL",
+                            description = "Storage pool of a virtual machine's root disk.")
+                    @Nullable String pool,
             @Option(
-                            names = "--env",
-                            paramLabel = "NAME=VALUE",
-                            description = "Environment variable.")
-                    @Nullable Map<String, String> environment,
+                            names = "--volume",
+                            paramLabel = "VOLUME[:PATH]",
+                            description = "Attach a volume; a container mounts it at PATH.")
+                    @Nullable List<String> volumes,
             @Parameters(
                             index = "1..*",
                             paramLabel = "COMMAND",
-                            description = "Command to run. Defaults to the image's command.")
+                            description =
+                                    "Command of a container. Defaults to the image's command.")
                     @Nullable List<String> command) {
         ObjectNode body =
                 ApiRequests.body(
-                        "name", name,
-                        "image", image,
-                        "flavor", flavor,
-                        "command", command,
-                        "environment", environment);
+                        "name",
+                        name,
+                        "image",
+                        image,
+                        "vm",
+                        vm ? true : null,
+                        "pool",
+                        pool,
+                        "command",
+                        command,
+                        "volumes",
+                        volumes == null
+                                ? null
+                                : volumes.stream()
+                                        .map(text -> text.split(":", 2))
+                                        .map(
+                                                parts ->
+                                                        ApiRequests.body(
+                                                                "volume",
+                                                                parts[0],
+                                                                "path",
+                                                                parts.length > 1 ? parts[1] : null))
+                                        .toList());
         body.setAll(placementOptions.body());
-        body.setAll(given.body());
-        ArrayNode list = body.putArray("ports");
-        (ports == null ? List.<String>of() : ports).forEach(port -> list.add(port(port)));
+        body.setAll(settings.body());
         JsonNode made = globalOptions.client().post(ApiRequests.of(ALL), body).json();
-        end(globalOptions, waitOptions, made, "Running");
+        new InstanceWaiter(globalOptions, waitOptions, clock).finish(made);
+        if (waitOptions.wait && made.at("/guest/vm").asBoolean(false)) {
+            warnOfEmulation(globalOptions, made);
+        }
     }
 
-    private static ObjectNode port(String text) {
-        if (!text.matches("[0-9]{1,5}:[0-9]{1,5}")) {
-            throw new CliException(
-                    ExitCode.USAGE,
-                    "Expected --port to be like 8080:80, but found '%s'."
-                            .formatted(CellFormatter.quoted(text)));
+    private static void warnOfEmulation(GlobalOptions options, JsonNode instance) {
+        String node =
+                options.client()
+                        .get(ApiRequests.of(ALL, instance.path("id").asString("")))
+                        .json()
+                        .at("/status/node")
+                        .asString("");
+        if (options.client()
+                .get(ApiRequests.of("nodes", node))
+                .json()
+                .at("/machines/accelerator")
+                .asString("")
+                .equals("tcg")) {
+            options.output()
+                    .note(
+                            "Its worker has no working KVM, so the guest runs in slow software"
+                                    + " emulation.");
         }
-        int colon = text.indexOf(':');
-        return Json.object()
-                .put("outside", Integer.parseInt(text.substring(0, colon)))
-                .put("inside", Integer.parseInt(text.substring(colon + 1)));
+    }
+
+    /** When {@code covey instance update} restarts an instance. */
+    enum RestartTime {
+        NOW,
+        LATER
+    }
+
+    @Command(
+            name = "update",
+            description = {
+                "Changes an instance.",
+                "What can change while it runs does so at once. The rest waits for its next start."
+            })
+    void update(
+            @Mixin GlobalOptions globalOptions,
+            @Mixin WaitOptions waitOptions,
+            @Mixin InstanceSettingsOptions settings,
+            @Mixin ConfirmOption confirm,
+            @Parameters(
+                            index = "0",
+                            paramLabel = "INSTANCE",
+                            description = "The instance's name or id.")
+                    String name,
+            @Option(
+                            names = "--image",
+                            paramLabel = "IMAGE",
+                            description =
+                                    "A container's new image, which replaces its own disk; or a"
+                                            + " virtual machine's ISO, '' for none.")
+                    @Nullable String image,
+            @Option(
+                            names = "--unset-env",
+                            paramLabel = "NAME",
+                            description = "Remove an environment variable.")
+                    @Nullable List<String> unset,
+            @Option(
+                            names = "--label",
+                            paramLabel = "KEY=VALUE",
+                            description = "Set a label; an empty value removes it.")
+                    @Nullable Map<String, String> labels,
+            @Option(
+                            names = "--node",
+                            paramLabel = "NODE",
+                            description = "Pin it to its current worker; '' to unpin it.")
+                    @Nullable String node,
+            @Option(
+                            names = "--restart",
+                            paramLabel = "WHEN",
+                            defaultValue = "later",
+                            description =
+                                    "now: restart it if a change needs that. Defaults to later.")
+                    RestartTime restart,
+            @Parameters(
+                            index = "1..*",
+                            paramLabel = "COMMAND",
+                            description = "New command of a container.")
+                    @Nullable List<String> command) {
+        String path = ApiRequests.of(ALL, name);
+        if (image != null
+                && !globalOptions.client().get(path).json().at("/guest/vm").asBoolean(false)) {
+            confirm.ask(
+                    "Replace the disk of container '%s' at its next start, keeping only its volumes"
+                            .formatted(name));
+        }
+        ObjectNode body =
+                ApiRequests.body("image", image, "node", node, "command", command)
+                        .setAll(settings.body());
+        (unset == null ? List.<String>of() : unset)
+                .forEach(variable -> body.withObjectProperty("environment").putNull(variable));
+        (labels == null ? Map.<String, String>of() : labels)
+                .forEach(
+                        (key, value) ->
+                                body.withObjectProperty("labels")
+                                        .put(key, value.isEmpty() ? null : value));
+        JsonNode changed = globalOptions.client().patch(path, body).json();
+        InstanceWaiter waiter = new InstanceWaiter(globalOptions, waitOptions, clock);
+        if (restart == RestartTime.NOW
+                && !InstanceWaiter.afterRestart(waiter.await(changed, _ -> true)).isEmpty()) {
+            var _ = globalOptions.client().post(path + ":restart", Json.object());
+            waiter.print(
+                    waiter.await(changed, item -> InstanceWaiter.afterRestart(item).isEmpty()));
+        } else {
+            waiter.finish(changed);
+        }
+    }
+
+    @Command(name = "rename", description = "Renames an instance.")
+    void rename(
+            @Mixin GlobalOptions globalOptions,
+            @Parameters(
+                            index = "0",
+                            paramLabel = "INSTANCE",
+                            description = "The instance's name or id.")
+                    String name,
+            @Parameters(index = "1", paramLabel = "NAME", description = "Its new name.")
+                    String other) {
+        JsonNode changed =
+                globalOptions
+                        .client()
+                        .patch(ApiRequests.of(ALL, name), ApiRequests.body("name", other))
+                        .json();
+        globalOptions
+                .output()
+                .done(
+                        changed,
+                        "Instance '%s' is now '%s'. Its host name changes at its next start."
+                                .formatted(name, other));
+    }
+
+    @Command(
+            name = "migrate",
+            description = {
+                "Moves an instance and its volumes to another worker.",
+                "A virtual machine keeps running. A container stops while its last changes are"
+                        + " copied."
+            })
+    void migrate(
+            @Mixin GlobalOptions globalOptions,
+            @Mixin OperationFollower follow,
+            @Parameters(
+                            index = "0",
+                            paramLabel = "INSTANCE",
+                            description = "The instance's name or id.")
+                    String name,
+            @Parameters(
+                            index = "1",
+                            arity = "0..1",
+                            paramLabel = "NODE",
+                            description = "The target. Defaults to the scheduler's choice.")
+                    @Nullable String node,
+            @Option(
+                            names = "--max-rate",
+                            paramLabel = "SIZE",
+                            description =
+                                    "Bytes per second for each disk and for the memory, such as"
+                                            + " 50M.")
+                    @Nullable String rate,
+            @Option(
+                            names = "--max-pause",
+                            paramLabel = "DURATION",
+                            description =
+                                    "Give up instead of stopping a container for longer than this.")
+                    @Nullable String pause) {
+        ObjectNode body =
+                ApiRequests.body(
+                        "node",
+                        node,
+                        "maxBytesPerSecond",
+                        rate == null ? null : ApiRequests.capacity(rate),
+                        "maxPauseSeconds",
+                        pause == null ? null : ApiRequests.parseDuration(pause).toSeconds());
+        follow.awaitResult(
+                globalOptions,
+                globalOptions.client().post(ApiRequests.of(ALL, name) + ":migrate", body).json(),
+                clock,
+                "Migrated:");
     }
 
     @Command(name = "start", description = "Starts a stopped instance.")
@@ -186,16 +384,39 @@ public final class InstanceCommands {
             @Mixin WaitOptions waitOptions,
             @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.")
                     String name) {
-        run(globalOptions, waitOptions, name, true);
+        String path = ApiRequests.of(ALL, name);
+        if (InstanceWaiter.hasExited(globalOptions.client().get(path).json())) {
+            // Only a stop makes its worker forget that it has exited.
+            new InstanceWaiter(globalOptions, waitOptions, clock)
+                    .await(
+                            globalOptions
+                                    .client()
+                                    .patch(path, ApiRequests.body("running", false))
+                                    .json(),
+                            _ -> true);
+        }
+        new InstanceWaiter(globalOptions, waitOptions, clock)
+                .finish(
+                        globalOptions
+                                .client()
+                                .patch(path, ApiRequests.body("running", true))
+                                .json());
     }
 
-    @Command(name = "stop", description = "Stops an instance and keeps its disk.")
+    @Command(name = "stop", description = "Shuts an instance down and keeps its disk.")
     void stop(
             @Mixin GlobalOptions globalOptions,
             @Mixin WaitOptions waitOptions,
             @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.")
                     String name) {
-        run(globalOptions, waitOptions, name, false);
+        new InstanceWaiter(globalOptions, waitOptions, clock)
+                .finish(
+                        globalOptions
+                                .client()
+                                .patch(
+                                        ApiRequests.of(ALL, name),
+                                        ApiRequests.body("running", false))
+                                .json());
     }
 
     @Command(name = "protect", description = "Protects an instance from scale-in.")
@@ -297,68 +518,6 @@ public final class InstanceCommands {
                 .run(run);
     }
 
-    private void run(
-            GlobalOptions globalOptions, WaitOptions waitOptions, String name, boolean running) {
-        var body = ApiRequests.body("running", running);
-        JsonNode changed = globalOptions.client().patch(ApiRequests.of(ALL, name), body).json();
-        end(globalOptions, waitOptions, changed, running ? "Running" : "Stopped");
-    }
-
-    /** Waits until the instance reaches the desired state or fails, then prints the result. */
-    private void end(
-            GlobalOptions globalOptions,
-            WaitOptions waitOptions,
-            JsonNode instance,
-            String wanted) {
-        String id = CellFormatter.text(instance.path("id"));
-        String name = CellFormatter.text(instance.path("name"));
-        JsonNode now = instance;
-        if (waitOptions.wait) {
-            now =
-                    waitOptions.awaitFirst(
-                            globalOptions,
-                            clock,
-                            ALL,
-                            item -> item.path("id").asString("").equals(id) && isOver(item, wanted),
-                            "Timed out waiting for instance '%s' to be %s. See 'covey instance list'."
-                                    .formatted(name, wanted.toLowerCase(java.util.Locale.ROOT)));
-        }
-        String state = now.at(STATE).asString("");
-        if (waitOptions.wait && !state.equals(wanted)) {
-            throw new CliException(
-                    ExitCode.FAILED,
-                    "Instance '%s' is %s. %s"
-                            .formatted(
-                                    name,
-                                    state.toLowerCase(java.util.Locale.ROOT),
-                                    CellFormatter.text(now.at("/status/why"))));
-        }
-        String where = CellFormatter.text(now.at("/status/nodeName"));
-        globalOptions
-                .output()
-                .done(
-                        now,
-                        waitOptions.wait
-                                ? "Instance '%s' is %s on '%s'."
-                                        .formatted(
-                                                name,
-                                                state.toLowerCase(java.util.Locale.ROOT),
-                                                where)
-                                : "The request for instance '%s' is accepted.".formatted(name));
-    }
-
-    /**
-     * Returns whether to stop waiting: the instance is in the desired state, failed or
-     * unschedulable.
-     */
-    private static boolean isOver(JsonNode instance, String wanted) {
-        String state = instance.at(STATE).asString("");
-        boolean nowhere =
-                instance.at("/status/node").asString("").isEmpty()
-                        && !instance.at("/status/why").asString("").isEmpty();
-        return state.equals(wanted) || state.equals("Failed") || nowhere;
-    }
-
     @Command(name = "explain", description = "Explains the scheduler's decision for an instance.")
     void explain(
             @Mixin GlobalOptions globalOptions,
@@ -379,14 +538,16 @@ public final class InstanceCommands {
     private static String stays(JsonNode instance) {
         String before = CellFormatter.text(instance.at("/status/beforeName"));
         if (instance.path("class").asString("").equals("keep")) {
-            return ". It stays where its disk is.";
+            return ". It stays where its disk is, unless it is migrated.";
         }
         return before.isEmpty()
                 ? ". It moves if that worker is lost."
-                : ", after '%s' was lost.".formatted(before);
+                : ", after '%s' was lost or left.".formatted(before);
     }
 
-    @Command(name = "delete", description = "Deletes an instance and its disk.")
+    @Command(
+            name = "delete",
+            description = "Deletes an instance and its own disk; attached volumes stay.")
     void delete(
             @Mixin GlobalOptions globalOptions,
             @Mixin ConfirmOption confirm,

@@ -218,8 +218,8 @@ public final class NodeCommands {
     @Command(
             name = "drain",
             description =
-                    "Moves work off a node. It gets no new users or instances, and movable"
-                            + " instances start elsewhere.")
+                    "Moves work off a node. It gets no new users or instances. Virtual machines"
+                            + " migrate, and other movable instances start elsewhere.")
     void drain(
             @Mixin GlobalOptions globalOptions,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {

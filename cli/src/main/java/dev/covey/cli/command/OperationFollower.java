@@ -22,6 +22,7 @@ final class OperationFollower {
     private final Set<String> begun = new HashSet<>();
     private List<String> logged = List.of();
     private Duration restartTimeout = Duration.ZERO;
+    private String result = "";
 
     /** Keeps following while the master is away for up to this long. */
     void tolerateRestarts(Duration timeout) {
@@ -45,12 +46,21 @@ final class OperationFollower {
             output.document(last);
         }
         JsonNode status = last.path("status");
+        result = CellFormatter.text(status.path("result"));
         String state = CellFormatter.text(status.path("state"));
         if (!state.equals("Succeeded")) {
             throw new CliException(
                     ExitCode.FAILED,
                     "%s: %s To try again, run 'covey operation retry %s'."
-                            .formatted(state, CellFormatter.text(status.path("result")), id));
+                            .formatted(state, result, id));
+        }
+    }
+
+    /** Like {@link #await}, and prints the result as a sentence that begins with {@code lead}. */
+    void awaitResult(GlobalOptions options, JsonNode operation, InstantSource clock, String lead) {
+        await(options, operation, clock);
+        if (patience.wait && !options.output().isMachineReadable()) {
+            options.output().done(operation, lead + " " + result + ".");
         }
     }
 
@@ -111,10 +121,10 @@ final class OperationFollower {
 
     /** Prints new log lines, except the result, which is printed at the end. */
     private void log(OutputPrinter output, JsonNode status) {
-        String result = CellFormatter.text(status.path("result"));
+        String outcome = CellFormatter.text(status.path("result"));
         List<String> log = lines(status);
         for (String line : log.subList(known(log), log.size())) {
-            if (!line.equals(result)) {
+            if (!line.equals(outcome)) {
                 output.note("  " + line);
             }
         }
