@@ -28,10 +28,9 @@ final class InProcessCli {
     /** Commands that only call the API, with no file name and nothing for a shell to expand. */
     private static final Pattern API_ONLY =
             Pattern.compile(
-                    "(status|nodes?|masters?|links|events|join-info|operation|user|route|inbound"
-                            + "|token|cert|flavor|image|network|cluster|quorum show|config results"
-                            + "|firewall (confirm|test|rules|log)"
-                            + "|instance(?! exec| logs))( (?!-- )[\\w.:,=-]+)*");
+                    "(status|nodes?|masters?|links|events|join-info|operation|user|route|inbound|volume|pool|token|cert|flavor|image|network|cluster|quorum"
+                        + " show|config results|firewall (confirm|test|rules|log)|instance(?! exec|"
+                        + " logs))( (?!-- )[\\w.:,=-]+)*");
 
     private InProcessCli() {}
 

@@ -111,7 +111,8 @@ final class TestMachines {
                 .orThrow(List.of("covey", arguments));
     }
 
-    private ShellRunner.Result run(LabHost host, String arguments) {
+    /** Runs a command of Covey once. */
+    ShellRunner.Result run(LabHost host, String arguments) {
         return InProcessCli.canRun(host, arguments)
                 ? InProcessCli.run(host, BOUND, arguments)
                 : host.result(BOUND, command(arguments));
