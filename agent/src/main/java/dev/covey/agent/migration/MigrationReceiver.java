@@ -1,5 +1,7 @@
 package dev.covey.agent.migration;
 
+import dev.covey.agent.volume.DiskFiles;
+
 import dev.covey.agent.desired.DesiredState;
 import dev.covey.agent.instance.InstanceException;
 import dev.covey.agent.instance.InstanceMarks;
@@ -200,7 +202,9 @@ public final class MigrationReceiver implements TransferServer.Handler {
                 BlockSync.acceptSize(channel, volume.getSize(), volume.getSize()),
                 channel);
         if (!request.getSnapshot().isEmpty()) {
-            volumes.snapshot(List.of(volume), request.getSnapshot());
+            // A waiting QEMU has the disk open, but writes nothing before the last snapshot is here.
+            volumes.snapshotQuiet(volume, request.getSnapshot());
+            DiskFiles.sync(volumes.backend(volume).snapshotPath(volume.getCopy(), request.getSnapshot()));
         }
         channel.reply("");
     }

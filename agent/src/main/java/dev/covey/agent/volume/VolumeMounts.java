@@ -87,8 +87,12 @@ public final class VolumeMounts implements VolumeUser {
         String disk = store.path(volume).toString();
         if (isBlank(store.path(volume))) {
             // The root directory is open to all, because many images do not run as root.
-            programs.pipe(
-                    "boot\n0 0\nd--777 0 0\n$\n", "mkfs.xfs", "-q", "-K", "-p", "/dev/stdin", disk);
+            Path prototype = Files.writeString(Path.of(directory + ".prototype"), "boot\n0 0\nd--777 0 0\n$\n");
+            try {
+                programs.output("mkfs.xfs", "-q", "-K", "-p", prototype.toString(), disk);
+            } finally {
+                Files.delete(prototype);
+            }
         }
         // mount(8) reuses the loop device of a running container. A clone has its original's UUID.
         programs.output(

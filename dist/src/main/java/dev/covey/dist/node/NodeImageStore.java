@@ -123,8 +123,8 @@ final class NodeImageStore {
         if (Set.copyOf(digests).equals(needed.put(user, Set.copyOf(digests)))) {
             return;
         }
-        if (master && !needed.containsKey(User.MASTER)) {
-            return; // this may be the only copy of an image in the database
+        if (master && user != User.MASTER) {
+            return; // an image that was uploaded since the master's last list has no other copy
         }
         Set<String> all = new HashSet<>();
         needed.values().forEach(all::addAll);
