@@ -29,7 +29,7 @@ final class GuestLab {
     /** The options of the smallest virtual machine that boots. */
     static final String TINY = "--vm --image tiny --memory 128M --disk 64M";
 
-    private static final Duration BOUND = Duration.ofMinutes(2);
+    private static final Duration BOUND = Duration.ofSeconds(50);
 
     /** Puts the host's own card into a bridge, as on a Proxmox VE host. */
     private static final String BRIDGE =
@@ -56,9 +56,7 @@ final class GuestLab {
         master = host("master");
         TestMachines.ready(
                 master,
-                machines.start(
-                        master,
-                        "create",
+                machines.startOptimized(master, "create",
                         "create lab --node-name master" + (worker ? "" : " --no-worker")));
         PodmanSetup.image(master, "/root/web.tar");
         covey("image import web /root/web.tar");
@@ -95,9 +93,7 @@ final class GuestLab {
         String string = machines.value(master, "join-info --role worker --uses " + names.length);
         hosts.forEach(
                 host ->
-                        machines.start(
-                                host,
-                                "join",
+                        machines.startOptimized(host, "join",
                                 "join --node-name %s %s".formatted(host.name(), string)));
         hosts.forEach(this::awaitCapacity);
         return hosts;
@@ -121,7 +117,7 @@ final class GuestLab {
     /** Starts Covey on a host again, and waits until the master has heard from it. */
     void startAgent(LabHost host) {
         host.run("rm -f /var/lib/covey/run/ready");
-        TestMachines.ready(host, machines.start(host, "server-" + ++starts, "server"));
+        TestMachines.ready(host, machines.startOptimized(host, "server-" + ++starts, "server"));
         VpnTestCluster.until(host.name() + " is back", () -> isReady(host));
     }
 

@@ -176,6 +176,11 @@ final class TestMachines {
         return start(host, label, FakeWallClock.RIGHT, arguments);
     }
 
+    /** Starts a node with the optimizing compiler, without which TLS and SHA-256 are slow. */
+    RunningProcess startOptimized(LabHost host, String label, String arguments) {
+        return begin(host, label, "env " + command(BuiltProgram.nodeEnvironment().replace("-XX:TieredStopAtLevel=1", ""), arguments));
+    }
+
     /** Starts a command of Covey that goes on, with a wall clock of its own. */
     RunningProcess start(LabHost host, String label, FakeWallClock wall, String arguments) {
         return begin(
@@ -228,11 +233,16 @@ final class TestMachines {
 
     /** Starts a class of the tests, which must need nothing but Java, in a JVM of its own. */
     RunningProcess startClass(LabHost host, Class<?> type, String arguments) {
+        return startClass(host, "", type, arguments);
+    }
+
+    /** The same behind a command prefix. */
+    RunningProcess startClass(LabHost host, String wrapper, Class<?> type, String arguments) {
         String classes = Path.of("target/test-classes").toAbsolutePath().toString();
         return begin(
                 host,
                 type.getSimpleName() + "-" + started.size(),
-                "%s/bin/java -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp %s %s %s"
+                wrapper + " %s/bin/java -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp %s %s %s"
                         .formatted(java, classes, type.getName(), arguments));
     }
 

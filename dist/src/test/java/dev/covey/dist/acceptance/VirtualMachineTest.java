@@ -1,5 +1,7 @@
 package dev.covey.dist.acceptance;
 
+import static org.awaitility.Awaitility.await;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -57,8 +59,8 @@ final class VirtualMachineTest {
 
         lab.covey(
                 "instance create box --image web --memory 64M --network back -- httpd -f -h /bin");
-        lab.awaitExec("box", "busybox wget -qT 5 -O - http://vm/");
-        lab.awaitExec("vm", "wget -qT 5 -O /dev/null http://box/sh");
+        lab.awaitExec("box", "busybox timeout 5 busybox wget -q -O - http://vm/");
+        lab.awaitExec("vm", "timeout 5 wget -q -O /dev/null http://box/sh");
         lab.covey("instance delete box --yes");
 
         String qemu = "/proc/$(pgrep qemu-system)";
@@ -202,15 +204,7 @@ final class VirtualMachineTest {
         lab.covey("instance delete second --yes");
         lab.covey("instance delete vm --yes");
         assertThat(lab.covey("volume list")).contains("no volumes");
-        VpnTestCluster.until(
-                "the disks and processes are gone",
-                () ->
-                        GuestLab.disks(lab.master).isEmpty()
-                                && lab.master
-                                        .run(
-                                                "pgrep -r R,S,D 'qemu-system|dnsmasq'; ip -o link"
-                                                    + " show type tun; nft list tables | grep cvy-;"
-                                                    + " ls /var/lib/covey/guests/machines")
-                                        .isBlank());
+        String leftovers = "pgrep -lr R,S,D 'qemu-system|dnsmasq'; ip -o link show type tun; nft list tables | grep cvy-; cd /var/lib/covey/guests; find machines volumes/data volumes/records isos -mindepth 1";
+        await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> assertThat(lab.master.run(leftovers)).isBlank());
     }
 }
