@@ -84,6 +84,11 @@ export interface ApplyFirewallRequest {
   } | null;
 }
 
+export interface AttachVolumeRequest {
+  instance: string;
+  path?: string | null;
+}
+
 export interface Audit {
   id: string;
   name: string;
@@ -439,7 +444,7 @@ export interface CreateImageRequest {
   name: string;
   digest: string;
   bytes: number;
-  layout: "archive" | "root";
+  layout: "archive" | "root" | "qcow2" | "raw" | "iso";
 }
 
 export interface CreateInboundRequest {
@@ -455,8 +460,11 @@ export interface CreateInboundRequest {
 
 export interface CreateInstanceRequest {
   name: string;
-  image: string;
-  flavor: string;
+  image?: string | null;
+  flavor?: string | null;
+  cpuMillis?: number | null;
+  memoryBytes?: number | null;
+  diskBytes?: number | null;
   running?: boolean | null;
   command?: string[] | null;
   environment?: Record<string, string | null>;
@@ -464,17 +472,31 @@ export interface CreateInstanceRequest {
     outside: number;
     inside: number;
   }[] | null;
+  class?: null | "keep" | "replica" | "singleton";
+  backendNetwork?: string | null;
+  keypair?: string | null;
+  sshKey?: string | null;
+  userData?: string | null;
+  capabilities?: string[] | null;
+  maxProcesses?: number | null;
+  restartPolicy?: null | "always" | "onFailure" | "never";
+  shutdownSeconds?: number | null;
+  bootOrder?: number | null;
+  bootDelaySeconds?: number | null;
+  firmware?: null | "bios" | "uefi";
+  cpuModel?: string | null;
+  bridges?: string[] | null;
+  vm?: boolean | null;
+  pool?: string | null;
+  volumes?: {
+    volume: string;
+    path?: string | null;
+  }[] | null;
   node?: string | null;
   zone?: string | null;
   apart?: string | null;
   together?: string | null;
   prefer?: string | null;
-  class?: null | "keep" | "replica" | "singleton";
-  backendNetwork?: string | null;
-  keypair?: string | null;
-  userData?: string | null;
-  capabilities?: string[] | null;
-  maxProcesses?: number | null;
 }
 
 export interface CreateJoinStringRequest {
@@ -495,6 +517,13 @@ export interface CreateNetworkRequest {
   range?: string | null;
 }
 
+export interface CreatePoolRequest {
+  name: string;
+  driver: "directory" | "btrfs" | "lvmThin" | "zfs" | "shared";
+  source: string;
+  nodes?: string[] | null;
+}
+
 export interface CreateRouteRequest {
   name: string;
   algorithm?: null | "leastLoaded" | "roundRobin";
@@ -513,6 +542,14 @@ export interface CreateTokenRequest {
   name: string;
   role?: null | "admin" | "viewer";
   expiresAt?: string | null;
+}
+
+export interface CreateVolumeRequest {
+  name: string;
+  bytes: number;
+  pool?: string | null;
+  node?: string | null;
+  image?: string | null;
 }
 
 export interface DecideJoinRequest {
@@ -681,6 +718,10 @@ export interface EventList {
   revision: number;
 }
 
+export interface ExtendPoolRequest {
+  nodes?: string[] | null;
+}
+
 export interface Firewall {
   version: string;
   text: string;
@@ -780,6 +821,25 @@ export interface FlavorList {
   revision: number;
 }
 
+export interface Guest {
+  vm: boolean;
+  cpuMillis: number;
+  memoryBytes: number;
+  diskBytes: number;
+  restartPolicy: "always" | "onFailure" | "never";
+  shutdownSeconds: number;
+  bootOrder: number;
+  bootDelaySeconds: number;
+  sshKey: string;
+  machine: {
+    firmware: "bios" | "uefi";
+    cpuModel: string;
+    bridges: string[];
+  } | null;
+  volumes: Mount[];
+  migration: string;
+}
+
 export interface Health {
   status: string;
 }
@@ -793,7 +853,7 @@ export interface Image {
   revision: number;
   digest: string;
   bytes: number;
-  layout: "archive" | "root";
+  layout: "archive" | "root" | "qcow2" | "raw" | "iso";
   whole: boolean;
 }
 
@@ -872,11 +932,17 @@ export interface Instance {
   apart: string;
   together: string;
   prefer: string;
+  guest: null | Guest;
   status: {
     state: "Pending" | "Running" | "Stopped" | "Failed" | "Moving" | "Unreachable";
     node: string;
     why: string;
     before: string;
+    applied: {
+      generation: number;
+      afterRestart: string[];
+      addresses: string[];
+    } | null;
     nodeName: string;
     beforeName: string;
   };
@@ -1185,6 +1251,19 @@ export interface MetricsList {
   revision: number;
 }
 
+export interface MigrateInstanceRequest {
+  node?: string | null;
+  maxBytesPerSecond?: number | null;
+  maxPauseSeconds?: number | null;
+}
+
+export interface Mount {
+  id: string;
+  name: string;
+  path: string;
+  bytes: number;
+}
+
 export interface Network {
   id: string;
   name: string;
@@ -1242,6 +1321,13 @@ export interface Node {
   voter: boolean;
   live: null | Metrics;
   trafficBytes: number;
+  machines: {
+    accelerator: string;
+    version: string;
+    cpuModel: string;
+    uefi: boolean;
+    bridges: string[];
+  } | null;
 }
 
 export interface NodeList {
@@ -1300,6 +1386,24 @@ export interface PendingFirewall {
   remainingSeconds: number;
 }
 
+export interface Pool {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  driver: "directory" | "btrfs" | "lvmThin" | "zfs" | "shared";
+  source: string;
+  nodes: string[];
+}
+
+export interface PoolList {
+  items: Pool[];
+  continue?: string;
+  revision: number;
+}
+
 export interface Problem {
   type: string;
   title: string;
@@ -1340,6 +1444,12 @@ export interface Readiness {
   active: string;
   quorum: boolean;
   member: string;
+}
+
+export interface Replication {
+  nodeName: string;
+  everyMinutes: number;
+  dataFrom: string | null;
 }
 
 export interface RetryOperationRequest {
@@ -1491,6 +1601,12 @@ export interface Simulation {
     size: number;
     why: string;
   }[];
+}
+
+export interface Snapshot {
+  name: string;
+  at: string;
+  bytes: number;
 }
 
 export interface StartBackupRequest {
@@ -1652,8 +1768,34 @@ export interface UpdateInboundRequest {
 
 export interface UpdateInstanceRequest {
   name?: string | null;
-  running?: boolean | null;
   labels?: Record<string, string | null>;
+  node?: string | null;
+  image?: string | null;
+  flavor?: string | null;
+  cpuMillis?: number | null;
+  memoryBytes?: number | null;
+  diskBytes?: number | null;
+  running?: boolean | null;
+  command?: string[] | null;
+  environment?: Record<string, string | null>;
+  ports?: {
+    outside: number;
+    inside: number;
+  }[] | null;
+  class?: null | "keep" | "replica" | "singleton";
+  backendNetwork?: string | null;
+  keypair?: string | null;
+  sshKey?: string | null;
+  userData?: string | null;
+  capabilities?: string[] | null;
+  maxProcesses?: number | null;
+  restartPolicy?: null | "always" | "onFailure" | "never";
+  shutdownSeconds?: number | null;
+  bootOrder?: number | null;
+  bootDelaySeconds?: number | null;
+  firmware?: null | "bios" | "uefi";
+  cpuModel?: string | null;
+  bridges?: string[] | null;
 }
 
 export interface UpdateNodeRequest {
@@ -1684,6 +1826,12 @@ export interface UpdateRouteRequest {
   name?: string | null;
   algorithm?: null | "leastLoaded" | "roundRobin";
   labels?: Record<string, string | null>;
+}
+
+export interface UpdateVolumeRequest {
+  bytes?: number | null;
+  replicateTo?: string | null;
+  replicateEveryMinutes?: number | null;
 }
 
 export interface Upgrade {
@@ -1773,6 +1921,47 @@ export interface UserSettingsRequest {
   routes?: string[] | null;
   note?: string | null;
   labels?: Record<string, string | null>;
+}
+
+export interface Volume {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  bytes: number;
+  pool: string;
+  shared: boolean;
+  instance: string;
+  instanceName: string;
+  path: string;
+  holdsData: boolean;
+  replication: null | Replication;
+  snapshots: Snapshot[];
+  status: VolumeState;
+}
+
+export interface VolumeList {
+  items: Volume[];
+  continue?: string;
+  revision: number;
+}
+
+export interface VolumeSnapshotRequest {
+  name: string;
+}
+
+export interface VolumeState {
+  state: "Pending" | "Ready" | "Failed" | "Unreachable" | "Deleting";
+  why: string;
+  node: string;
+  nodeName: string;
+  generation: number;
+  failover: {
+    at: string;
+    dataFrom: string;
+  } | null;
 }
 
 export interface Webhook {
