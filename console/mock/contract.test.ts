@@ -9,7 +9,7 @@ import { SCHEMAS, view } from "./views.ts";
 const now = () => new Date("2026-05-04T12:00:00Z");
 
 describe("the mock", () => {
-  it.each(["usual", "empty", "first", "viewer", "large"])(
+  it.each(["usual", "empty", "first", "viewer", "large", "guests"])(
     "shows the world '%s' as the API's document says",
     (name) => {
       const world = seed(name, now);
@@ -81,6 +81,15 @@ describe("the console's paths", () => {
     paths.networks,
     paths.domains("x"),
     paths.simulateCluster("x"),
+    paths.migrateInstance("x"),
+    paths.volumes,
+    paths.volumeVerb("x", "attach"),
+    paths.volumeVerb("x", "detach"),
+    paths.volumeVerb("x", "replicate"),
+    paths.volumeSnapshots("x"),
+    paths.volumeRollback("x", "y"),
+    paths.pools,
+    paths.extendPool("x"),
   ];
   const patches = [
     paths.cluster,

@@ -15,6 +15,7 @@ import * as nodes from "./handlers/nodes.ts";
 import * as parts from "./handlers/parts.ts";
 import * as upgrade from "./handlers/upgrade.ts";
 import * as users from "./handlers/users.ts";
+import * as volumes from "./handlers/volumes.ts";
 import * as vpn from "./handlers/vpn.ts";
 import * as work from "./handlers/work.ts";
 
@@ -93,6 +94,19 @@ const TABLE: readonly [string, string, Handler][] = [
   ["GET", `${SELF}/instance-failures`, instances.failures],
   ["POST", `${SELF}/instances/*/snapshots`, instances.snapshot],
   ["POST", `${SELF}/instances/*:restart`, instances.restart],
+  ["POST", `${SELF}/instances/*:migrate`, instances.migrate],
+  ["POST", `${SELF}/volumes`, volumes.create],
+  ["PATCH", `${SELF}/volumes/*`, volumes.change],
+  ["DELETE", `${SELF}/volumes/*`, volumes.remove],
+  ["POST", `${SELF}/volumes/*:attach`, volumes.attach],
+  ["POST", `${SELF}/volumes/*:detach`, volumes.detach],
+  ["POST", `${SELF}/volumes/*:replicate`, volumes.replicate],
+  ["POST", `${SELF}/volumes/*/snapshots`, volumes.snapshot],
+  ["POST", `${SELF}/volumes/*/snapshots/*:rollback`, volumes.rollBack],
+  ["DELETE", `${SELF}/volumes/*/snapshots/*`, volumes.deleteSnapshot],
+  ["POST", `${SELF}/pools`, volumes.createPool],
+  ["POST", `${SELF}/pools/*:extend`, volumes.extendPool],
+  ["DELETE", `${SELF}/pools/*`, volumes.deletePool],
   ["GET", `${SELF}/operations`, work.listOperations],
   ["GET", `${SELF}/operations/*`, work.oneOperation],
   ["POST", `${SELF}/operations/*:retry`, work.retryOperation],

@@ -14,6 +14,8 @@ export const SCHEMAS: Readonly<Record<string, string>> = {
   networks: "Network",
   domains: "Domain",
   instances: "Instance",
+  volumes: "Volume",
+  pools: "Pool",
   operations: "Operation",
   events: "Event",
   metrics: "Metrics",

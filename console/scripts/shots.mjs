@@ -30,6 +30,10 @@ const PAGES = [
   ["inbounds", "/clusters/self/inbounds"],
   ["routes", "/clusters/self/routes"],
   ["users", "/clusters/self/users"],
+  ["instances", "/clusters/self/instances"],
+  ["instance", "/clusters/self/instances/database"], // with --world guests
+  ["volumes", "/clusters/self/volumes"],
+  ["volume", "/clusters/self/volumes/database-root"], // with --world guests
   ["operations", "/clusters/self/operations"],
   ["notifications", "/clusters/self/notifications"],
   ["settings", "/settings"],
@@ -44,6 +48,7 @@ const PAGES = [
   ["connect", "/clusters/self?dialog=connect"],
   ["join", "/clusters/self?dialog=join"],
   ["new-inbound", "/clusters/self?dialog=new-inbound"],
+  ["new-instance", "/clusters/self/instances?dialog=new-instance"],
   ["new-user", "/clusters/self/users?dialog=new-user"],
 ];
 

@@ -1,18 +1,57 @@
-import { type Handler, checkName, created, invalid, need, ok } from "../answers.ts";
+import { type Handler, Refusal, checkName, created, invalid, need, ok } from "../answers.ts";
 import { stage } from "../seed/story.ts";
-import type { World } from "../world.ts";
+import type { Row, World } from "../world.ts";
+import { addVolume, mount, volumesOf } from "./volumes.ts";
+
+type Body = Record<string, unknown>;
+
+const GIB = 2 ** 30;
+const SIZE = ["cpuMillis", "memoryBytes", "diskBytes"];
+const GUEST = ["restartPolicy", "shutdownSeconds", "bootOrder", "bootDelaySeconds", "sshKey"];
+const MACHINE = ["firmware", "cpuModel", "bridges"];
+const OWN = ["name", "running", "ports", "class", "backendNetwork", "keypair"];
+const AFTER_RESTART = ["image", "cpuMillis", "memoryBytes", "environment", ...MACHINE];
 
 export const create: Handler = ({ world, body }) => {
+  const row = addInstance(world, body);
+  world.later(600, () => settle(world, row.id));
+  return created(row);
+};
+
+/** Creates a pending instance with its volumes. */
+export function addInstance(world: World, body: Body): Row {
   const name = checkName(world, "instances", body["name"]);
   const image = need(world, "images", String(body["image"] ?? ""));
-  const flavor = need(world, "flavors", String(body["flavor"] ?? ""));
+  const flavor = body["flavor"] ? need(world, "flavors", String(body["flavor"])) : undefined;
+  const vm = ["qcow2", "raw", "iso"].includes(String(image["layout"]));
+  const foreign = pick(body, vm ? ["capabilities", "maxProcesses"] : MACHINE);
+  if (Object.keys(foreign).length > 0) {
+    throw invalid("image", "of another type", image.name);
+  }
+  const machine = { firmware: "bios", cpuModel: "x86-64-v3", bridges: [], ...pick(body, MACHINE) };
+  const guest = {
+    vm,
+    cpuMillis: 1000,
+    memoryBytes: vm ? GIB : GIB / 2,
+    diskBytes: vm ? 10 * GIB : 0,
+    restartPolicy: vm ? "onFailure" : "always",
+    shutdownSeconds: 0,
+    bootOrder: 0,
+    bootDelaySeconds: 0,
+    sshKey: "",
+    machine: vm ? machine : null,
+    volumes: [],
+    migration: "",
+    ...pick(flavor ?? {}, SIZE),
+    ...pick(body, [...SIZE, ...GUEST]),
+  };
   const network = String(body["backendNetwork"] ?? "");
   const row = world.create("instances", {
     name,
     image: image.id,
     imageName: image.name,
-    flavor: flavor.id,
-    flavorName: flavor.name,
+    flavor: flavor?.id ?? "",
+    flavorName: flavor?.name ?? "",
     running: true,
     command: [],
     environment: Object.keys(body["environment"] ?? {}),
@@ -30,26 +69,94 @@ export const create: Handler = ({ world, body }) => {
     userData: Boolean(body["userData"]),
     capabilities: body["capabilities"] ?? [],
     maxProcesses: body["maxProcesses"] ?? 2048,
-    status: { state: "Pending", node: "", nodeName: "", why: "", before: "", beforeName: "" },
+    guest,
+    status: {
+      state: "Pending",
+      node: "",
+      nodeName: "",
+      why: "",
+      before: "",
+      beforeName: "",
+      applied: null,
+    },
   });
-  world.later(600, () => settle(world, row.id));
-  return created(row);
-};
+  if (vm) {
+    const root = { name: `${name}-root`, bytes: guest.diskBytes, pool: body["pool"] };
+    mount(world, addVolume(world, root), row.id, "/");
+  }
+  for (const { volume, path } of (body["volumes"] ?? []) as { volume: string; path?: string }[]) {
+    mount(world, need(world, "volumes", volume), row.id, path ?? "");
+  }
+  return need(world, "instances", row.id);
+}
 
 export const change: Handler = ({ world, body }, id = "") => {
   const row = need(world, "instances", id);
-  world.later(600, () => settle(world, row.id));
-  return ok(world.update("instances", row, body));
+  const old = row["guest"] as { machine: object | null };
+  const machine = old.machine && { ...old.machine, ...pick(body, MACHINE) };
+  const guest = { ...old, ...pick(body, [...SIZE, ...GUEST]), machine };
+  const image = world.find("images", String(body["image"] ?? row["image"]));
+  const pending = Object.keys(pick(body, AFTER_RESTART));
+  world.later(600, () => settle(world, row.id, { afterRestart: pending }));
+  const fields = {
+    ...pick(body, OWN),
+    guest,
+    image: image?.id ?? "",
+    imageName: image?.name ?? "",
+  };
+  return ok(world.update("instances", row, fields));
 };
 
 export const remove: Handler = ({ world }, id = "") => {
-  world.delete("instances", need(world, "instances", id));
+  const row = need(world, "instances", id);
+  for (const volume of volumesOf(world, row.id)) {
+    if (volume["path"] === "/") {
+      world.delete("volumes", volume);
+    } else {
+      world.update("volumes", volume, { instance: "", instanceName: "", path: "" });
+    }
+  }
+  world.delete("instances", row);
   return { status: 204 };
 };
 
 export const restart: Handler = ({ world }, id = "") => {
-  need(world, "instances", id);
+  settle(world, need(world, "instances", id).id);
   return { status: 204 };
+};
+
+export const migrate: Handler = ({ world, body, actor }, id = "") => {
+  const row = need(world, "instances", id);
+  const target = need(world, "nodes", String(body["node"] ?? "ams-2"));
+  if ((target["machines"] as Body | undefined)?.["accelerator"] === "tcg") {
+    const why = `worker '${target.name}' does not fit: with accelerator tcg instead of kvm`;
+    throw new Refusal(409, "cannot_migrate", `Expected to migrate '${row.name}', but ${why}.`);
+  }
+  const progress = (state: string, result: string) => ({
+    state,
+    attempt: 1,
+    stages: [stage("Prepare the target", "Succeeded", ""), stage("Copy the disks", state, "")],
+    log: [],
+    result,
+  });
+  const operation = world.create("operations", {
+    name: `instance-migrate-${world.revision}`,
+    type: "instance-migrate",
+    subject: row.name,
+    actor,
+    attempt: 1,
+    cancelled: false,
+    parameters: { instance: row.id, node: target.id },
+    status: progress("Running", ""),
+  });
+  world.later(900, () => {
+    const now = need(world, "operations", operation.id);
+    if ((now["status"] as Body)["state"] === "Running") {
+      settle(world, row.id, { node: target.id });
+      world.observe("operations", now, { status: progress("Succeeded", `on ${target.name}`) });
+    }
+  });
+  return { status: 202, body: operation };
 };
 
 export const snapshot: Handler = ({ world, body, actor }, id = "") => {
@@ -138,19 +245,33 @@ function addressIn(world: World, network: string): string {
   return range.replace(/\d+\/\d+$/, String(others.length + 2));
 }
 
-function settle(world: World, id: string): void {
+function pick(from: Body, names: readonly string[]): Body {
+  return Object.fromEntries(Object.entries(from).filter(([name]) => names.includes(name)));
+}
+
+/** Reports an instance and its volumes as its worker would. */
+export function settle(
+  world: World,
+  id: string,
+  report: { node?: string; state?: string; why?: string; afterRestart?: string[] } = {},
+): void {
   const row = world.find("instances", id);
-  const node = world.rows("nodes")[0];
+  const before = String((row?.["status"] as Body | undefined)?.["node"]);
+  const node = world.find("nodes", report.node ?? before) ?? world.rows("nodes")[0];
   if (row && node) {
-    const state = row["running"] === true ? "Running" : "Stopped";
-    const status = {
-      state,
-      node: node.id,
-      nodeName: node.name,
-      why: "",
-      before: "",
-      beforeName: "",
+    const place = { node: node.id, nodeName: node.name };
+    const state = report.state ?? (row["running"] === true ? "Running" : "Stopped");
+    const reports = state === "Running" && (row["guest"] as Body)["vm"];
+    const applied = {
+      generation: row.generation,
+      afterRestart: report.afterRestart ?? [],
+      addresses: reports ? [`192.0.2.${40 + row.name.length}`] : [],
     };
+    const status = { state, ...place, why: report.why ?? "", before: "", beforeName: "", applied };
     world.observe("instances", row, { status });
+    for (const volume of volumesOf(world, row.id)) {
+      const moved = { ...(volume["status"] as object), state: "Ready", ...place };
+      world.observe("volumes", volume, { status: moved });
+    }
   }
 }

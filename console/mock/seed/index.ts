@@ -2,6 +2,7 @@ import type { Row } from "../world.ts";
 import { World } from "../world.ts";
 import { FLEET, addInbound, addNode } from "./nodes.ts";
 import { addShop } from "./elastic.ts";
+import { addGuests } from "./guests.ts";
 import { addLinked } from "./linked.ts";
 import { addStory } from "./story.ts";
 import { addUsers } from "./users.ts";
@@ -11,7 +12,8 @@ export const PASSWORD = "partridge-42";
 /**
  * Makes a world. The word before the first dash of its name chooses which: `empty` is a cluster
  * as `covey up` leaves it without inbounds, `first` still has its first password, `viewer` may only
- * look, `large` has a hundred workers; any other is the usual one.
+ * look, `large` has a hundred workers, `guests` has virtual machines and volumes; any other is
+ * the usual one.
  */
 export function seed(name: string, now: () => Date): World {
   const world = new World(name, now);
@@ -49,6 +51,9 @@ export function seed(name: string, now: () => Date): World {
     }
   } else {
     usual(world, kind === "large" ? 100 : 0);
+  }
+  if (kind === "guests") {
+    addGuests(world);
   }
   return world;
 }

@@ -142,6 +142,7 @@ export function addNode(world: World, plan: Plan, ageDays: number, state = "Read
       active: false,
       voter: master,
       trafficBytes: plan.trafficBytes,
+      machines: null,
       live: {
         node: id,
         cpu: plan.cpu,

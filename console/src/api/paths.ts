@@ -92,6 +92,19 @@ export const paths = {
   instanceLog: (id: string) => `${self}/instances/${part(id)}/log?follow=true`,
   instanceSnapshots: (id: string) => `${self}/instances/${part(id)}/snapshots`,
   restartInstance: (id: string) => `${self}/instances/${part(id)}:restart`,
+  migrateInstance: (id: string) => `${self}/instances/${part(id)}:migrate`,
+  volumes: `${self}/volumes`,
+  volume: (id: string) => `${self}/volumes/${part(id)}`,
+  volumeVerb: (id: string, verb: "attach" | "detach" | "replicate") =>
+    `${self}/volumes/${part(id)}:${verb}`,
+  volumeSnapshots: (id: string) => `${self}/volumes/${part(id)}/snapshots`,
+  volumeSnapshot: (id: string, name: string) =>
+    `${self}/volumes/${part(id)}/snapshots/${part(name)}`,
+  volumeRollback: (id: string, name: string) =>
+    `${self}/volumes/${part(id)}/snapshots/${part(name)}:rollback`,
+  pools: `${self}/pools`,
+  pool: (id: string) => `${self}/pools/${part(id)}`,
+  extendPool: (id: string) => `${self}/pools/${part(id)}:extend`,
   operation: (id: string) => `${self}/operations/${part(id)}`,
   operationVerb: (id: string, verb: "retry" | "cancel" | "confirm") =>
     `${self}/operations/${part(id)}:${verb}`,

@@ -15,9 +15,37 @@ const PLAIN: Record<string, Form<{ id: string }>> = {
   "new-inbound": lazy(() => import("~/forms/NewInbound")),
   "new-elastic": lazy(() => import("~/forms/NewElastic")),
   "new-instance": lazy(() => import("~/forms/NewInstance")),
+  "new-volume": lazy(() => import("~/pages/volumes/NewVolume")),
   "new-route": lazy(() => import("~/forms/NewRoute")),
   "new-user": lazy(() => import("~/forms/NewUser")),
 };
+
+/** Dialogs about one instance or volume. */
+const GUESTS: Record<string, ComponentType<{ id: string; onClose(): void }>> = {
+  "instance-log": about("instances", () => import("~/pages/instances/InstanceLog")),
+  "snapshot-instance": about("instances", () => import("~/forms/SnapshotInstance")),
+  "edit-instance": about("instances", () => import("~/pages/instances/EditInstance")),
+  "migrate-instance": about("instances", () => import("~/pages/instances/MigrateInstance")),
+  "delete-instance": about("instances", () => import("~/pages/instances/DeleteInstance")),
+  "grow-volume": about("volumes", () => import("~/pages/volumes/GrowVolume")),
+  "attach-volume": about("volumes", () => import("~/pages/volumes/AttachVolume")),
+  "detach-volume": about("volumes", () => import("~/pages/volumes/DetachVolume")),
+  "snapshot-volume": about("volumes", () => import("~/pages/volumes/SnapshotVolume")),
+  "replicate-volume": about("volumes", () => import("~/pages/volumes/ReplicateVolume")),
+  "delete-volume": about("volumes", () => import("~/pages/volumes/DeleteVolume")),
+};
+
+/** Loads a dialog on demand and gives it the live resource that the address line names. */
+function about<K extends KindName>(
+  kind: K,
+  load: () => Promise<{ default: ComponentType<{ item: Kinds[K]; onClose(): void }> }>,
+) {
+  const Loaded = lazy(load);
+  return function AboutItem(props: { id: string; onClose(): void }) {
+    const item = useItem(kind, props.id);
+    return item === undefined ? null : <Loaded item={item} onClose={props.onClose} />;
+  };
+}
 
 const AccessElastic = lazy(() => import("~/forms/AccessElastic"));
 const BalancerSettings = lazy(() => import("~/forms/BalancerSettings"));
@@ -26,26 +54,24 @@ const EditInbound = lazy(() => import("~/forms/EditInbound"));
 const EditNode = lazy(() => import("~/forms/EditNode"));
 const EditRoute = lazy(() => import("~/forms/EditRoute"));
 const EditUser = lazy(() => import("~/forms/EditUser"));
-const InstanceLog = lazy(() => import("~/pages/instances/InstanceLog"));
 const UnlinkCluster = lazy(() => import("~/forms/UnlinkCluster"));
 const MakeMaster = lazy(() => import("~/forms/MakeMaster"));
 const RevokeUser = lazy(() => import("~/forms/RevokeUser"));
 const RolloutCluster = lazy(() => import("~/forms/RolloutCluster"));
 const SizeElastic = lazy(() => import("~/forms/SizeElastic"));
-const SnapshotInstance = lazy(() => import("~/forms/SnapshotInstance"));
 const UserLink = lazy(() => import("~/forms/UserLink"));
 const OperationDialog = lazy(() => import("~/pages/operations/OperationDialog"));
 
 /** The dialog that the address line names. */
 export default function Dialogs(props: { open: OpenDialog; onClose(): void }) {
   const { open, onClose: close } = props;
-  const Plain = PLAIN[open.kind];
+  const Plain = PLAIN[open.kind] ?? GUESTS[open.kind];
   return (
     <Suspense fallback={null}>
       {Plain === undefined ? (
         <About key={`${open.kind}:${open.id}`} open={open} onClose={close} />
       ) : (
-        <Plain id={open.id} onClose={close} />
+        <Plain key={open.id} id={open.id} onClose={close} />
       )}
     </Suspense>
   );
@@ -68,9 +94,6 @@ const ABOUT: Record<string, KindName> = {
   "delete-user": "users",
   "user-link": "users",
   "revoke-user": "users",
-  "delete-instance": "instances",
-  "instance-log": "instances",
-  "snapshot-instance": "instances",
   "edit-node": "nodes",
   "delete-node": "nodes",
   "make-master": "nodes",
@@ -144,10 +167,6 @@ function About(props: { open: OpenDialog; onClose(): void }) {
           onClose={onClose}
         />
       );
-    case "snapshot-instance":
-      return <SnapshotInstance item={item as Kinds["instances"]} onClose={onClose} />;
-    case "instance-log":
-      return <InstanceLog item={item as Kinds["instances"]} onClose={onClose} />;
     case "operation":
       return <OperationDialog item={item as Kinds["operations"]} onClose={onClose} />;
     default:
@@ -189,18 +208,6 @@ function Removal<K extends KindName>(props: { kind: K; item: Kinds[K]; onClose()
         path={paths.route(item.id)}
         planPath={`${paths.route(item.id)}?plan=true`}
       />
-    );
-  }
-  if (kind === "instances") {
-    return (
-      <RemoveDialog
-        {...common}
-        title={`Delete instance ${item.name}`}
-        submit="Delete instance"
-        path={paths.instance(item.id)}
-      >
-        <p>The instance stops immediately and its disk is deleted.</p>
-      </RemoveDialog>
     );
   }
   return (

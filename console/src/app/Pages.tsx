@@ -8,6 +8,7 @@ import { FleetLink } from "./FleetLink";
 const FilesPage = lazy(() => import("~/pages/files/FilesPage"));
 const FirewallPage = lazy(() => import("~/pages/firewall/FirewallPage"));
 const InboundsPage = lazy(() => import("~/pages/inbounds/InboundsPage"));
+const InstancePage = lazy(() => import("~/pages/instances/InstancePage"));
 const InstancesPage = lazy(() => import("~/pages/instances/InstancesPage"));
 const MapPage = lazy(() => import("~/pages/map/MapPage"));
 const NotificationsPage = lazy(() => import("~/pages/notifications/NotificationsPage"));
@@ -15,6 +16,8 @@ const OperationsPage = lazy(() => import("~/pages/operations/OperationsPage"));
 const RoutesPage = lazy(() => import("~/pages/routes/RoutesPage"));
 const SettingsPage = lazy(() => import("~/pages/settings/SettingsPage"));
 const UsersPage = lazy(() => import("~/pages/users/UsersPage"));
+const VolumePage = lazy(() => import("~/pages/volumes/VolumePage"));
+const VolumesPage = lazy(() => import("~/pages/volumes/VolumesPage"));
 
 /** The URL space; pages beyond the first come when they are asked for. */
 export function Pages() {
@@ -29,6 +32,9 @@ export function Pages() {
       <Route path="/clusters/self/routes" element={<RoutesPage />} />
       <Route path="/clusters/self/users" element={<UsersPage />} />
       <Route path="/clusters/self/instances" element={<InstancesPage />} />
+      <Route path="/clusters/self/instances/:id" element={<InstancePage />} />
+      <Route path="/clusters/self/volumes" element={<VolumesPage />} />
+      <Route path="/clusters/self/volumes/:id" element={<VolumePage />} />
       <Route path="/clusters/self/files" element={<FilesPage />} />
       <Route path="/clusters/self/firewall" element={<FirewallPage />} />
       <Route path="/clusters/self/operations" element={<OperationsPage />} />

@@ -1,12 +1,22 @@
 import { useState } from "react";
 import { paths } from "~/api/paths";
 import { useItems } from "~/live/hooks";
+import { Emulation } from "~/pages/instances/Emulation";
+import {
+  ClassField,
+  GuestSize,
+  MachineFields,
+  SshKeyField,
+} from "~/pages/instances/InstanceFields";
+import { IMAGE_TYPES, isMachineImage } from "~/pages/instances/guest";
+import { type Errors, NEW_SETTINGS, requestOf } from "~/pages/instances/settings";
+import { type Mount, MountFields, PoolField } from "~/pages/volumes/VolumeFields";
 import { FieldRow, TextField } from "~/ui/Field";
 import { More } from "~/ui/More";
 import { SelectField } from "~/ui/SelectField";
 import { AccessFields } from "./AccessFields";
 import { FormDialog } from "./FormDialog";
-import { ImageAndFlavor, missing } from "./ImageAndFlavor";
+import { missing } from "./ImageAndFlavor";
 import { PlaceFields, placeOf } from "./PlaceFields";
 import { DEFAULT_PRIVILEGES, PrivilegeFields, privilegesOf } from "./PrivilegeFields";
 import { StartFields, startOf } from "./StartFields";
@@ -15,65 +25,69 @@ import { fieldError } from "./useAction";
 import { useCreate } from "./useCreate";
 import { useFields } from "./useFields";
 
-const CLASSES = [
-  {
-    value: "keep",
-    label: "Stays there",
-    hint: "The instance waits for its worker and keeps its disk.",
-  },
-  {
-    value: "replica",
-    label: "Another is started elsewhere",
-    hint: "It may run twice for a while.",
-  },
-  {
-    value: "singleton",
-    label: "Moves, and never runs twice",
-    hint: "It is stopped there before it is started elsewhere.",
-  },
-] as const;
-
-/** Those behind "More". */
+/** Fields that show their own errors, outside and inside of "More". */
+const USUAL = ["name", "image", "flavor", "class", "backendNetwork", "keypair", "sshKey"];
 const RARE = ["node", "prefer", "apart", "together", "environment", "userData", "maxProcesses"];
+const MACHINE = ["pool", "cpuModel", "bridges"];
 
 export default function NewInstance(props: { onClose(): void }) {
   const images = useItems("images").items;
   const flavors = useItems("flavors").items;
-  const ready = images.find((image) => image.whole);
-  const [fields, set] = useFields({
-    name: "",
-    image: ready?.id ?? "",
-    flavor: flavors[0]?.id ?? "",
+  const [typed, set] = useFields({
+    ...NEW_SETTINGS,
+    ...DEFAULT_PRIVILEGES,
     outside: "",
     inside: "",
-    class: "keep",
-    backendNetwork: "",
-    keypair: "",
     node: "",
     only: false,
     apart: "",
     together: "",
-    environment: "",
     userData: "",
-    ...DEFAULT_PRIVILEGES,
+    pool: "",
+    volumes: [] as readonly Mount[],
   });
-  const [portError, setPortError] = useState<string>();
+  const [flavor, setFlavor] = useState<string>();
+  const [errors, setErrors] = useState<Errors>({});
   const action = useCreate("instances", paths.instances, props.onClose);
+  const image = images.find(({ id }) => id === typed.image) ?? images.find(({ whole }) => whole);
+  const vm = image !== undefined && isMachineImage(image);
+  const fields = {
+    ...typed,
+    image: image?.id ?? "",
+    flavor: flavor ?? (vm ? "" : (flavors[0]?.id ?? "")),
+  };
+  const { problem } = action;
+  const form = { fields, set, problem, errors };
+  const rare = [...RARE, ...MACHINE];
 
   function submit() {
     const { name, image, flavor, outside, inside, backendNetwork, keypair } = fields;
-    const given = { image, flavor, class: fields.class, backendNetwork, keypair };
-    const published = outside !== "" || inside !== "";
-    const port = { outside: parsePort(outside), inside: parsePort(inside) };
-    const wrong = published && (port.outside === undefined || port.inside === undefined);
-    setPortError(wrong ? PORT_ERROR : undefined);
-    if (!wrong) {
-      const ports = published ? [port] : [];
-      const more = { ...placeOf(fields), ...startOf(fields), ...privilegesOf(fields) };
-      void action.run({ ...given, ...more, name: name.trim(), ports });
+    const { cpuMillis, memoryBytes, diskBytes, sshKey, firmware, cpuModel, bridges } = fields;
+    const chosen = {
+      name,
+      image,
+      class: fields.class,
+      backendNetwork,
+      keypair,
+      ...(flavor === "" ? { cpuMillis, memoryBytes, diskBytes } : { flavor }),
+      ...(vm ? { sshKey, firmware, cpuModel, bridges } : {}),
+      ports: outside === "" && inside === "" ? "" : `${outside}:${inside}`,
+    };
+    const request = requestOf(chosen);
+    setErrors(request.errors);
+    if (Object.keys(request.errors).length === 0) {
+      const own = vm
+        ? { userData: fields.userData, pool: fields.pool || undefined }
+        : { ...startOf(fields), ...privilegesOf(fields) };
+      const volumes = fields.volumes.map(({ volume, path }) =>
+        vm ? { volume } : { volume, path },
+      );
+      void action.run({ ...request.body, ...placeOf(fields), ...own, volumes });
     }
   }
 
+  const portError = (text: string) =>
+    errors.ports !== undefined && parsePort(text) === undefined ? PORT_ERROR : undefined;
   return (
     <FormDialog
       title="New instance"
@@ -82,8 +96,8 @@ export default function NewInstance(props: { onClose(): void }) {
       }
       submit="Create instance"
       action={action}
-      fields={["name", "image", "flavor", "class", "backendNetwork", "keypair", ...RARE]}
-      reason={missing(ready !== undefined, flavors.length > 0)}
+      fields={[...USUAL, ...rare]}
+      reason={missing(image !== undefined, true)}
       onSubmit={submit}
       onClose={props.onClose}
     >
@@ -92,9 +106,25 @@ export default function NewInstance(props: { onClose(): void }) {
         placeholder="blog"
         value={fields.name}
         onChange={set("name")}
-        error={fieldError(action.problem, "name")}
+        error={fieldError(problem, "name")}
       />
-      <ImageAndFlavor fields={fields} set={set} problem={action.problem} />
+      <SelectField
+        label="Image"
+        placeholder="Choose one"
+        hint={image && `It runs as a ${vm ? "virtual machine" : "container"}.`}
+        value={fields.image}
+        choices={images.map(({ id, name, layout, whole }) => ({
+          value: id,
+          label: name,
+          hint: IMAGE_TYPES[layout],
+          reason: whole ? undefined : "The upload is incomplete.",
+        }))}
+        onChange={set("image")}
+        error={fieldError(problem, "image")}
+      />
+      {vm ? <Emulation node={fields.node} /> : null}
+      <GuestSize {...form} vm={vm} onFlavor={setFlavor} />
+      {vm ? <SshKeyField {...form} /> : null}
       <FieldRow>
         <TextField
           label="Worker port"
@@ -102,28 +132,26 @@ export default function NewInstance(props: { onClose(): void }) {
           placeholder="8080"
           value={fields.outside}
           onChange={set("outside")}
-          error={portError}
+          error={portError(fields.outside)}
         />
         <TextField
           label="Instance port"
           inputMode="numeric"
-          placeholder="80"
+          placeholder={vm ? "22" : "80"}
           value={fields.inside}
           onChange={set("inside")}
+          error={portError(fields.inside)}
         />
       </FieldRow>
-      <SelectField
-        label="If its worker is lost"
-        value={fields.class}
-        choices={CLASSES}
-        onChange={set("class")}
-        error={fieldError(action.problem, "class")}
-      />
-      <AccessFields fields={fields} set={set} problem={action.problem} />
-      <More label="More" wrong={RARE.includes(action.problem?.field ?? "")}>
-        <PlaceFields fields={fields} set={set} onOnly={set("only")} problem={action.problem} />
-        <StartFields fields={fields} set={set} problem={action.problem} />
-        <PrivilegeFields fields={fields} set={set} problem={action.problem} />
+      <ClassField {...form} />
+      <AccessFields {...form} />
+      <More label="More" wrong={rare.includes(problem?.field ?? "")}>
+        <PlaceFields {...form} onOnly={set("only")} />
+        {vm ? <MachineFields {...form} /> : null}
+        {vm ? <PoolField value={fields.pool} onChange={set("pool")} problem={problem} /> : null}
+        <MountFields vm={vm} mounts={fields.volumes} onChange={set("volumes")} />
+        <StartFields {...form} vm={vm} />
+        {vm ? null : <PrivilegeFields {...form} />}
       </More>
     </FormDialog>
   );

@@ -29,6 +29,8 @@ export function RemoveDialog(props: {
   planPath?: string;
   /** What is said when the resource itself stays; else it is gone. */
   stays?: string;
+  /** Why it cannot be removed yet. */
+  reason?: string | undefined;
   children?: ReactNode;
   onClose(): void;
 }) {
@@ -89,6 +91,7 @@ export function RemoveDialog(props: {
           busy={action.busy}
           reason={
             locked ??
+            props.reason ??
             (may && forced ? undefined : refusal?.detail) ??
             (waiting ? "Checking what will be removed…" : undefined)
           }

@@ -16,11 +16,13 @@ export function StartFields(props: {
   problem: ApiProblem | undefined;
   /** Where they run; empty for the cluster's own workers. */
   cloud?: string;
+  /** A virtual machine has no environment. */
+  vm?: boolean;
 }) {
   const { fields, set, problem, cloud = "" } = props;
   return (
     <>
-      {cloud === "" ? (
+      {cloud === "" && !props.vm ? (
         <TextArea
           label="Environment"
           optional

@@ -14,6 +14,8 @@ const GROUP: readonly KindName[] = [
   "images",
   "flavors",
   "instances",
+  "volumes",
+  "pools",
   "operations",
   "events",
 ];

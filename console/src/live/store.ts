@@ -1,5 +1,5 @@
 import type { Cluster, JoinString, Node, NodeMetrics } from "~/api/types/cluster";
-import type { Flavor, Image, Instance } from "~/api/types/instance";
+import type { Flavor, Image, Instance, Pool, Volume } from "~/api/types/instance";
 import type { Inbound, Route, User } from "~/api/types/vpn";
 import type { Event, Operation } from "~/api/types/work";
 import { type History, extend } from "./history";
@@ -17,6 +17,8 @@ export interface Kinds {
   images: Image;
   flavors: Flavor;
   instances: Instance;
+  volumes: Volume;
+  pools: Pool;
   operations: Operation;
   events: Event;
 }
@@ -34,6 +36,8 @@ const NAMES: readonly KindName[] = [
   "images",
   "flavors",
   "instances",
+  "volumes",
+  "pools",
   "operations",
   "events",
 ];

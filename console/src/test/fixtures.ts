@@ -21,6 +21,7 @@ export function node(name: string, fields: Partial<Node> = {}): Node {
     active: false,
     voter: false,
     live: null,
+    machines: null,
     trafficBytes: 0,
     ...fields,
   };

@@ -64,6 +64,19 @@ export function parseBytes(text: string): number | undefined {
   return Number.isSafeInteger(value) ? value : undefined;
 }
 
+/** Reads "20", "20G" or "512 MiB" as a size of memory or disk; a bare number is GiB. */
+export function parseSize(text: string): number | undefined {
+  const size = parseBytes(
+    text
+      .trim()
+      .replace(/(\d)$/, "$1G")
+      .replace(/([MGT])$/i, "$1iB"),
+  );
+  return size === 0 ? undefined : size;
+}
+
+export const SIZE_ERROR = "A size such as 512 MiB or 20 GiB.";
+
 function digits(value: number, unit: number): string {
   if (unit === 0 || value >= 99.95) {
     return String(Math.round(value));

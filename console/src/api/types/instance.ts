@@ -1,6 +1,7 @@
 import type * as api from "../schema";
 
-export type { Image, Flavor, Cloud, Keypair, Network, Instance } from "../schema";
+export type { Image, Flavor, Cloud, Keypair, Network, Instance, Volume, Pool } from "../schema";
 
+export type Guest = NonNullable<api.Instance["guest"]>;
 export type CloudOffer = api.ProjectInventory;
 export type InstanceFailure = api.InstanceFailureList["items"][number];

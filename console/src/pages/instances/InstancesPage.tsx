@@ -1,40 +1,32 @@
-import {
-  Box,
-  Camera,
-  EllipsisVertical,
-  Play,
-  Plus,
-  RotateCw,
-  ScrollText,
-  Square,
-  Trash2,
-} from "lucide-react";
+import { Box, Plus } from "lucide-react";
 import { Link } from "react-router";
 import type { Instance } from "~/api/types/instance";
-import { type DialogKind, useDialog } from "~/app/useDialog";
+import { useDialog } from "~/app/useDialog";
 import { useWriteReason } from "~/app/useWriteReason";
-import { useItems } from "~/live/hooks";
+import { useItem, useItems } from "~/live/hooks";
 import { Button } from "~/ui/Button";
 import { Empty } from "~/ui/Empty";
-import { IconButton } from "~/ui/IconButton";
-import { Menu, MenuItem } from "~/ui/Menu";
 import { Page } from "~/ui/Page";
 import { Skeleton } from "~/ui/Skeleton";
-import { State } from "~/ui/State";
 import { Head, TableFrame, tableStyles as t } from "~/ui/Table";
+import styles from "./Guests.module.css";
+import { InstanceMenu } from "./InstanceMenu";
+import { InstanceStatus } from "./InstanceStatus";
 import { RecentFailures } from "./RecentFailures";
-import { useRestart, useRun } from "./useRun";
+import { INSTANCES_PAGE, addressesOf, isEmulating, portsOf, sizeOf, typeOf } from "./guest";
 
 const COLUMNS = [
   "Name",
   "State",
+  "Type",
+  "Size",
   "Worker",
-  "Class",
-  "Image",
-  "Flavor",
-  "Ports",
+  "Network",
   { name: "Actions", hidden: true },
 ] as const;
+
+/** The details page lists the rest. */
+const MOST_ADDRESSES = 2;
 
 export default function InstancesPage() {
   const { items, synced } = useItems("instances");
@@ -51,7 +43,7 @@ export default function InstancesPage() {
     </Button>
   );
   return (
-    <Page title="Instances" text="Containers on workers, each from an image." actions={create}>
+    <Page title="Instances" text="Containers and virtual machines on workers." actions={create}>
       {synced ? null : <Skeleton rows={3} />}
       {synced && items.length === 0 ? (
         <Empty title="No instance yet" icon={<Box size={18} />} action={create}>
@@ -64,12 +56,7 @@ export default function InstancesPage() {
           <Head columns={COLUMNS} />
           <tbody>
             {items.map((instance) => (
-              <Row
-                key={instance.id}
-                instance={instance}
-                reason={reason}
-                onShow={(dialog) => show(dialog, instance.id)}
-              />
+              <Row key={instance.id} instance={instance} />
             ))}
           </tbody>
         </TableFrame>
@@ -79,75 +66,54 @@ export default function InstancesPage() {
   );
 }
 
-function Row(props: {
-  instance: Instance;
-  reason: string | undefined;
-  onShow(dialog: DialogKind): void;
-}) {
-  const { instance, reason, onShow } = props;
-  const { state, nodeName, beforeName, why } = instance.status;
-  const run = useRun();
-  const restart = useRestart();
+function Row(props: { instance: Instance }) {
+  const { instance } = props;
+  const { guest } = instance;
+  const { nodeName, beforeName } = instance.status;
+  const node = useItem("nodes", instance.status.node);
+  const network = [...addressesOf(instance).slice(0, MOST_ADDRESSES), portsOf(instance)].filter(
+    Boolean,
+  );
   return (
     <tr>
-      <td>{instance.name}</td>
+      <td className={t["name"]}>
+        <Link to={`${INSTANCES_PAGE}/${instance.id}`}>{instance.name}</Link>
+      </td>
       <td data-label="State" className={t["grow"]}>
-        <State state={state} tone={state === "Running" ? "ok" : undefined} />
-        {why === "" ? null : <div className={t["muted"]}>{why}</div>}
+        <InstanceStatus instance={instance} />
+      </td>
+      <td data-label="Type">
+        <div>
+          {typeOf(instance)}
+          <div className={t["muted"]}>{instance.imageName}</div>
+        </div>
+      </td>
+      <td data-label="Size">
+        <div>
+          {guest ? sizeOf(guest) : null}
+          <div className={t["muted"]}>{instance.flavorName}</div>
+        </div>
       </td>
       <td data-label="Worker">
-        {nodeName}
-        {instance.address === "" ? null : <div className={t["muted"]}>{instance.address}</div>}
-        {beforeName === "" ? null : <div className={t["muted"]}>moved from {beforeName}</div>}
+        <div>
+          {nodeName}
+          {guest?.vm && node && isEmulating(node) ? (
+            <div className={styles["warn"]}>software emulation</div>
+          ) : null}
+          {beforeName === "" ? null : <div className={t["muted"]}>moved from {beforeName}</div>}
+        </div>
       </td>
-      <td data-label="Class">{instance.class}</td>
-      <td data-label="Image">{instance.imageName}</td>
-      <td data-label="Flavor">{instance.flavorName}</td>
-      <td data-label="Ports">
-        {instance.ports.map((port) => `${port.outside} → ${port.inside}`).join(", ")}
+      <td data-label="Network">
+        {network.length === 0 ? null : (
+          <div>
+            {network.map((line) => (
+              <div key={line}>{line}</div>
+            ))}
+          </div>
+        )}
       </td>
       <td className={t["actions"]}>
-        <Menu
-          trigger={
-            <IconButton
-              name={`Actions for ${instance.name}`}
-              icon={<EllipsisVertical size={15} />}
-            />
-          }
-        >
-          <MenuItem
-            icon={instance.running ? <Square size={14} /> : <Play size={14} />}
-            reason={reason}
-            onSelect={() => run(instance, !instance.running)}
-          >
-            {instance.running ? "Stop" : "Start"}
-          </MenuItem>
-          <MenuItem
-            icon={<RotateCw size={14} />}
-            reason={reason ?? (state === "Running" ? undefined : "It does not run.")}
-            onSelect={() => restart(instance)}
-          >
-            Restart
-          </MenuItem>
-          <MenuItem icon={<ScrollText size={14} />} onSelect={() => onShow("instance-log")}>
-            Log
-          </MenuItem>
-          <MenuItem
-            icon={<Camera size={14} />}
-            reason={reason}
-            onSelect={() => onShow("snapshot-instance")}
-          >
-            Make an image…
-          </MenuItem>
-          <MenuItem
-            icon={<Trash2 size={14} />}
-            danger
-            reason={reason}
-            onSelect={() => onShow("delete-instance")}
-          >
-            Delete…
-          </MenuItem>
-        </Menu>
+        <InstanceMenu instance={instance} />
       </td>
     </tr>
   );

@@ -31,9 +31,10 @@ export function useRun(): (instance: Instance, running: boolean) => void {
 /** Has an instance started again, and says what came of it. */
 export function useRestart(): (instance: Instance) => void {
   return useCallback((instance) => {
+    const verb = instance.status.state === "Stopped" ? "started" : "restarted";
     call(paths.restartInstance(instance.id), { method: "POST", requestId: newRequestId() }).then(
-      () => tell(`${instance.name} is restarted`),
-      (refusal: unknown) => warn(`${instance.name} was not restarted`, asProblem(refusal).detail),
+      () => tell(`${instance.name} is ${verb}`),
+      (refusal: unknown) => warn(`${instance.name} was not ${verb}`, asProblem(refusal).detail),
     );
   }, []);
 }

@@ -3,6 +3,7 @@ import type { Inbound } from "~/api/types/vpn";
 import { useMap } from "~/topology/view/mapContext";
 import { masterState, nodeState } from "~/topology/view/nodeState";
 import { CopyButton } from "~/ui/Copy";
+import { isEmulating } from "~/pages/instances/guest";
 import { Fact, Facts } from "~/ui/Facts";
 import { Notice } from "~/ui/Notice";
 import { Dot, State } from "~/ui/State";
@@ -95,6 +96,12 @@ function NodeFacts(props: { node: Node }) {
         <Fact name={sentence(node.status.state)}>
           <span title={exact(node.status.since)}>since {relative(node.status.since, now)}</span>
         </Fact>
+        {node.machines ? (
+          <Fact name="Virtual machines">
+            {isEmulating(node) ? "Software emulation only, without KVM" : "KVM"}, QEMU{" "}
+            {node.machines.version}
+          </Fact>
+        ) : null}
         <Fact name="Version">{node.status.version || "Unknown"}</Fact>
         <Fact name="Id">
           <Long text={node.id} name="Copy id" />

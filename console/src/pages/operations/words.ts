@@ -2,6 +2,7 @@ import type { Operation } from "~/api/types/work";
 import { sentence } from "~/util/words";
 
 export const NODE_CONNECT = "node-connect";
+export const MIGRATION = "instance-migrate";
 
 /** "Connect fra-1": what an operation does, in words. */
 export function operationTitle(
@@ -10,6 +11,9 @@ export function operationTitle(
   const { type, subject, parameters = {} } = operation;
   if (type === NODE_CONNECT) {
     return `Connect ${parameters["name"] || parameters["host"] || subjectName(subject)}`;
+  }
+  if (type === MIGRATION) {
+    return `Migrate ${subject}`;
   }
   if (type === "cluster-delete") {
     return `Delete cluster ${subject}`;

@@ -10,11 +10,13 @@ import { fieldError, useAction } from "~/forms/useAction";
 import { useFields } from "~/forms/useFields";
 import { useLive } from "~/live/hooks";
 import { useStreamed } from "~/live/useList";
+import { IMAGE_TYPES } from "~/pages/instances/guest";
 import { TextField } from "~/ui/Field";
 import { binary } from "~/util/bytes";
 import { type Column, type Ends, Parts } from "./Parts";
 
 const COLUMNS: readonly Column<Image>[] = [
+  { name: "Type", of: ({ layout }) => IMAGE_TYPES[layout] },
   { name: "Size", of: ({ bytes }) => binary(bytes) },
   { name: "State", of: ({ whole }) => (whole ? "Ready" : "Upload incomplete") },
 ];

@@ -19,6 +19,7 @@ import { Mail } from "./Mail";
 import { Networks } from "./Networks";
 import { Password } from "./Password";
 import styles from "./SettingsPage.module.css";
+import { Pools } from "./Pools";
 import { Tokens } from "./Tokens";
 import { Upgrade } from "./Upgrade";
 import { Webhook } from "./Webhook";
@@ -101,6 +102,7 @@ export default function SettingsPage() {
               <Flavors />
               <Keypairs />
               <Networks />
+              <Pools />
             </>
           }
         />

@@ -1,0 +1,27 @@
+import { PHONE } from "../playwright.browser";
+import { check, checkThemes } from "./axe";
+import { sideways } from "./page";
+import { dialogOf, expect, test } from "./test";
+
+test.use({ world: "guests" });
+
+test("a virtual machine leads to its volume, and both are accessible", async ({ page, enter }) => {
+  await enter("/clusters/self/instances");
+  await expect(page.getByText("Restart needed: CPU, firmware")).toBeVisible();
+  await checkThemes(page, "instances");
+  await page.getByRole("link", { name: "database" }).click();
+  await page.getByRole("button", { name: "Actions for database", exact: true }).click();
+  await page.getByRole("menuitem", { name: "Edit…" }).click();
+  await page.reload();
+  await expect(dialogOf(page).getByLabel("Memory")).toHaveValue("8 GiB");
+  await check(page, "edit");
+  await page.keyboard.press("Escape");
+  await expect(dialogOf(page)).toHaveCount(0);
+  await check(page, "instance");
+  await page.setViewportSize(PHONE);
+  expect(await page.evaluate(sideways)).toBe(0);
+  await page.getByRole("link", { name: "database-root" }).click();
+  await expect(page.getByRole("row", { name: "installed" })).toBeVisible();
+  await check(page, "volume");
+  expect(await page.evaluate(sideways)).toBe(0);
+});

@@ -1,0 +1,90 @@
+import { type Page, choose, dialogOf, expect, test } from "~/test/harness";
+
+test.override({ world: "guests" });
+
+const LIST = "/clusters/self/instances";
+
+async function act(page: Page, instance: string, entry: string): Promise<void> {
+  await page.getByRole("button", { name: `Actions for ${instance}` }).click();
+  await page.getByRole("menuitem", { name: entry }).click();
+}
+
+test("a disk image makes a virtual machine of a custom size", async ({ page, enter, network }) => {
+  await enter(`${LIST}?dialog=new-instance`);
+  await page.getByLabel("Name").fill("mail");
+  await choose(page, "Image", "debian-12");
+  await page.getByLabel("Memory").fill("plenty");
+  await page.getByRole("button", { name: "Create instance" }).click();
+  await expect(page.getByLabel("Memory")).toHaveAccessibleDescription(/512 MiB/);
+  await page.getByLabel("Memory").fill("2G");
+  await dialogOf(page).getByText("More", { exact: true }).click();
+  await choose(page, "Firmware", "UEFI");
+  await choose(page, "Storage pool", "fast");
+  await page.getByLabel("Attach volume scratch").click();
+  await page.getByRole("button", { name: "Create instance" }).click();
+  const [sent] = network.bodies("POST");
+  expect(sent).toMatchObject({ memoryBytes: 2 ** 31, firmware: "uefi", pool: "fast" });
+  expect(sent).not.toHaveProperty("flavor");
+  await page.getByRole("link", { name: "mail", exact: true }).click();
+  await expect(page.getByRole("row", { name: "mail-root" })).toContainText("root disk");
+  await expect(page.getByRole("row", { name: "scratch" })).toBeVisible();
+});
+
+test("an edit sends only what changed, and a restart applies it", async ({
+  page,
+  enter,
+  network,
+}) => {
+  await enter(LIST);
+  await act(page, "wiki", "Edit…");
+  await page.getByLabel("Name", { exact: true }).fill("docs");
+  await page.getByLabel("Environment").fill("MODE");
+  await page.getByRole("button", { name: "Save" }).click();
+  expect(network.bodies("PATCH")).toEqual([{ name: "docs", environment: { TOKEN: null } }]);
+  const docs = page.getByRole("row", { name: "docs" });
+  await expect(docs).toContainText("Restart needed: environment");
+  await docs.getByRole("button", { name: "Restart now" }).click();
+  await expect(docs).not.toContainText("Restart needed");
+});
+
+test("a guest that shut itself down is started by a restart", async ({ page, enter, network }) => {
+  await enter(`${LIST}/builder`);
+  await expect(page.getByText("lon-1 has no KVM")).toBeVisible();
+  await page.getByRole("button", { name: "Actions for builder" }).first().click();
+  await page.getByRole("menuitem", { name: /^Start/ }).click();
+  await expect(page.getByText("Running", { exact: true })).toBeVisible();
+  expect(network.requests.filter(({ path }) => path.endsWith(":restart"))).toHaveLength(1);
+});
+
+test("a migration is refused with its reason, cancelled, and done", async ({
+  page,
+  enter,
+  bend,
+}) => {
+  await enter(LIST);
+  await bend({ paused: true });
+  const database = page.getByRole("row", { name: "database" });
+  await act(page, "database", "Migrate…");
+  await choose(page, "Target", "lon-1");
+  await page.getByRole("button", { name: "Migrate", exact: true }).click();
+  await expect(dialogOf(page)).toContainText("accelerator tcg instead of kvm");
+  await choose(page, "Target", "Choose automatically");
+  await page.getByRole("button", { name: "Migrate", exact: true }).click();
+  await page.getByRole("button", { name: "Continue in background" }).click();
+  await expect(database).toContainText("Migrating to ams-2");
+  await page.getByRole("button", { name: "Show progress" }).click();
+  await page.getByRole("button", { name: "Cancel the operation" }).click();
+  await page.getByRole("button", { name: "Done" }).click();
+  await expect(database).not.toContainText("ams-2");
+  await bend({ paused: false });
+  await act(page, "database", "Migrate…");
+  await page.getByRole("button", { name: "Migrate", exact: true }).click();
+  await page.getByRole("button", { name: "Done" }).click();
+  await expect(database).toContainText("ams-2");
+});
+
+test("deleting a virtual machine names its root volume", async ({ page, enter }) => {
+  await enter(LIST);
+  await act(page, "database", "Delete…");
+  await expect(dialogOf(page)).toContainText("root volume database-root (80 GiB)");
+});

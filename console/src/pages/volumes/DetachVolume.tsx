@@ -1,0 +1,25 @@
+import type { Volume } from "~/api/types/instance";
+import { FormDialog } from "~/forms/FormDialog";
+import { useAttachment } from "./useAttachment";
+
+export default function DetachVolume(props: { item: Volume; onClose(): void }) {
+  const { item, onClose } = props;
+  const action = useAttachment(item.id, "detach", onClose);
+  return (
+    <FormDialog
+      title={`Detach ${item.name}`}
+      submit="Detach volume"
+      action={action}
+      fields={[]}
+      onSubmit={() => void action.run(undefined)}
+      onClose={onClose}
+    >
+      <p>
+        The volume keeps its data.{" "}
+        {item.path === ""
+          ? `Unmount it in ${item.instanceName} first, or recent writes may be lost.`
+          : `A running ${item.instanceName} uses it until its next start.`}
+      </p>
+    </FormDialog>
+  );
+}

@@ -1,0 +1,71 @@
+import { Link } from "react-router";
+import type { Volume } from "~/api/types/instance";
+import { useItem } from "~/live/hooks";
+import styles from "~/pages/instances/Guests.module.css";
+import { INSTANCES_PAGE, ROOT } from "~/pages/instances/guest";
+import { State } from "~/ui/State";
+import { tableStyles as t } from "~/ui/Table";
+import { exact, relative, span } from "~/util/time";
+import { useNow } from "~/util/useNow";
+
+/** A replica is overdue once it has missed this many intervals. */
+const OVERDUE_INTERVALS = 2;
+
+export function VolumeStatus(props: { volume: Volume }) {
+  const { state, why, failover } = props.volume.status;
+  const now = useNow();
+  return (
+    <div className={styles["lines"]}>
+      <State state={state} />
+      {why === "" ? null : <div className={t["muted"]}>{why}</div>}
+      {failover ? (
+        <div className={styles["warn"]} title={`Data from ${exact(failover.dataFrom)}`}>
+          Failed over {relative(failover.at, now)} to data that was{" "}
+          {span(secondsSince(failover.dataFrom, Date.parse(failover.at)))} old
+        </div>
+      ) : null}
+    </div>
+  );
+}
+
+export function Attachment(props: { volume: Volume }) {
+  const { instance, instanceName, path } = props.volume;
+  // Renaming an instance sends no event about its volumes.
+  const name = useItem("instances", instance)?.name ?? instanceName;
+  if (instance === "") {
+    return <span className={t["muted"]}>Detached</span>;
+  }
+  return (
+    <div>
+      <Link to={`${INSTANCES_PAGE}/${instance}`}>{name}</Link>
+      <div className={t["muted"]}>{path === ROOT ? "root disk" : path}</div>
+    </div>
+  );
+}
+
+/** Where the replica is, and how much a failover would lose now. */
+export function ReplicaAge(props: { volume: Volume }) {
+  const { replication, shared } = props.volume;
+  const now = useNow();
+  if (!replication) {
+    return <span className={t["muted"]}>{shared ? "Shared storage" : "None"}</span>;
+  }
+  const { nodeName, dataFrom, everyMinutes } = replication;
+  const seconds = dataFrom ? secondsSince(dataFrom, now) : 0;
+  const overdue = seconds > OVERDUE_INTERVALS * everyMinutes * 60;
+  return (
+    <div>
+      {nodeName}
+      <div
+        className={overdue || !dataFrom ? styles["warn"] : t["muted"]}
+        title={dataFrom ? `Data from ${exact(dataFrom)}` : undefined}
+      >
+        {dataFrom ? `${span(seconds)} old${overdue ? ", overdue" : ""}` : "no complete copy yet"}
+      </div>
+    </div>
+  );
+}
+
+function secondsSince(at: string, now: number): number {
+  return Math.max(0, (now - Date.parse(at)) / 1000);
+}

@@ -1,0 +1,88 @@
+import { type Page, choose, dialogOf, expect, test } from "~/test/harness";
+
+test.override({ world: "guests" });
+
+const LIST = "/clusters/self/volumes";
+
+async function act(page: Page, volume: string, entry: string): Promise<void> {
+  await page.getByRole("button", { name: `Actions for ${volume}` }).click();
+  await page.getByRole("menuitem", { name: entry }).click();
+}
+
+test("a used volume is deleted only after a confirmation", async ({ page, enter }) => {
+  await enter(`${LIST}?dialog=new-volume`);
+  await page.getByLabel("Name").fill("logs");
+  await page.getByRole("button", { name: "Create volume" }).click();
+  const logs = page.getByRole("row", { name: "logs" });
+  await act(page, "logs", "Grow…");
+  await page.getByLabel("New size").fill("1G");
+  await page.getByRole("button", { name: "Grow volume" }).click();
+  await expect(page.getByLabel("New size")).toHaveAccessibleDescription(/current size/);
+  await page.getByLabel("New size").fill("20G");
+  await page.getByRole("button", { name: "Grow volume" }).click();
+  await expect(logs).toContainText("20 GiB");
+  await act(page, "logs", "Attach…");
+  await choose(page, "Instance", "wiki");
+  await page.getByLabel("Mount point").fill("/var/log");
+  await page.getByRole("button", { name: "Attach volume" }).click();
+  await expect(logs).toContainText("/var/log");
+  await act(page, "logs", "Detach…");
+  await page.getByRole("button", { name: "Detach volume" }).click();
+  await act(page, "logs", "Delete…");
+  const confirm = page.getByRole("button", { name: "Delete volume" });
+  await expect(confirm).toHaveAccessibleDescription(/Confirm that its data/);
+  await page.getByLabel("Delete its data").click();
+  await confirm.click();
+  await expect(logs).toHaveCount(0);
+});
+
+test("replicas show their age, before and after a failover", async ({ page, enter, network }) => {
+  await enter(LIST);
+  const uploads = page.getByRole("row", { name: /^uploads/ });
+  await expect(page.getByRole("row", { name: "database-root" })).toContainText("was 4 min old");
+  await expect(uploads).toContainText("overdue");
+  await act(page, "uploads", "Replicate now");
+  await page.getByRole("button", { name: "Done" }).click();
+  await expect(uploads).not.toContainText("overdue");
+  await act(page, "scratch", "Replication…");
+  await choose(page, "Replicate to", "ams-2");
+  await page.getByLabel("Interval").fill("5");
+  await page.getByRole("button", { name: "Save" }).click();
+  expect(network.bodies("PATCH")).toEqual([{ replicateTo: "ams-2", replicateEveryMinutes: 5 }]);
+  await expect(page.getByRole("row", { name: "scratch" })).toContainText("no complete copy yet");
+});
+
+test("a snapshot is taken, rolled back to and deleted", async ({ page, enter }) => {
+  await enter(`${LIST}/database-root`);
+  const inUse = page.getByRole("button", { name: "Roll back to installed" });
+  await expect(inUse).toHaveAccessibleDescription(/Stop database first/);
+  await enter(`${LIST}/scratch`);
+  await page.getByRole("button", { name: "Take a snapshot" }).click();
+  await page.getByLabel("Name").fill("clean");
+  await page.getByRole("button", { name: "Take snapshot" }).click();
+  await page.getByRole("button", { name: "Done" }).click();
+  await page.getByRole("button", { name: "Roll back to clean" }).click();
+  await expect(dialogOf(page)).toContainText("is lost");
+  await page.getByRole("button", { name: "Roll back", exact: true }).click();
+  await page.getByRole("button", { name: "Done" }).click();
+  await page.getByRole("button", { name: "Delete clean" }).click();
+  await page.getByRole("button", { name: "Delete snapshot" }).click();
+  await page.getByRole("button", { name: "Done" }).click();
+  await expect(page.getByText("There is none yet.")).toBeVisible();
+});
+
+test("a pool is created on the chosen workers and extended", async ({ page, enter }) => {
+  await enter("/settings/instances");
+  await page.getByRole("button", { name: "New pool" }).click();
+  await page.getByLabel("Name").fill("thin");
+  await choose(page, "Type", "LVM thin");
+  await page.getByLabel("Volume group and thin pool").fill("pve/data");
+  await page.getByLabel("fra-2").click();
+  await page.getByRole("button", { name: "Create pool" }).click();
+  await page.getByRole("button", { name: "Done" }).click();
+  const thin = page.getByRole("row", { name: /^thin/ });
+  await expect(thin).not.toContainText("lon-1");
+  await thin.getByRole("button", { name: "Add workers" }).click();
+  await page.getByRole("button", { name: "Done" }).click();
+  await expect(thin).toContainText("lon-1");
+});
