@@ -1336,6 +1336,10 @@ export interface NodeList {
   revision: number;
 }
 
+export interface OpenConsoleRequest {
+  type: "serial" | "vnc";
+}
+
 export interface Operation {
   id: string;
   name: string;

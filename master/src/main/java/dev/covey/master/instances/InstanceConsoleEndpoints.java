@@ -29,6 +29,7 @@ import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.wire.request.MessageBytes;
 import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.NodeRequestInput;
+import dev.covey.wire.v1.OpenConsole;
 import dev.covey.wire.v1.ReadLog;
 import dev.covey.wire.v1.Restart;
 import dev.covey.wire.v1.RunCommand;
@@ -41,8 +42,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * REST endpoints for running instances: logs, exec, restart and snapshot. The active master relays
- * the worker's output.
+ * REST endpoints for running instances: logs, exec, consoles, restart and snapshot. The active
+ * master relays the worker's output.
  */
 public final class InstanceConsoleEndpoints {
 
@@ -58,7 +59,7 @@ public final class InstanceConsoleEndpoints {
     private final IdGenerator ids;
     private final Map<String, Running> running = new ConcurrentHashMap<>();
 
-    /** A running exec session. Only the actor who started it may send input. */
+    /** A running exec or console session. Only the actor who started it may send input. */
     private record Running(String actor, NodeRequestBroker.ActiveRequest begun) {}
 
     /** Creates the endpoints. */
@@ -99,11 +100,23 @@ public final class InstanceConsoleEndpoints {
                         AccessLevel.ADMIN,
                         new EndpointDoc(
                                 TAG,
-                                "Sends input to a running command.",
+                                "Sends input to a running command or an open console.",
                                 EndpointDoc.Payload.of(TerminalInputRequest.class),
                                 204,
                                 EndpointDoc.Payload.NONE),
                         this::type),
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
+                        ONE + "/console",
+                        AccessLevel.ADMIN,
+                        new EndpointDoc(
+                                TAG,
+                                "Opens a virtual machine's console, which takes input like a"
+                                        + " command.",
+                                EndpointDoc.Payload.of(OpenConsoleRequest.class),
+                                200,
+                                EndpointDoc.Payload.of(SseWriter.TYPE)),
+                        this::console),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         ONE + ":restart",
@@ -231,8 +244,20 @@ public final class InstanceConsoleEndpoints {
                 executor.execute(
                         call,
                         new RecordInstanceExec(call.variable("instance"), command.getFirst()));
-        NodeRequestBroker.ActiveRequest request =
-                ask(call, NodeRequest.newBuilder().setRunCommand(what));
+        return attach(call, NodeRequest.newBuilder().setRunCommand(what));
+    }
+
+    private ApiResponse console(ApiCall call) {
+        boolean vnc = call.body(OpenConsoleRequest.class).type() == ConsoleType.VNC;
+        var _ = executor.execute(call, new RecordConsoleAccess(call.variable("instance"), vnc));
+        return attach(
+                call,
+                NodeRequest.newBuilder().setOpenConsole(OpenConsole.newBuilder().setVnc(vnc)));
+    }
+
+    /** Starts a request that takes input, and streams its output. */
+    private ApiResponse attach(ApiCall call, NodeRequest.Builder errand) {
+        NodeRequestBroker.ActiveRequest request = ask(call, errand);
         String id = ids.id();
         running.put(id, new Running(call.caller().actor().name(), request));
         return ApiResponse.stream(
@@ -310,6 +335,19 @@ public final class InstanceConsoleEndpoints {
             List<String> command,
             @IntRange(min = 1, max = LARGEST_TERMINAL) Optional<Integer> columns,
             @IntRange(min = 1, max = LARGEST_TERMINAL) Optional<Integer> rows) {}
+
+    /** The consoles of a virtual machine. */
+    enum ConsoleType {
+        SERIAL,
+        VNC
+    }
+
+    /**
+     * The request to open a console.
+     *
+     * @param type The serial port, which a later viewer takes over, or the display as RFB.
+     */
+    record OpenConsoleRequest(ConsoleType type) {}
 
     /**
      * The terminal input in a request.

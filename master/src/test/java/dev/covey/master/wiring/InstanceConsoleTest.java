@@ -99,6 +99,14 @@ final class InstanceConsoleTest {
     }
 
     @Test
+    void aContainerHasNoConsole() {
+        assertThat(root.post(BLOG + "/console", "{\"type\":\"serial\"}").code())
+                .isEqualTo("not_a_machine");
+        assertThat(root.post(BLOG + "/console", "{\"type\":\"qmp\"}").status()).isEqualTo(400);
+        assertThat(fixture.worker.asked).isEmpty();
+    }
+
+    @Test
     void badInputIsRefused() {
         for (String bad :
                 List.of(

@@ -46,7 +46,7 @@ public record ApiCall(
     boolean isRepeatable() {
         return request.header(REQUEST_ID).isPresent()
                 && !String.join("/", request.target().segments())
-                        .matches(".*/instances/[^/]+(:restart|/commands.*)");
+                        .matches(".*/instances/[^/]+(:restart|/console|/commands.*)");
     }
 
     /** Returns the authenticated caller. */

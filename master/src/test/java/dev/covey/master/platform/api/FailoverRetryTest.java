@@ -58,7 +58,13 @@ final class FailoverRetryTest {
     @Test
     void whatRunsInAnInstanceIsNeverRepeated() {
         assertThat(
-                        Stream.of("/commands", "/commands/7", ":restart", "/snapshots", "")
+                        Stream.of(
+                                        "/commands",
+                                        "/commands/7",
+                                        "/console",
+                                        ":restart",
+                                        "/snapshots",
+                                        "")
                                 .filter(FailoverRetryTest::isRepeatable))
                 .containsExactly("/snapshots", "");
     }
