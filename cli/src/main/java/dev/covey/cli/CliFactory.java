@@ -16,6 +16,7 @@ import dev.covey.cli.command.FlavorCommands;
 import dev.covey.cli.command.ImageCommands;
 import dev.covey.cli.command.InboundCommands;
 import dev.covey.cli.command.InstanceCommands;
+import dev.covey.cli.command.InstanceConsoleCommand;
 import dev.covey.cli.command.KeypairCommands;
 import dev.covey.cli.command.LoadBalancerCommands;
 import dev.covey.cli.command.MailCommands;
@@ -94,7 +95,11 @@ public final class CliFactory {
         commands.put("keypair", () -> new CommandLine(new KeypairCommands()));
         commands.put("network", () -> new CommandLine(new NetworkCommands()));
         commands.put("loadbalancer", () -> new CommandLine(new LoadBalancerCommands()));
-        commands.put("instance", () -> new CommandLine(new InstanceCommands(clock)));
+        commands.put(
+                "instance",
+                () ->
+                        new CommandLine(new InstanceCommands(clock))
+                                .addSubcommand(new InstanceConsoleCommand()));
         commands.put("volume", () -> new CommandLine(new VolumeCommands(clock)));
         commands.put("pool", () -> new CommandLine(new PoolCommands(clock)));
         commands.put("operation", () -> new CommandLine(new OperationCommands(clock)));
