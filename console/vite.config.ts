@@ -1,5 +1,6 @@
 import { fileURLToPath } from "node:url";
 import react from "@vitejs/plugin-react";
+import type { Plugin } from "vite";
 import { defineConfig } from "vitest/config";
 import { mockApi } from "./mock/plugin.ts";
 
@@ -11,7 +12,7 @@ const FIRST = new RegExp(
 
 // `--mode mock` serves the in-memory API beside the console; else /v1 goes to a real master.
 export default defineConfig(({ mode }) => ({
-  plugins: [react(), mode === "mock" ? mockApi() : null],
+  plugins: [react(), withoutH264(), mode === "mock" ? mockApi() : null],
   resolve: { alias: { "~": fileURLToPath(new URL("./src", import.meta.url)) } },
   build: {
     target: "es2022",
@@ -20,6 +21,8 @@ export default defineConfig(({ mode }) => ({
     modulePreload: { polyfill: false },
     reportCompressedSize: false,
     manifest: true,
+    // noVNC's licence, like the others, must accompany the bundle.
+    license: { fileName: "licenses.txt" },
     rolldownOptions: {
       output: {
         codeSplitting: {
@@ -63,4 +66,18 @@ export default defineConfig(({ mode }) => ({
 
 function master(): string {
   return process.env["COVEY_SERVER"] ?? "https://127.0.0.1:8443";
+}
+
+/**
+ * Removes noVNC's probe for H.264, which QEMU does not send. With its top-level await in the build,
+ * the bundler stops merging small chunks, and the first page needs many more requests.
+ */
+function withoutH264(): Plugin {
+  return {
+    name: "novnc-without-h264",
+    transform: {
+      filter: { id: /novnc.core.util.browser\.js$/ },
+      handler: (code) => code.replace("await _checkWebCodecsH264DecodeSupport()", "false"),
+    },
+  };
 }

@@ -25,3 +25,18 @@ test("a virtual machine leads to its volume, and both are accessible", async ({ 
   await check(page, "volume");
   expect(await page.evaluate(sideways)).toBe(0);
 });
+
+test("a displaced serial console keeps its text and frees the keyboard", async ({
+  page,
+  enter,
+}) => {
+  await enter("/clusters/self/instances/database?console=serial");
+  const status = page.getByRole("main").getByRole("status");
+  const terminal = page.getByRole("group", { name: "Serial terminal" });
+  await expect(status).toContainText("Another viewer has taken over");
+  await expect(terminal).toContainText("database login:");
+  await terminal.click();
+  await page.keyboard.press("Control+]");
+  await expect(status).toBeFocused();
+  await checkThemes(page, "serial console");
+});

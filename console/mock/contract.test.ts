@@ -82,6 +82,8 @@ describe("the console's paths", () => {
     paths.domains("x"),
     paths.simulateCluster("x"),
     paths.migrateInstance("x"),
+    paths.instanceConsole("x"),
+    paths.instanceInput("x", "y"),
     paths.volumes,
     paths.volumeVerb("x", "attach"),
     paths.volumeVerb("x", "detach"),

@@ -95,6 +95,7 @@ const TABLE: readonly [string, string, Handler][] = [
   ["POST", `${SELF}/instances/*/snapshots`, instances.snapshot],
   ["POST", `${SELF}/instances/*:restart`, instances.restart],
   ["POST", `${SELF}/instances/*:migrate`, instances.migrate],
+  ["POST", `${SELF}/instances/*/console`, instances.openConsole],
   ["POST", `${SELF}/volumes`, volumes.create],
   ["PATCH", `${SELF}/volumes/*`, volumes.change],
   ["DELETE", `${SELF}/volumes/*`, volumes.remove],

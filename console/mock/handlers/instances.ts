@@ -235,6 +235,16 @@ export const log: Handler = ({ world }, id = "") => {
   };
 };
 
+/** The mock has no guest to talk to, so another viewer takes every console over at once. */
+export const openConsole: Handler = ({ world }, id = "") => {
+  const data = btoa(`${need(world, "instances", id).name} login: `);
+  return {
+    status: 200,
+    headers: { "Content-Type": "text/event-stream" },
+    body: `event: output\ndata: ${JSON.stringify({ data })}\n\nevent: end\ndata: {"code":1}\n\n`,
+  };
+};
+
 /** The next free address of a network; none without one. */
 function addressIn(world: World, network: string): string {
   if (network === "") {

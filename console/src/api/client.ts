@@ -57,6 +57,19 @@ export async function ask<T>(path: string, options: CallOptions = {}): Promise<A
   return staleSeconds === undefined ? { data: body as T } : { data: body as T, staleSeconds };
 }
 
+/** A write that answers with an event stream, which the caller reads. */
+export async function openStream(
+  path: string,
+  body: unknown,
+  signal: AbortSignal,
+): Promise<ReadableStream<Uint8Array>> {
+  const response = await send(path, { method: "POST", body, signal }, "text/event-stream");
+  if (!response.ok || response.body === null) {
+    throw problemOf(response.status, await bodyOf(response));
+  }
+  return response.body;
+}
+
 export function staleOf(headers: Headers): number | undefined {
   const text = headers.get("Covey-Stale-Seconds");
   if (text === null) {
@@ -71,9 +84,13 @@ export function newRequestId(): string {
   return Array.from(bytes, (b) => b.toString(16).padStart(2, "0")).join("");
 }
 
-async function send(path: string, options: CallOptions): Promise<Response> {
+async function send(
+  path: string,
+  options: CallOptions,
+  accept = "application/json",
+): Promise<Response> {
   const method = options.method ?? "GET";
-  const headers = new Headers({ Accept: "application/json" });
+  const headers = new Headers({ Accept: accept });
   if (method !== "GET") {
     headers.set("Covey-Csrf", csrf);
     headers.set("Request-Id", options.requestId ?? newRequestId());

@@ -92,6 +92,9 @@ export const paths = {
   instanceLog: (id: string) => `${self}/instances/${part(id)}/log?follow=true`,
   instanceSnapshots: (id: string) => `${self}/instances/${part(id)}/snapshots`,
   restartInstance: (id: string) => `${self}/instances/${part(id)}:restart`,
+  instanceConsole: (id: string) => `${self}/instances/${part(id)}/console`,
+  instanceInput: (id: string, session: string) =>
+    `${self}/instances/${part(id)}/commands/${part(session)}`,
   migrateInstance: (id: string) => `${self}/instances/${part(id)}:migrate`,
   volumes: `${self}/volumes`,
   volume: (id: string) => `${self}/volumes/${part(id)}`,

@@ -11,11 +11,11 @@ import { listen } from "./speech";
 
 /** What an instance says, live, and how to get into it. */
 export default function InstanceLog(props: {
-  item: Pick<Instance, "id" | "name">;
+  item: Pick<Instance, "id" | "name"> & Partial<Instance>;
   failed?: boolean;
   onClose(): void;
 }) {
-  const { id, name } = props.item;
+  const { id, name, guest } = props.item;
   const path = props.failed ? paths.instanceFailureLog(id) : paths.instanceLog(id);
   const [text, setText] = useState("");
   const [end, setEnd] = useState<string>();
@@ -38,8 +38,11 @@ export default function InstanceLog(props: {
           {end === undefined || end === "" ? null : <Notice tone="warn">{end}</Notice>}
           {props.failed ? null : (
             <>
-              <p>To open a shell in it, run:</p>
-              <CopyLine name="Copy command" text={`covey instance exec ${name}`} />
+              <p>To open {guest?.vm ? "its serial console" : "a shell in it"}, run:</p>
+              <CopyLine
+                name="Copy command"
+                text={`covey instance ${guest?.vm ? "console" : "exec"} ${name}`}
+              />
             </>
           )}
         </FieldStack>

@@ -3,6 +3,7 @@ import {
   Camera,
   EllipsisVertical,
   type LucideIcon,
+  Monitor,
   Pencil,
   Play,
   RotateCw,
@@ -10,11 +11,13 @@ import {
   Square,
   Trash2,
 } from "lucide-react";
+import { useNavigate } from "react-router";
 import type { Instance } from "~/api/types/instance";
 import { type DialogKind, useDialog } from "~/app/useDialog";
 import { useWriteReason } from "~/app/useWriteReason";
 import { IconButton } from "~/ui/IconButton";
 import { Menu, MenuItem, MenuLine } from "~/ui/Menu";
+import { INSTANCES_PAGE } from "./guest";
 import { useMigration } from "./useMigration";
 import { useRestart, useRun } from "./useRun";
 
@@ -40,10 +43,12 @@ export function InstanceMenu(props: { instance: Instance }) {
   const { instance } = props;
   const { state } = instance.status;
   const { show } = useDialog();
+  const navigate = useNavigate();
+  const locked = useWriteReason();
   const run = useRun();
   const restart = useRestart();
   const migrating = useMigration(instance) !== undefined;
-  const reason = useWriteReason() ?? (migrating ? "It is being migrated." : undefined);
+  const reason = locked ?? (migrating ? "It is being migrated." : undefined);
   // It exited and its restart policy left it stopped, so setting `running` would change nothing.
   const exited = instance.running && state === "Stopped";
   return (
@@ -75,6 +80,15 @@ export function InstanceMenu(props: { instance: Instance }) {
       <MenuItem icon={<ScrollText size={14} />} onSelect={() => show("instance-log", instance.id)}>
         Log
       </MenuItem>
+      {instance.guest?.vm ? (
+        <MenuItem
+          icon={<Monitor size={14} />}
+          reason={locked}
+          onSelect={() => void navigate(`${INSTANCES_PAGE}/${instance.id}?console=vnc`)}
+        >
+          Console
+        </MenuItem>
+      ) : null}
       <MenuLine />
       {ENTRIES.map((entry) => (
         <MenuItem

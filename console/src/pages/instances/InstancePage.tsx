@@ -12,6 +12,7 @@ import styles from "./Guests.module.css";
 import { RESTART_POLICIES } from "./InstanceFields";
 import { InstanceMenu } from "./InstanceMenu";
 import { InstanceStatus } from "./InstanceStatus";
+import { ConsoleCard } from "./console/ConsoleCard";
 import { INSTANCES_PAGE, VOLUMES_PAGE, addressesOf, portsOf, typeOf } from "./guest";
 
 /** One instance: its state, hardware, network and volumes. */
@@ -30,6 +31,7 @@ export default function InstancePage() {
       actions={<InstanceMenu instance={instance} />}
     >
       {guest?.vm && status.node !== "" ? <Emulation node={status.node} /> : null}
+      {guest?.vm ? <ConsoleCard key={instance.id} instance={instance} /> : null}
       <div className={styles["cards"]}>
         <Overview instance={instance} />
         {guest ? <Hardware guest={guest} flavor={instance.flavorName} /> : null}
