@@ -1,6 +1,7 @@
 package dev.covey.master.watch;
 
 import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.master.migration.state.InstanceMigration;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.master.vpn.limits.UsageMark;
 import dev.covey.model.DomainSpec;
@@ -12,6 +13,7 @@ import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
 import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
+import dev.covey.model.VolumeSpec;
 import dev.covey.model.json.RowCodec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowChange;
@@ -74,6 +76,9 @@ final class AffectedResources {
             if (wanted.contains(Kind.NODE) && change.key().startsWith(UsageMark.PREFIX)) {
                 keys.add(new Key(Kind.NODE, change.id()));
             }
+            if (wanted.contains(Kind.INSTANCE)) {
+                guest(change).ifPresent(id -> keys.add(new Key(Kind.INSTANCE, id)));
+            }
         }
         return keys;
     }
@@ -131,6 +136,17 @@ final class AffectedResources {
         return row.startsWith(UsageCounter.PREFIX)
                 ? UsageCounter.number(row).map(users::get)
                 : Optional.empty();
+    }
+
+    /** An instance shows its migration and the sizes of its volumes. */
+    private static Optional<String> guest(RowChange change) {
+        if (change.key().startsWith(InstanceMigration.PREFIX)) {
+            return Optional.of(change.id());
+        }
+        return change.row()
+                .filter(_ -> change.key().startsWith(Key.specPrefix(Kind.VOLUME)))
+                .map(row -> ((VolumeSpec) spec(Kind.VOLUME, row)).instance())
+                .filter(id -> !id.isEmpty());
     }
 
     private static Optional<Key> route(StoreRow row) {
