@@ -63,7 +63,7 @@ affected_by_path() {
                 echo unit conformance scenarios store acceptance console static/compiler
                 ;;
             console/e2e/real/* | console/e2e/page.ts | console/playwright.browser.ts)
-                echo console ConsoleInBrowserTest
+                echo console ConsoleInBrowserTest GuestInBrowserTest
                 ;;
             tools/etcd/* | tools/etcd.sh) echo store conformance OneMachineTest ;;
             tools/fs/*) echo ConfigFilesTest ;;

@@ -1,3 +1,5 @@
+import { told } from "./told";
+
 /** What the test that started the cluster tells about it, by environment. */
 export const cluster = {
   /** Where a master serves the console. */
@@ -17,11 +19,3 @@ export const cluster = {
     hostKey: told("COVEY_SSH_HOST_KEY"),
   },
 };
-
-function told(name: string): string {
-  const value = process.env[name];
-  if (value === undefined || value === "") {
-    throw new Error(`${name} is not set: see ConsoleInBrowserTest, which starts this test.`);
-  }
-  return value;
-}

@@ -1,10 +1,10 @@
 import { defineConfig } from "@playwright/test";
 import { WIDE, chromium } from "../../playwright.browser";
-import { cluster } from "./cluster";
+import { told } from "./told";
 
 const target = process.env["COVEY_TEST_RESULTS"] ?? "../../target/real";
 
-// The console that a running cluster serves. ConsoleInBrowserTest of dist starts both.
+// The console that a running cluster serves. Each file has a Java test in dist that starts both.
 export default defineConfig({
   testDir: ".",
   outputDir: `${target}/traces`,
@@ -13,7 +13,7 @@ export default defineConfig({
   timeout: 300_000,
   expect: { timeout: 60_000 },
   use: {
-    baseURL: cluster.url,
+    baseURL: told("COVEY_URL"),
     viewport: WIDE,
     reducedMotion: "reduce",
     // The cluster's certificates are its own.

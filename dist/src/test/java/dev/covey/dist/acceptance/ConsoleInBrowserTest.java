@@ -3,16 +3,11 @@ package dev.covey.dist.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.dist.lab.LabHost;
-import dev.covey.dist.lab.NamespaceLab;
 import dev.covey.dist.lab.RunningProcess;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -24,44 +19,20 @@ import org.junit.jupiter.api.Test;
 final class ConsoleInBrowserTest {
 
     private static final Duration SOON = Duration.ofMinutes(3);
-    private static final Duration STORY = Duration.ofMinutes(10);
     private static final String SITE = "10.77.0.20:443";
     // Of its own, so that neither inbound waits while the other's core speaks with its site.
     private static final String OTHER_SITE = "10.77.0.20:444";
     private static final String PASSWORD_FILE = "/var/lib/covey/admin-password";
     private static final String ROOT_PASSWORD = "of-the-second-host";
 
-    private final Path console = Path.of("../console").toAbsolutePath().normalize();
-
     @Test
     void aClusterIsRunInARealBrowser() {
-        String node = TestMachines.program("node", "COVEY_NODE");
-        String chromium =
-                TestMachines.onPath("chromium-headless-shell")
-                        .filter(_ -> System.getenv("CHROMIUM") == null)
-                        .orElseGet(() -> TestMachines.program("chromium", "CHROMIUM"));
-        Path playwright = console.resolve("node_modules/@playwright/test/cli.js");
-        Assumptions.assumeTrue(
-                Files.exists(playwright), "needs the console's packages: ./dev test installs them");
-        try (NamespaceLab lab = NamespaceLab.open()) {
-            TestMachines machines = new TestMachines(lab);
-            Map<String, String> told = cluster(machines);
-            told.put("CHROMIUM", chromium);
-            told.put("COVEY_TEST_RESULTS", "/root/results");
-            LabHost browser = machines.host("browser", 30);
-            RunningProcess story =
-                    browser.start(
-                            "story",
-                            "env %s %s %s test -c %s"
-                                    .formatted(
-                                            environment(told),
-                                            node,
-                                            playwright,
-                                            console.resolve("e2e/real/playwright.config.ts")));
-            int exit = story.await(STORY);
-            System.out.println(story.output());
-            assertThat(exit).as(() -> story.output() + "\n" + machines.outputs()).isZero();
-        }
+        BrowserStory story = new BrowserStory("console.spec.ts");
+        TestMachines.play(
+                machines ->
+                        assertThat(story.run(machines, cluster(machines)))
+                                .as("exit code of Playwright")
+                                .isZero());
     }
 
     /** Starts a cluster on one host and a bare server on another; returns what the story needs. */
@@ -92,11 +63,5 @@ final class ConsoleInBrowserTest {
 
     private static String hostKey(LabHost host) {
         return host.run("ssh-keygen -lf /etc/covey-test/host_key.pub | cut -d' ' -f2").strip();
-    }
-
-    private static String environment(Map<String, String> told) {
-        return told.entrySet().stream()
-                .map(e -> e.getKey() + "='" + e.getValue() + "'")
-                .collect(Collectors.joining(" "));
     }
 }
