@@ -11,6 +11,7 @@ import dev.covey.agent.instance.InstanceMarks;
 import dev.covey.agent.instance.InstanceOperations;
 import dev.covey.agent.instance.InstanceReconciler;
 import dev.covey.agent.instance.InstanceTasks;
+import dev.covey.agent.instance.MachineConsoles;
 import dev.covey.agent.instance.NodeTask;
 import dev.covey.agent.instance.RestartRequests;
 import dev.covey.agent.instance.UnassignedGrace;
@@ -118,6 +119,9 @@ final class GuestComponent implements AutoCloseable {
                                 context.directory().agent().resolve("images"))
                         .all());
         all.putAll(new VolumeTasks(desired, engines.volumes(), replicator).all());
+        all.put(
+                NodeRequest.TaskCase.OPEN_CONSOLE,
+                new MachineConsoles(engines.qemu()::connect, context.tasks()));
         all.put(
                 NodeRequest.TaskCase.MIGRATION,
                 new MigrationSender(
