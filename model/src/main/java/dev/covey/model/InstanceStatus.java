@@ -1,6 +1,6 @@
 package dev.covey.model;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
+
 import java.util.List;
 import java.util.Optional;
 
@@ -17,7 +17,7 @@ public record InstanceStatus(
         String node,
         String why,
         String before,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Applied> applied)
+         Optional<Applied> applied)
         implements ResourceStatus {
 
     /**

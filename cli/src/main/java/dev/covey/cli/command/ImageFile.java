@@ -64,9 +64,7 @@ record ImageFile(Path path) {
         try (InputStream in = Files.newInputStream(path)) {
             start = Arrays.copyOf(in.readNBytes(ISO_MAGIC_AT + 5), ISO_MAGIC_AT + 5);
         } catch (IOException e) {
-            throw unread(e.getClass().getSimpleName() + ": " + e.getMessage());
-        }
-        if (text(start, 0, 4).equals("QFI\u00fb")) {
+            throw unread("it is missing or cannot be read"); } if (text(start, 0, 4).equals("QFI\u00fb")) {
             return "qcow2";
         }
         if (text(start, BLOCK / 2 + 1, 5).equals("ustar")) {

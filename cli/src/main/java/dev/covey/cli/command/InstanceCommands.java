@@ -221,11 +221,7 @@ public final class InstanceCommands {
         }
     }
 
-    /** When {@code covey instance update} restarts an instance. */
-    enum RestartTime {
-        NOW,
-        LATER
-    }
+    
 
     @Command(
             name = "update",
@@ -243,60 +239,22 @@ public final class InstanceCommands {
                             paramLabel = "INSTANCE",
                             description = "The instance's name or id.")
                     String name,
-            @Option(
-                            names = "--image",
-                            paramLabel = "IMAGE",
-                            description =
-                                    "A container's new image, which replaces its own disk; or a"
-                                            + " virtual machine's ISO, '' for none.")
-                    @Nullable String image,
-            @Option(
-                            names = "--unset-env",
-                            paramLabel = "NAME",
-                            description = "Remove an environment variable.")
-                    @Nullable List<String> unset,
-            @Option(
-                            names = "--label",
-                            paramLabel = "KEY=VALUE",
-                            description = "Set a label; an empty value removes it.")
-                    @Nullable Map<String, String> labels,
-            @Option(
-                            names = "--node",
-                            paramLabel = "NODE",
-                            description = "Pin it to its current worker; '' to unpin it.")
-                    @Nullable String node,
-            @Option(
-                            names = "--restart",
-                            paramLabel = "WHEN",
-                            defaultValue = "later",
-                            description =
-                                    "now: restart it if a change needs that. Defaults to later.")
-                    RestartTime restart,
+            @Mixin InstanceUpdateOptions update,
             @Parameters(
                             index = "1..*",
                             paramLabel = "COMMAND",
                             description = "New command of a container.")
                     @Nullable List<String> command) {
         String path = ApiRequests.of(ALL, name);
-        if (image != null
-                && !globalOptions.client().get(path).json().at("/guest/vm").asBoolean(false)) {
+        if (update.image != null && !globalOptions.client().get(path).json().at("/guest/vm").asBoolean(false)) {
             confirm.ask(
                     "Replace the disk of container '%s' at its next start, keeping only its volumes"
                             .formatted(name));
         }
-        ObjectNode body =
-                ApiRequests.body("image", image, "node", node, "command", command)
-                        .setAll(settings.body());
-        (unset == null ? List.<String>of() : unset)
-                .forEach(variable -> body.withObjectProperty("environment").putNull(variable));
-        (labels == null ? Map.<String, String>of() : labels)
-                .forEach(
-                        (key, value) ->
-                                body.withObjectProperty("labels")
-                                        .put(key, value.isEmpty() ? null : value));
+        ObjectNode body = update.addTo(ApiRequests.body("command", command).setAll(settings.body()));
         JsonNode changed = globalOptions.client().patch(path, body).json();
         InstanceWaiter waiter = new InstanceWaiter(globalOptions, waitOptions, clock);
-        if (restart == RestartTime.NOW
+        if (update.restart == InstanceUpdateOptions.RestartTime.NOW
                 && !InstanceWaiter.afterRestart(waiter.await(changed, _ -> true)).isEmpty()) {
             var _ = globalOptions.client().post(path + ":restart", Json.object());
             waiter.print(

@@ -125,7 +125,7 @@ public final class InstancesController implements Controller {
         WorkerSilenceTracker silence = new WorkerSilenceTracker(liveness, context.nanos());
         WorkerInventory workers = new WorkerInventory(resources, silence::isLeaseRevoked);
         SpreadPlacer placer = new SpreadPlacer(resources, workers);
-        CloudInstanceStatus instanceStatus = new CloudInstanceStatus(resources);
+        
         InstanceRescheduler rescheduler =
                 new InstanceRescheduler(
                         resources,
@@ -137,40 +137,14 @@ public final class InstancesController implements Controller {
                         placer);
         TransactionBuilder builder = context.newTransaction();
         VolumeStatusPlanner volumes = new VolumeStatusPlanner(resources, context, builder);
-        MigrationArbiter arbiter = new MigrationArbiter(resources, rescheduler, context.time());
+        var planner = new InstanceStatusPlanner(rescheduler, volumes, builder, context.time());
         Set<String> watched = new HashSet<>();
         boolean migrating = false;
         Set<String> moving = new HashSet<>();
         int changed = 0;
         for (Resource<InstanceSpec, InstanceStatus> instance : all) {
-            Optional<InstanceMigration> migration =
-                    InstanceMigration.active(resources.view(), instance.id());
-            migrating |= migration.isPresent();
-            InstanceStatus status =
-                    switch (instance.spec()) {
-                        case CloudServerSpec _ -> instanceStatus.computeStatus(instance);
-                        case WorkerInstanceSpec spec when migration.isPresent() ->
-                                migrate(
-                                        instance.narrowedTo(spec),
-                                        migration.get(),
-                                        arbiter,
-                                        volumes,
-                                        builder);
-                        case WorkerInstanceSpec spec -> {
-                            InstanceStatus next =
-                                    placed(instance)
-                                            .map(
-                                                    before ->
-                                                            rescheduler.computeStatus(
-                                                                    instance.narrowedTo(spec),
-                                                                    before))
-                                            .orElseGet(() -> place(spec, workers, placer));
-                            if (!next.node().isEmpty()) {
-                                volumes.follow(spec, next.node(), Map.of());
-                            }
-                            yield next;
-                        }
-                    };
+            migrating |= InstanceMigration.active(resources.view(), instance.id()).isPresent();
+            InstanceStatus status = planner.plan(instance);
             if (moves(instance.spec()) && !status.node().isEmpty()) {
                 watched.add(status.node());
             }
@@ -180,14 +154,6 @@ public final class InstancesController implements Controller {
             if (!instance.status().equals(Optional.of(status))) {
                 changed++;
                 builder.status(instance.key(), status);
-                if (placed(instance)
-                        .filter(
-                                before ->
-                                        !before.node().equals(status.node())
-                                                || status.state() == State.MOVING)
-                        .isPresent()) {
-                    InstanceMigration.expectUnchanged(resources.view(), instance.id(), builder);
-                }
                 emitEvents(context, builder, instance, status);
             }
             if (isFull(builder)) {
@@ -212,20 +178,7 @@ public final class InstancesController implements Controller {
         return builder.conditions().size() >= MAX_CONDITIONS;
     }
 
-    private static InstanceStatus migrate(
-            Resource<WorkerInstanceSpec, InstanceStatus> instance,
-            InstanceMigration migration,
-            MigrationArbiter arbiter,
-            VolumeStatusPlanner volumes,
-            TransactionBuilder builder) {
-        MigrationArbiter.Decision decision =
-                arbiter.decide(instance, instance.status().orElseThrow(), migration);
-        if (!decision.migration().equals(migration)) {
-            decision.migration().write(arbiter.resources().view(), instance.id(), builder);
-        }
-        volumes.follow(instance.spec(), decision.status().node(), decision.copies());
-        return decision.status();
-    }
+    
 
     /** Schedules the next pass, since missed heartbeats cause no store change. */
     private ReconcilePlan lookingAgain(
@@ -243,29 +196,6 @@ public final class InstancesController implements Controller {
 
     private static boolean moves(InstanceSpec instance) {
         return instance instanceof WorkerInstanceSpec container && container.kind().moves();
-    }
-
-    private static Optional<InstanceStatus> placed(
-            Resource<InstanceSpec, InstanceStatus> instance) {
-        return instance.status().filter(status -> !status.node().isEmpty());
-    }
-
-    /** Schedules an instance, unless it is still waiting for a join string. */
-    private static InstanceStatus place(
-            WorkerInstanceSpec instance, WorkerInventory workers, SpreadPlacer placer) {
-        return instance.owner().isPresent() && !instance.running()
-                ? new InstanceStatus(State.PENDING, "", "It is waiting for its join string.")
-                : place(instance, workers.need(instance), placer);
-    }
-
-    private static InstanceStatus place(
-            InstanceSpec instance, ResourceRequirements requirements, SpreadPlacer placer) {
-        return placer.place(instance, requirements)
-                .map(candidateNode -> new InstanceStatus(State.PENDING, candidateNode.id(), ""))
-                .orElseGet(
-                        () ->
-                                new InstanceStatus(
-                                        State.PENDING, "", placer.scheduler().why(requirements)));
     }
 
     private static void emitEvents(

@@ -1,5 +1,7 @@
 package dev.covey.master.volumes;
 
+import java.util.stream.Stream;
+
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -26,6 +28,10 @@ public record VolumeEndpoints(CommandExecutor executor, ListHandler lists, IdGen
 
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
+        return Stream.concat(volumeEndpoints().stream(), operationEndpoints().stream()).toList();
+    }
+
+    private List<ApiEndpoint> volumeEndpoints() {
         return List.of(
                 ApiEndpoint.reads(
                         ALL,
@@ -75,7 +81,11 @@ public record VolumeEndpoints(CommandExecutor executor, ListHandler lists, IdGen
                         ONE + ":detach",
                         EndpointDoc.reads(
                                 TAG, "Detaches a volume from its instance.", VolumeView.class),
-                        call -> executor.change(call, new DetachVolume(call.variable("volume")))),
+                        call -> executor.change(call, new DetachVolume(call.variable("volume")))));
+    }
+
+    private List<ApiEndpoint> operationEndpoints() {
+        return List.of(
                 write(
                         RequestMethod.POST,
                         ONE + ":replicate",
