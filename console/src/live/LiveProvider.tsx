@@ -20,6 +20,9 @@ const GROUP: readonly KindName[] = [
   "events",
 ];
 
+/** What a linked cluster of an earlier release knows. */
+const GROUP_BEFORE_GUESTS = GROUP.filter((kind) => kind !== "volumes" && kind !== "pools");
+
 /** Opens the stream that every page of the cluster shares. Users come by one of their own. */
 export function LiveProvider(props: { children: ReactNode; onSignedOut(): void }) {
   const { onSignedOut } = props;
@@ -27,11 +30,15 @@ export function LiveProvider(props: { children: ReactNode; onSignedOut(): void }
   const [state, setState] = useState<StreamState>({ phase: "connecting" });
   const [stale, setStale] = useState<number | undefined>(undefined);
   const [opened, setOpened] = useState(0);
+  const [kinds, setKinds] = useState(GROUP);
   const stream = useRef<Stream | null>(null);
+  if (state.phase === "lost" && state.problem.code === "unknown_kind" && kinds === GROUP) {
+    setKinds(GROUP_BEFORE_GUESTS);
+  }
 
   useEffect(() => {
     observe({ stale: setStale, unauthenticated: onSignedOut });
-    const followed = follow(store, GROUP, ["metrics"], setState, onSignedOut, () =>
+    const followed = follow(store, kinds, ["metrics"], setState, onSignedOut, () =>
       setOpened((times) => times + 1),
     );
     stream.current = followed;
@@ -39,7 +46,7 @@ export function LiveProvider(props: { children: ReactNode; onSignedOut(): void }
       followed.stop();
       observe(null);
     };
-  }, [store, onSignedOut]);
+  }, [store, kinds, onSignedOut]);
 
   const retry = useCallback(() => stream.current?.retry(), []);
   const streamStale = state.phase === "live" ? state.staleSeconds : undefined;

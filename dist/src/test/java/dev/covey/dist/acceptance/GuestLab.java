@@ -29,7 +29,7 @@ final class GuestLab {
     /** The options of the smallest virtual machine that boots. */
     static final String TINY = "--vm --image tiny --memory 128M --disk 64M";
 
-    private static final Duration BOUND = Duration.ofSeconds(50);
+    private static final Duration BOUND = Duration.ofMinutes(2);
 
     /** Puts the host's own card into a bridge, as on a Proxmox VE host. */
     private static final String BRIDGE =

@@ -1,5 +1,7 @@
 package dev.covey.agent.instance.docker;
 
+import java.util.regex.Pattern;
+
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.ContainerConfig;
 import dev.covey.agent.instance.InstanceException;
@@ -85,7 +87,7 @@ record ContainerRoots(DockerConnection access, String repository) {
                         for (String path : anonymous) {
                             append(
                                     docker.copyArchiveFromContainerCmd(name, "/" + path).exec(),
-                                    path.substring(0, path.lastIndexOf('/') + 1),
+                                    path + "/",
                                     anonymous.stream()
                                             .filter(other -> other.startsWith(path + "/"))
                                             .toList(),
@@ -96,26 +98,31 @@ record ContainerRoots(DockerConnection access, String repository) {
                 });
     }
 
-    /** Copies the entries of an archive below {@code prefix}, except those in some directories. */
-    private static void append(
-            InputStream archive, String prefix, List<String> excluded, TarArchiveOutputStream to)
-            throws IOException {
-        try (TarArchiveInputStream from =
-                new TarArchiveInputStream(new BufferedInputStream(archive))) {
-            for (TarArchiveEntry entry = from.getNextEntry();
-                    entry != null;
-                    entry = from.getNextEntry()) {
-                String name = prefix + entry.getName();
+    /**
+     * Copies the entries of an archive, except those in some directories.
+     *
+     * @param directory where its first entry belongs; empty to keep all names
+     */
+    private static void append(InputStream archive, String directory, List<String> excluded, TarArchiveOutputStream to) throws IOException {
+        try (TarArchiveInputStream from = new TarArchiveInputStream(new BufferedInputStream(archive))) {
+            TarArchiveEntry entry = from.getNextEntry();
+            // Docker names the first entry after the directory, and Podman names it "/".
+            String top = directory.isEmpty() || entry == null ? "" : relative(entry.getName(), "");
+            for (; entry != null; entry = from.getNextEntry()) {
+                String name = directory + relative(entry.getName(), top);
                 if (excluded.stream().noneMatch(path -> (name + "/").startsWith(path + "/"))) {
                     entry.setName(name);
-                    entry.setLinkName(
-                            entry.isLink() ? prefix + entry.getLinkName() : entry.getLinkName());
+                    entry.setLinkName(entry.isLink() ? directory + relative(entry.getLinkName(), top) : entry.getLinkName());
                     to.putArchiveEntry(entry);
                     from.transferTo(to);
                     to.closeArchiveEntry();
                 }
             }
         }
+    }
+
+    private static String relative(String name, String top) {
+        return name.replaceFirst("^/*(" + Pattern.quote(top) + ")?", "");
     }
 
     /** Makes an exported file the instance's root image. */
