@@ -44,9 +44,20 @@ public final class DiskFiles {
 
     /** Returns once a file, directory or block device is on disk. */
     public static void sync(Path path) throws IOException {
+        if (isReadOnlyDevice(path)) {
+            return; // a snapshot of LVM or ZFS has nothing to write, and may refuse the request
+        }
         try (FileChannel channel = FileChannel.open(path)) {
             channel.force(true);
         }
+    }
+
+    private static boolean isReadOnlyDevice(Path path) throws IOException {
+        Path real = path.toRealPath();
+        Path flag = Path.of("/sys/class/block", String.valueOf(real.getFileName()), "ro");
+        return real.startsWith("/dev")
+                && Files.exists(flag)
+                && Files.readString(flag).startsWith("1");
     }
 
     /**

@@ -56,6 +56,9 @@ public interface VolumeBackend {
     /** Deletes a snapshot. */
     void deleteSnapshot(String copy, String id) throws IOException;
 
-    /** Deletes a copy with its snapshots, and what an interrupted creation left. */
+    /**
+     * Deletes a copy with its snapshots, and what an interrupted creation left. May throw while one
+     * of them is open.
+     */
     void delete(String copy) throws IOException;
 }

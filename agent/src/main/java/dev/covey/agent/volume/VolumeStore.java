@@ -3,6 +3,7 @@ package dev.covey.agent.volume;
 import dev.covey.agent.instance.ImageFetcher;
 import dev.covey.agent.instance.InstanceException;
 import dev.covey.agent.network.HostPrograms;
+import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.ids.IdGenerator;
@@ -101,7 +102,7 @@ public final class VolumeStore {
         return backends.computeIfAbsent(pool, this::open);
     }
 
-    /** Several nodes may share a machine, so each has its own folder in a local pool. */
+    /** Several nodes may share a machine, so each has its own folder or prefix in a local pool. */
     private VolumeBackend open(PoolItem pool) {
         return switch (pool.getDriver()) {
             case "" -> new DirectoryBackend(directory.resolve("data"), false, node, programs);
@@ -111,12 +112,20 @@ public final class VolumeStore {
                             false,
                             node,
                             programs);
-            default ->
+            case "directory", "btrfs" ->
                     new DirectoryBackend(
                             Path.of(pool.getSource(), "covey-" + node),
                             pool.getDriver().equals("btrfs"),
                             node,
                             programs);
+            case "lvmThin" -> new LvmThinBackend(pool.getSource(), node, programs);
+            case "zfs" -> new ZfsBackend(pool.getSource(), node, programs);
+            default ->
+                    throw new ProblemException(
+                            new Problem.Failed(
+                                    "unknown_driver",
+                                    "This worker does not know the pool driver '%s'. Upgrade it."
+                                            .formatted(pool.getDriver())));
         };
     }
 
@@ -218,8 +227,8 @@ public final class VolumeStore {
     void prepare(VolumeItem volume, ImageFetcher images) {
         String copy = volume.getCopy();
         try (Locks _ = lock(List.of(volume))) {
-            records(copy).rememberPool(volume.getPool());
             VolumeBackend backend = backend(volume);
+            records(copy).rememberPool(volume.getPool());
             if (volume.getPool().getId().isEmpty()) {
                 backend.inspect(true);
             }
