@@ -1,0 +1,48 @@
+package dev.covey.agent.volume;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.agent.network.HostPrograms;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Runs {@link LvmThinConformance} in a guest, because this kernel may lack the device mapper. */
+@Tag("long")
+final class LvmThinConformanceTest {
+
+    @Test
+    @Timeout(2400)
+    void lvmThinPassesTheSuiteOnDebiansKernel() throws IOException {
+        HostPrograms programs = VolumeBackendConformance.PROGRAMS;
+        Assumptions.assumeTrue(
+                programs.output("id", "-u").equals("0")
+                        && Files.exists(Path.of("/usr/lib/qemu/virtiofsd"))
+                        && System.getProperty("os.arch").equals("amd64"),
+                "needs root and QEMU on Debian 12 for amd64");
+
+        String console =
+                programs.output(
+                        "bash",
+                        System.getProperty("covey.root") + "/tools/test/lvm-guest",
+                        System.getProperty("java.home") + "/bin/java",
+                        "@" + System.getProperty("covey.root") + "/tools/test/jvm.options",
+                        "-Xmx400m",
+                        "-XX:-UsePerfData",
+                        "-Djava.io.tmpdir=/run/tmp",
+                        "--class-path=" + System.getProperty("java.class.path"),
+                        "org.junit.platform.console.ConsoleLauncher",
+                        "execute",
+                        "--disable-ansi-colors",
+                        "--details-theme=ascii",
+                        "--select-class=" + LvmThinConformance.class.getName());
+
+        assertThat(console)
+                .containsPattern(" [1-9]\\d* tests successful")
+                .contains(" 0 tests aborted", " 0 tests failed");
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.covey.agent.volume;
+
+import org.jspecify.annotations.NullMarked;
