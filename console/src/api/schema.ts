@@ -586,6 +586,12 @@ export interface DomainList {
   revision: number;
 }
 
+export interface DownloadImageRequest {
+  name: string;
+  url: string;
+  checksum: string;
+}
+
 export interface Elastic {
   provider: "workers" | "openstack";
   cloud: string;

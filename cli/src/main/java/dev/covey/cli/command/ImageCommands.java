@@ -1,8 +1,12 @@
 package dev.covey.cli.command;
 
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
+import dev.covey.model.ImageChecksum;
+import dev.covey.model.ProblemException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -46,19 +50,50 @@ public final class ImageCommands {
     @Command(
             name = "import",
             description = {
-                "Imports an image from a file.",
+                "Imports an image from a file or a URL.",
                 "For containers: a tar file with a root file system, or the output of 'podman save'"
                     + " or 'docker save'. For virtual machines: a qcow2 or raw disk, or an ISO.",
-                "Repeat the command to resume an interrupted upload."
+                "The active master downloads a URL itself. Repeat the command to resume the"
+                        + " interrupted upload of a file."
             })
     void load(
             @Mixin GlobalOptions options,
+            @Mixin OperationFollower follow,
             @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new resource.")
                     String name,
-            @Parameters(index = "1", paramLabel = "FILE", description = "File to import.")
-                    Path path) {
-        ImageFile file = new ImageFile(path);
+            @Parameters(
+                            index = "1",
+                            paramLabel = "FILE|URL",
+                            description = "File to upload, or http(s) URL to download.")
+                    String source,
+            @Option(
+                            names = "--checksum",
+                            paramLabel = "SUM",
+                            description =
+                                    "Expected checksum, as sha256:HEX or sha512:HEX. Required for"
+                                            + " a URL.")
+                    @Nullable String checksum) {
+        if (!source.matches("(?s)[A-Za-z][A-Za-z0-9+.-]*://.*")) {
+            upload(options, name, new ImageFile(Path.of(source)), checksum);
+            return;
+        }
+        if (checksum == null) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "Expected --checksum with a URL. Copy it from the publisher's SHA256SUMS or"
+                            + " SHA512SUMS, as sha256:HEX or sha512:HEX.");
+        }
+        ObjectNode body = ApiRequests.body("name", name, "url", source, "checksum", checksum);
+        JsonNode started = options.client().post(ApiRequests.of(ALL) + ":download", body).json();
+        follow.awaitResult(options, started, clock, "Imported");
+    }
+
+    private static void upload(
+            GlobalOptions options, String name, ImageFile file, @Nullable String checksum) {
         String layout = file.layout();
+        if (checksum != null) {
+            file.verify(parseChecksum(checksum));
+        }
         String digest = file.digest();
         JsonNode image =
                 begun(options, name, digest)
@@ -76,6 +111,14 @@ public final class ImageCommands {
         String place = ApiRequests.of(ALL, CellFormatter.text(image.path("id")));
         file.send(options.client(), place + "/content");
         options.output().done(options.client().get(place).json(), "Image '" + name + "' is ready.");
+    }
+
+    private static ImageChecksum parseChecksum(String text) {
+        try {
+            return ImageChecksum.parse(text);
+        } catch (ProblemException e) {
+            throw new CliException(ExitCode.USAGE, e.problem().message());
+        }
     }
 
     @Command(name = "pull", description = "Pulls an image from a registry for the whole cluster.")

@@ -20,6 +20,7 @@ import dev.covey.master.elastic.ElasticWorkerLeaveJob;
 import dev.covey.master.elastic.RolloutJob;
 import dev.covey.master.fleet.LinkCheckJob;
 import dev.covey.master.fleet.RemoteClient;
+import dev.covey.master.instances.ImageDownloadJob;
 import dev.covey.master.instances.ImagePullJob;
 import dev.covey.master.instances.ImageReceiver;
 import dev.covey.master.instances.NodeRequestBroker;
@@ -235,6 +236,11 @@ final class MasterComponent implements MemberComponent {
                                         new JobCommandRunner(commands()), keys, context.clock()),
                                 new SnapshotJob(receiver),
                                 new ImagePullJob(receiver, provisioning.vault()),
+                                new ImageDownloadJob(
+                                        receiver.steps(),
+                                        receiver.images(),
+                                        provisioning.vault(),
+                                        context.clock()),
                                 new ServerSnapshotJob(
                                         context.clock(),
                                         keys.secrets().unsealer(),

@@ -9,12 +9,14 @@ import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.BlobChunks;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.EndpointHandler;
 import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.operations.OperationView;
+import dev.covey.model.ImageChecksum;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Kind;
@@ -46,7 +48,7 @@ public final class ImageEndpoints {
      * Creates the endpoints.
      *
      * @param blobs image contents on this master
-     * @param passwords holds registry passwords
+     * @param passwords holds registry passwords, and URLs that may contain credentials
      */
     public ImageEndpoints(
             CommandExecutor executor,
@@ -79,17 +81,16 @@ public final class ImageEndpoints {
                                 CreateImageRequest.class,
                                 ImageView.class),
                         this::create),
-                ApiEndpoint.writes(
-                        RequestMethod.POST,
-                        ALL + ":pull",
-                        AccessLevel.ADMIN,
-                        new EndpointDoc(
-                                TAG,
-                                "Pulls an image from a registry, using a worker.",
-                                EndpointDoc.Payload.of(PullImageRequest.class),
-                                202,
-                                EndpointDoc.Payload.of(OperationView.class)),
+                starts(
+                        ":pull",
+                        "Pulls an image from a registry, using a worker.",
+                        PullImageRequest.class,
                         this::pull),
+                starts(
+                        ":download",
+                        "Downloads an image from a URL and verifies its checksum.",
+                        DownloadImageRequest.class,
+                        this::startDownload),
                 ApiEndpoint.reads(
                         ONE,
                         AccessLevel.VIEWER,
@@ -131,6 +132,22 @@ public final class ImageEndpoints {
                         this::download));
     }
 
+    /** Returns an endpoint that starts an operation. */
+    private static ApiEndpoint starts(
+            String action, String summary, Class<?> request, EndpointHandler handler) {
+        return ApiEndpoint.writes(
+                RequestMethod.POST,
+                ALL + action,
+                AccessLevel.ADMIN,
+                new EndpointDoc(
+                        TAG,
+                        summary,
+                        EndpointDoc.Payload.of(request),
+                        202,
+                        EndpointDoc.Payload.of(OperationView.class)),
+                handler);
+    }
+
     private ApiResponse get(ApiCall call) {
         ReadResult result = executor.reading(call);
         return executor.show(result, result.resources().find(Type.IMAGE, call.variable("image")));
@@ -158,6 +175,22 @@ public final class ImageEndpoints {
                     "half_a_login", "Expected both 'user' and 'password' for a registry, or none.");
         }
         password.ifPresent(each -> passwords.remember(start.id(), each));
+        return executor.accept(call, start);
+    }
+
+    private ApiResponse startDownload(ApiCall call) {
+        var body = call.body(DownloadImageRequest.class);
+        ImageUrl url = ImageUrl.parse(body.url());
+        var start =
+                new StartImageDownload(
+                        ids.id(),
+                        body.name(),
+                        url.toString(),
+                        url.hasQuery(),
+                        ImageChecksum.parse(body.checksum()));
+        if (url.hasQuery()) {
+            passwords.remember(start.id(), body.url());
+        }
         return executor.accept(call, start);
     }
 
@@ -209,6 +242,20 @@ public final class ImageEndpoints {
         @Override
         public String toString() {
             return "PullImageRequest[redacted]";
+        }
+    }
+
+    /**
+     * The request to download an image.
+     *
+     * @param url An http or https URL. Its query is kept in memory only, until it is used.
+     * @param checksum The publisher's checksum, as sha256:HEX or sha512:HEX.
+     */
+    record DownloadImageRequest(String name, String url, String checksum) {
+
+        @Override
+        public String toString() {
+            return "DownloadImageRequest[redacted]";
         }
     }
 

@@ -4,6 +4,8 @@ import dev.covey.master.addresses.HostAddresses;
 import dev.covey.master.cluster.PackageSource;
 import dev.covey.master.instances.NodeRequestBroker;
 import dev.covey.master.membership.ServerProvisioner;
+import dev.covey.master.membership.ssh.PendingSshCredentials;
+import dev.covey.master.membership.ssh.SshCredentials;
 import dev.covey.master.platform.api.ActiveMasterForwarder;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.auth.LocalRoot;
@@ -86,6 +88,9 @@ public final class ApiFixture implements AutoCloseable {
 
     /** Passwords that were remembered for operations. */
     public final List<String> passwords = new ArrayList<>();
+
+    /** The same passwords, for jobs to take. */
+    final PendingSshCredentials vault = new PendingSshCredentials(() -> 0);
 
     /** Who has logged in. */
     public final List<String> loggedIn = new ArrayList<>();
@@ -244,6 +249,7 @@ public final class ApiFixture implements AutoCloseable {
             @Override
             public void remember(String operation, String password) {
                 passwords.add(password);
+                vault.keep(operation, new SshCredentials.Password(password));
             }
         };
     }

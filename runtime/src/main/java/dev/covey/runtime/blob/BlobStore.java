@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,9 @@ public final class BlobStore {
 
     private final Path directory;
     private final Map<String, Part> parts = new HashMap<>();
+
+    /** Names that {@link #keepOnly} spares although its caller cannot know them yet. */
+    private final Set<String> spared = new HashSet<>();
 
     /** The running digest and length of a partial file. */
     private record Part(MessageDigest digest, long length) {}
@@ -142,12 +146,43 @@ public final class BlobStore {
         }
     }
 
+    /**
+     * Returns a file for content whose digest is not known yet. The caller must {@link #discard}
+     * it; what a crash leaves, the next {@link #keepOnly} deletes.
+     *
+     * @param name unique, and not a digest
+     */
+    public synchronized Path stage(String name) throws IOException {
+        Files.createDirectories(directory);
+        spared.add(name);
+        return directory.resolve(name);
+    }
+
+    /**
+     * Turns a staged file, which the caller has synced, into the blob with this digest. It stays at
+     * least until {@link #keepOnly} has named it once.
+     */
+    public synchronized void adopt(String name, String digest) throws IOException {
+        Files.move(
+                directory.resolve(name), directory.resolve(digest), StandardCopyOption.ATOMIC_MOVE);
+        spared.add(digest);
+        parts.remove(digest);
+        Files.deleteIfExists(path(digest));
+    }
+
+    /** Deletes a staged file, unless it was adopted. */
+    public synchronized void discard(String name) throws IOException {
+        spared.remove(name);
+        Files.deleteIfExists(directory.resolve(name));
+    }
+
     /** Deletes every blob except the given ones. */
     public synchronized void keepOnly(Set<String> digests) throws IOException {
+        spared.removeAll(digests);
         for (Path file : all()) {
             String name = String.valueOf(file.getFileName());
             String digest = name.endsWith(PART) ? name.substring(0, name.length() - 5) : name;
-            if (!digests.contains(digest)) {
+            if (!digests.contains(digest) && !spared.contains(name)) {
                 parts.remove(digest);
                 Files.deleteIfExists(file);
             }
