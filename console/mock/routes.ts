@@ -77,6 +77,7 @@ const TABLE: readonly [string, string, Handler][] = [
   ["GET", `${SELF}/clouds/*/offer`, clouds.offer],
   ["DELETE", `${SELF}/clouds/*`, clouds.remove],
   ["POST", `${SELF}/images:pull`, instances.pull],
+  ["POST", `${SELF}/images:download`, instances.download],
   ["DELETE", `${SELF}/images/*`, parts.deleteImage],
   ["POST", `${SELF}/flavors`, parts.createFlavor],
   ["DELETE", `${SELF}/flavors/*`, parts.deleteFlavor],

@@ -213,6 +213,38 @@ export const pull: Handler = ({ world, body, actor }) => {
   return { status: 202, body: operation };
 };
 
+export const download: Handler = ({ world, body, actor }) => {
+  const image = checkName(world, "images", body["name"]);
+  const checksum = String(body["checksum"] ?? "");
+  if (!/^(sha256:[\da-f]{64}|sha512:[\da-f]{128})$/i.test(checksum)) {
+    throw invalid("checksum", "sha256: and 64 hexadecimal digits, or sha512: and 128", checksum);
+  }
+  world.create("images", {
+    name: image,
+    digest: "b8".repeat(32),
+    bytes: 346_030_080,
+    layout: "qcow2",
+    whole: true,
+  });
+  const operation = world.create("operations", {
+    name: `image-download-${world.revision}`,
+    type: "image-download",
+    subject: image,
+    actor,
+    attempt: 1,
+    cancelled: false,
+    parameters: { image, url: String(body["url"]), checksum },
+    status: {
+      state: "Succeeded",
+      attempt: 1,
+      stages: [stage("Download it", "Succeeded", ""), stage("Check and store it", "Succeeded", "")],
+      log: ["Received 330 of 330 MiB."],
+      result: `image ${image}`,
+    },
+  });
+  return { status: 202, body: operation };
+};
+
 const FAILURE = {
   id: "failed-1",
   name: "shop-9",

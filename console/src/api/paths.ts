@@ -75,6 +75,7 @@ export const paths = {
   images: `${self}/images`,
   image: (id: string) => `${self}/images/${part(id)}`,
   pullImage: `${self}/images:pull`,
+  downloadImage: `${self}/images:download`,
   flavors: `${self}/flavors`,
   flavor: (id: string) => `${self}/flavors/${part(id)}`,
   flavorRoom: (id: string) => `${self}/flavors/${part(id)}/room`,

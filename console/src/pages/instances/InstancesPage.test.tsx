@@ -38,6 +38,20 @@ test("a keypair and a network are made, and an instance gets both", async ({ pag
   await expect(page.getByText("anna is kept").first()).toBeVisible();
 });
 
+test("an image is downloaded from a URL with its checksum", async ({ page, enter }) => {
+  await enter("/settings/instances");
+  await page.getByRole("button", { name: "Get an image" }).click();
+  await page.getByLabel("Name").fill("trixie");
+  await page.getByLabel("From").fill("https://example.com/trixie.qcow2");
+  await page.getByRole("button", { name: "Get image" }).click();
+  await expect(page.getByLabel("Checksum")).toHaveAccessibleDescription(/64 hexadecimal digits/);
+  await page.getByLabel("Checksum").fill(`sha512:${"0".repeat(128)}`);
+  await page.getByRole("button", { name: "Get image" }).click();
+  await expect(dialogOf(page)).toContainText("Check and store it");
+  await page.getByRole("button", { name: "Close" }).click();
+  await expect(page.getByRole("table", { name: "Images" })).toContainText("trixie");
+});
+
 test("an image and a flavor are got, and an instance is made of them", async ({ page, enter }) => {
   await enter("/settings/instances");
   await page.getByRole("button", { name: "Get an image" }).click();

@@ -28,7 +28,7 @@ export function Images() {
       title="Images"
       text="Masters store images and distribute them to workers."
       add="Get an image"
-      empty="There is none yet. Get one from a registry, or bring a file: covey image import."
+      empty="There is none yet. Get one from a registry or a URL, or bring a file: covey image import."
       list={useStreamed("images")}
       one={paths.image}
       columns={COLUMNS}
@@ -54,21 +54,34 @@ function RemoveImage(props: { item: Image; onClose(): void }) {
   );
 }
 
-function wish(fields: { name: string; reference: string; user: string; password: string }) {
+const EMPTY = { name: "", reference: "", user: "", password: "", checksum: "" };
+
+const isUrl = (reference: string) => /^\s*https?:\/\//i.test(reference);
+
+function wish(fields: typeof EMPTY) {
+  if (isUrl(fields.reference)) {
+    const checksum = fields.checksum.trim();
+    return { name: fields.name.trim(), url: fields.reference.trim(), checksum };
+  }
   const image = { name: fields.name.trim(), reference: fields.reference.trim() };
   const user = fields.user.trim();
   return user === "" ? image : { ...image, user, password: fields.password };
 }
 
-/** Has a worker get an image; the operation is shown as it goes on. */
+/** Has the cluster get an image; the operation is shown as it goes on. */
 function PullImage(props: Ends) {
   const { onDone } = props;
   const { store } = useLive();
   const { show } = useDialog();
-  const [fields, set] = useFields({ name: "", reference: "", user: "", password: "" });
+  const [fields, set] = useFields(EMPTY);
+  const download = isUrl(fields.reference);
   const send = useCallback(
     (body: object, requestId: string) =>
-      call<Operation>(paths.pullImage, { method: "POST", body, requestId }),
+      call<Operation>("url" in body ? paths.downloadImage : paths.pullImage, {
+        method: "POST",
+        body,
+        requestId,
+      }),
     [],
   );
   const done = useCallback(
@@ -83,10 +96,10 @@ function PullImage(props: Ends) {
   return (
     <FormDialog
       title="Get an image"
-      description="One worker pulls the image for the whole cluster."
+      description="The cluster gets the image once, for all its workers."
       submit="Get image"
       action={action}
-      fields={["name", "reference"]}
+      fields={["name", "reference", "url", "checksum"]}
       onSubmit={() => void action.run(wish(fields))}
       onClose={props.onClose}
     >
@@ -100,20 +113,33 @@ function PullImage(props: Ends) {
       <TextField
         label="From"
         placeholder="docker.io/library/nginx:stable"
+        hint="An image in a registry, or the URL of a disk, an ISO or a tar file."
         autoCapitalize="none"
         value={fields.reference}
         onChange={set("reference")}
-        error={fieldError(action.problem, "reference")}
+        error={fieldError(action.problem, download ? "url" : "reference")}
       />
-      <TextField
-        label="User"
-        optional
-        hint="Only for private registries."
-        autoCapitalize="none"
-        value={fields.user}
-        onChange={set("user")}
-      />
-      {fields.user.trim() === "" ? null : (
+      {download ? (
+        <TextField
+          label="Checksum"
+          placeholder="sha512:…"
+          hint="From the publisher, as sha256:HEX or sha512:HEX."
+          autoCapitalize="none"
+          value={fields.checksum}
+          onChange={set("checksum")}
+          error={fieldError(action.problem, "checksum")}
+        />
+      ) : (
+        <TextField
+          label="User"
+          optional
+          hint="Only for private registries."
+          autoCapitalize="none"
+          value={fields.user}
+          onChange={set("user")}
+        />
+      )}
+      {download || fields.user.trim() === "" ? null : (
         <TextField
           label="Password or token"
           type="password"
