@@ -137,6 +137,20 @@ record QemuInstallation(
         return Optional.empty();
     }
 
+    /**
+     * Under emulation, QEMU before 9.0 misses writes during a migration if the memory's size is a
+     * multiple of 256 KiB, and the guest crashes on the target (fixed by "physmem: Fix migration
+     * dirty bitmap coherency with TCG memory access"). Any other size takes a correct path.
+     */
+    private static String memory(VirtualHardware.BootSettings boot) {
+        long extraKibibytes = boot.accelerator().equals("tcg") ? 64 : 0;
+        return "-m %dK,slots=%d,maxmem=%dK"
+                .formatted(
+                        (boot.memoryBytes() >> 20 << 10) + extraKibibytes,
+                        VirtualHardware.MEMORY_SLOTS,
+                        (boot.maxMemoryBytes() >> 20 << 10) + extraKibibytes);
+    }
+
     /** Returns QEMU's arguments for a paused machine without disks and network cards. */
     static List<String> arguments(
             String instance, VirtualHardware.BootSettings boot, boolean incoming) {
@@ -153,12 +167,7 @@ record QemuInstallation(
         add.accept(
                 "-smp %d,sockets=%2$d,cores=1,threads=1,maxcpus=%2$d"
                         .formatted(boot.cpus(), boot.maxCpus()));
-        add.accept(
-                "-m %dM,slots=%d,maxmem=%dM"
-                        .formatted(
-                                boot.memoryBytes() >> 20,
-                                VirtualHardware.MEMORY_SLOTS,
-                                boot.maxMemoryBytes() >> 20));
+        add.accept(memory(boot));
         add.accept("-rtc base=utc,driftfix=slew -device VGA,addr=2 -vnc unix:vnc.sock");
         add.accept("-device virtio-scsi-pci,id=scsi,addr=3 -device virtio-serial-pci,addr=4");
         add.accept(
