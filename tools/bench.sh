@@ -27,6 +27,10 @@ dev_bench() {
         say "installing what figures are compared with: ${missing[*]}"
         apt_install "${missing[@]}" || say "Expected apt-get to install them, but it failed."
     fi
+    # Without a name, all benchmarks run.
+    if [[ " $* " == *" migration "* || ${1:--} == -* ]]; then
+        install_test_packages && classes=Migration export_guest_images
+    fi
     ensure_built
     peer=$(cache_dir)/plain-etcd-$("$app/bin/covey-etcd" version)
     [ -x "$peer/benchmark" ] || build_plain_etcd "$peer"

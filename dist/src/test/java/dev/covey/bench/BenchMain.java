@@ -17,7 +17,8 @@ public final class BenchMain {
                     "scheduler",
                     "elastic",
                     "rollout",
-                    "files");
+                    "files",
+                    "migration");
 
     /** A part of another by itself. */
     private static final String INSTANCE = "failover/instance";
@@ -70,6 +71,7 @@ public final class BenchMain {
             case "scheduler" -> new SchedulerBench(report).run();
 
             case "files" -> new ConfigFilesBench(report).run();
+            case "migration" -> new MigrationBench(report).run();
             case "start" -> new StartBench(report).run();
             case "subscriptions" -> new SubscriptionBench(report).run();
             default -> throw new IllegalArgumentException(name);

@@ -1,6 +1,5 @@
 package dev.covey.model;
 
-
 import java.util.List;
 import java.util.Optional;
 
@@ -13,11 +12,7 @@ import java.util.Optional;
  * @param applied absent until its worker reports on it
  */
 public record InstanceStatus(
-        State state,
-        String node,
-        String why,
-        String before,
-         Optional<Applied> applied)
+        State state, String node, String why, String before, Optional<Applied> applied)
         implements ResourceStatus {
 
     /**

@@ -13,6 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class BootSequence {
 
+    /** How long an instance waits for one that neither starts nor fails, as without a master. */
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+
     /** When each instance stops holding up those with a higher order, on the monotonic clock. */
     private final Map<String, Long> releasedAt = new ConcurrentHashMap<>();
 
@@ -33,9 +36,13 @@ public final class BootSequence {
         releasedAt.remove(instance);
     }
 
-    /** Returns an instance that must start before this one, or whose delay is not over. */
+    /**
+     * Returns an instance that must start before this one, or whose delay is not over.
+     *
+     * @param since when this one began to wait
+     */
     Optional<InstanceItem> predecessor(
-            InstanceItem instance, Collection<InstanceItem> all, long now) {
+            InstanceItem instance, Collection<InstanceItem> all, long since, long now) {
         return all.stream()
                 .filter(
                         other ->
@@ -44,9 +51,10 @@ public final class BootSequence {
                                         && other.getBootOrder() < instance.getBootOrder())
                 .filter(
                         other ->
-                                Optional.ofNullable(releasedAt.get(other.getId()))
-                                        .filter(at -> now - at >= 0)
-                                        .isEmpty())
+                                now
+                                                - releasedAt.getOrDefault(
+                                                        other.getId(), since + PATIENCE.toNanos())
+                                        < 0)
                 .findFirst();
     }
 }

@@ -74,6 +74,11 @@ public interface InstanceEngine {
     /** Returns why an instance cannot start yet, such as a volume that is being created. */
     Optional<String> whyNotReady(InstanceItem instance) throws InstanceException;
 
+    /** Returns whether an instance that does not exist has files here, after a failed rebuild. */
+    default boolean hasFiles(String instance) throws InstanceException {
+        return false;
+    }
+
     /** Creates an instance without starting it. */
     void create(InstanceItem instance) throws InstanceException;
 

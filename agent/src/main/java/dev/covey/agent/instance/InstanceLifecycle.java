@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +41,9 @@ final class InstanceLifecycle {
 
     private boolean awaitsImage;
     private boolean awaitsPredecessor;
+
+    /** Since when only the boot order has kept it from starting. */
+    private Optional<Long> readySince = Optional.empty();
 
     /** The last failure and the time of the next attempt. A new generation is tried at once. */
     private record RetryState(String why, Duration pause, long retryAt, long generation) {}
@@ -149,10 +153,13 @@ final class InstanceLifecycle {
         if (!one.getTrouble().isEmpty()) {
             throw new InstanceException(one.getTrouble());
         }
-        if (one.getMigration().getPhase() == MigrationItem.Phase.SWITCHED
-                && !marks.has(one, InstanceMarks.Mark.TAKEN_OVER)
-                && !marks.has(one, InstanceMarks.Mark.EXITED)) {
+        if (isArriving(one) || (isSwitched(one) && marks.has(one, InstanceMarks.Mark.REFUSED))) {
             return takeOver(one, container, now);
+        }
+        if (one.getMigration().getAbandoned() && marks.has(one, InstanceMarks.Mark.SENT)) {
+            engine.stop(one.getId(), 1);
+            marks.clear(one.getId());
+            container = current(one);
         }
         if (marks.wasOnlyReceived(one.getId())) {
             // It has come by a failover. What an aborted migration left is not its current state.
@@ -181,6 +188,20 @@ final class InstanceLifecycle {
         return running
                 ? keepRunning(one, container, now)
                 : bringUp(one, container, neighbours, now);
+    }
+
+    private static boolean isSwitched(InstanceItem one) {
+        return one.getMigration().getPhase() == MigrationItem.Phase.SWITCHED;
+    }
+
+    /** Returns whether this worker is a migration's target and has neither started nor refused. */
+    private boolean isArriving(InstanceItem one) {
+        return isSwitched(one)
+                && Stream.of(
+                                InstanceMarks.Mark.TAKEN_OVER,
+                                InstanceMarks.Mark.EXITED,
+                                InstanceMarks.Mark.REFUSED)
+                        .noneMatch(mark -> marks.has(one, mark));
     }
 
     private ItemStatus keepRunning(
@@ -217,7 +238,7 @@ final class InstanceLifecycle {
         if (container.isPresent() && !one.getRunning()) {
             return report(one, "stopped", "");
         }
-        neverStarted |= container.isEmpty();
+        neverStarted |= container.isEmpty() && !engine.hasFiles(one.getId());
         awaitsImage = !loadImage(one);
         Optional<String> unready =
                 awaitsImage ? Optional.of("Downloading the image.") : engine.whyNotReady(one);
@@ -249,7 +270,9 @@ final class InstanceLifecycle {
         if (!mayRun(one, container)) {
             return waitingForLease(one);
         }
-        Optional<InstanceItem> predecessor = ports.boot().predecessor(one, neighbours, now);
+        readySince = readySince.or(() -> Optional.of(now));
+        Optional<InstanceItem> predecessor =
+                ports.boot().predecessor(one, neighbours, readySince.get(), now);
         if (predecessor.isPresent()) {
             awaitsPredecessor = true;
             return report(
@@ -261,6 +284,7 @@ final class InstanceLifecycle {
         engine.start(one);
         started = true;
         neverStarted = false;
+        readySince = Optional.empty();
         ports.boot().started(one, now);
         if (marks.hasExited(one.getId())) {
             marks.clear(one.getId());
@@ -417,19 +441,22 @@ final class InstanceLifecycle {
 
     private ItemStatus report(InstanceItem one, String state, String why) {
         lastState = state;
-        return status(one, state, why).toBuilder()
-                .addAllAfterRestart(details.afterRestart())
+        ItemStatus.Builder status = status(one, state, why).toBuilder();
+        // The masters end a migration on this, so a target says it only once it has decided.
+        if (one.hasMigration() && !isArriving(one)) {
+            status.setMigration(one.getMigration());
+        }
+        return status.addAllAfterRestart(details.afterRestart())
                 .addAllAddresses(details.addresses())
                 .build();
     }
 
     static ItemStatus status(InstanceItem one, String state, String why) {
-        ItemStatus.Builder status =
-                ItemStatus.newBuilder()
-                        .setKey(InstanceReconciler.PREFIX + one.getId())
-                        .setGeneration(one.getGeneration())
-                        .setState(state)
-                        .setWhy(why);
-        return (one.hasMigration() ? status.setMigration(one.getMigration()) : status).build();
+        return ItemStatus.newBuilder()
+                .setKey(InstanceReconciler.PREFIX + one.getId())
+                .setGeneration(one.getGeneration())
+                .setState(state)
+                .setWhy(why)
+                .build();
     }
 }

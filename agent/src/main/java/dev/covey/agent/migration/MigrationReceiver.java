@@ -1,7 +1,5 @@
 package dev.covey.agent.migration;
 
-import dev.covey.agent.volume.DiskFiles;
-
 import dev.covey.agent.desired.DesiredState;
 import dev.covey.agent.instance.InstanceException;
 import dev.covey.agent.instance.InstanceMarks;
@@ -9,6 +7,7 @@ import dev.covey.agent.instance.InstanceReconciler;
 import dev.covey.agent.transfer.TransferChannel;
 import dev.covey.agent.transfer.TransferServer;
 import dev.covey.agent.volume.BlockSync;
+import dev.covey.agent.volume.DiskFiles;
 import dev.covey.agent.volume.VolumeStore;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;
@@ -20,7 +19,6 @@ import dev.covey.wire.v1.TransferRequest;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -202,9 +200,11 @@ public final class MigrationReceiver implements TransferServer.Handler {
                 BlockSync.acceptSize(channel, volume.getSize(), volume.getSize()),
                 channel);
         if (!request.getSnapshot().isEmpty()) {
-            // A waiting QEMU has the disk open, but writes nothing before the last snapshot is here.
+            // A waiting QEMU has the disk open, but writes nothing before the last snapshot is
+            // here.
             volumes.snapshotQuiet(volume, request.getSnapshot());
-            DiskFiles.sync(volumes.backend(volume).snapshotPath(volume.getCopy(), request.getSnapshot()));
+            DiskFiles.sync(
+                    volumes.backend(volume).snapshotPath(volume.getCopy(), request.getSnapshot()));
         }
         channel.reply("");
     }

@@ -87,7 +87,9 @@ public final class VolumeMounts implements VolumeUser {
         String disk = store.path(volume).toString();
         if (isBlank(store.path(volume))) {
             // The root directory is open to all, because many images do not run as root.
-            Path prototype = Files.writeString(Path.of(directory + ".prototype"), "boot\n0 0\nd--777 0 0\n$\n");
+            Path prototype =
+                    Files.writeString(
+                            Path.of(directory + ".prototype"), "boot\n0 0\nd--777 0 0\n$\n");
             try {
                 programs.output("mkfs.xfs", "-q", "-K", "-p", prototype.toString(), disk);
             } finally {

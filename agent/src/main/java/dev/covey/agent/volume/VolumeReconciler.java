@@ -126,6 +126,9 @@ public final class VolumeReconciler implements StepLoop.Step {
 
     private void reconcile(VolumeItem volume, long now) {
         String copy = volume.getCopy();
+        if (volume.getPrimaryNode().isEmpty()) {
+            store.records(copy).promote();
+        }
         boolean done =
                 volume.getDelete()
                         ? deleted.contains(copy)
@@ -252,7 +255,9 @@ public final class VolumeReconciler implements StepLoop.Step {
     private boolean mayBeOpen(VolumeItem volume) {
         try {
             return VolumeStore.isShared(volume)
-                    && (!volume.getInstance().isEmpty() || store.isOpen(volume));
+                    && (!volume.getInstance().isEmpty()
+                            || store.records(volume.getCopy()).isRollingBack()
+                            || store.isOpen(volume));
         } catch (IOException e) {
             return true;
         }

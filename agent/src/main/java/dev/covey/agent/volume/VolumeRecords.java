@@ -46,6 +46,21 @@ record VolumeRecords(Path directory) {
         SecretFile.write(directory.resolve("replicated"), String.valueOf(millis));
     }
 
+    /** Records that a replica has become the volume. It then never takes an update again. */
+    void promote() {
+        if (Files.exists(directory.resolve("replicated")) && !isPromoted()) {
+            SecretFile.write(directory.resolve("promoted"), "");
+        }
+    }
+
+    boolean isPromoted() {
+        return Files.exists(directory.resolve("promoted"));
+    }
+
+    boolean isRollingBack() {
+        return Files.exists(directory.resolve("rollback"));
+    }
+
     /** Commits to a rollback, which {@link #finishPending} carries out. */
     void beginRollback(String snapshot) {
         SecretFile.write(directory.resolve("rollback"), snapshot);
@@ -92,7 +107,8 @@ record VolumeRecords(Path directory) {
     }
 
     void delete() throws IOException {
-        for (String name : List.of("journal.new", "journal", "rollback", "replicated", "pool")) {
+        for (String name :
+                List.of("journal.new", "journal", "rollback", "replicated", "promoted", "pool")) {
             Files.deleteIfExists(directory.resolve(name));
         }
         Files.deleteIfExists(directory);

@@ -212,6 +212,11 @@ public final class VolumeReplicator {
                                         new IOException(
                                                 "The other worker expects no replica of this volume"
                                                         + " from here."));
+        if (store.records(replica.getCopy()).isPromoted()) {
+            throw new IOException(
+                    "The replica has newer data, from a failover that this restored cluster does not know. It is in %s."
+                            .formatted(store.path(replica)));
+        }
         if (!store.isReady(replica)) {
             throw new IOException("The replica is not ready. " + store.failure(replica).orElse(""));
         }

@@ -17,6 +17,7 @@ import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
+import dev.covey.wire.v1.MigrationItem;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -143,11 +144,13 @@ final class InstanceReconcilerTest {
     private final SingletonLeases leases = new SingletonLeases(() -> now, leash);
     private final DiskQuotaEnforcer disks = new DiskQuotaEnforcer(desired, engine);
     private boolean inTouch = true;
+    private InstanceMarks marks;
     private InstanceReconciler reconciler;
 
     @BeforeEach
     void begin(@TempDir Path directory) {
         assertThat(desired.acceptEpoch(new Epoch(1, 1))).isTrue();
+        marks = new InstanceMarks(MasterAddressBook.TextStorage.file(directory.resolve("marks")));
         reconciler =
                 new InstanceReconciler(
                         desired,
@@ -161,9 +164,7 @@ final class InstanceReconcilerTest {
                                 new InstanceLoadSampler(
                                         new ControlGroups(directory), Clock.system()),
                                 disks,
-                                new InstanceMarks(
-                                        MasterAddressBook.TextStorage.file(
-                                                directory.resolve("marks"))),
+                                marks,
                                 new BootSequence(),
                                 Runnable::run),
                         report,
@@ -355,6 +356,78 @@ final class InstanceReconcilerTest {
         engine.stop("a", 0);
         assertThat(step(Duration.ofMinutes(1))).isEqualTo("failed");
         assertThat(step(Duration.ofMinutes(1))).as("it has data now").isEqualTo("failed");
+    }
+
+    private static Item migrating(long number, MigrationItem.Phase phase) {
+        Item.Builder item = item(true).toBuilder();
+        item.getInstanceBuilder()
+                .setMigration(MigrationItem.newBuilder().setNumber(number).setPhase(phase));
+        return item.build();
+    }
+
+    @Test
+    void aSourceThatHasHandedOverStartsNothingUntilItHearsOfTheAbort() throws InstanceException {
+        engine.delivered = true;
+        engine.containers.put("a", new InstanceEngine.Container("c", false, 0));
+        marks.set(migrating(2, MigrationItem.Phase.COPYING).getInstance(), InstanceMarks.Mark.SENT);
+        // The first is what an agent may find on its disk after a crash.
+        for (Item undecided :
+                List.of(
+                        migrating(1, MigrationItem.Phase.ENDED),
+                        migrating(2, MigrationItem.Phase.COPYING))) {
+            want(undecided);
+            step();
+            assertThat(engine.runs()).isFalse();
+        }
+        want(migrating(2, MigrationItem.Phase.ENDED));
+        assertThat(step()).isEqualTo("active");
+        assertThat(engine.runs()).isTrue();
+    }
+
+    @Test
+    void aTargetThatHasRefusedNeverStartsTheInstance() throws InstanceException {
+        Item switched = migrating(1, MigrationItem.Phase.SWITCHED);
+        engine.delivered = true;
+        engine.portTaken = true;
+        engine.create(switched.getInstance());
+        marks.set(switched.getInstance(), InstanceMarks.Mark.RECEIVED);
+        want(switched);
+        assertThat(step()).isEqualTo("refused");
+        engine.portTaken = false;
+        assertThat(step(Duration.ofMinutes(5))).isEqualTo("refused");
+        assertThat(engine.runs()).isFalse();
+    }
+
+    @Test
+    void aTargetThatHasNotDecidedDoesNotEndTheMigration() throws InstanceException {
+        Item switched = migrating(1, MigrationItem.Phase.SWITCHED);
+        engine.create(switched.getInstance());
+        marks.set(switched.getInstance(), InstanceMarks.Mark.RECEIVED);
+        want(switched);
+        engine.trouble = "Podman is ill.";
+        assertThat(step()).isEqualTo("failed");
+        assertThat(report.current().getItems(0).hasMigration()).isFalse();
+        engine.trouble = "";
+        assertThat(step()).isEqualTo("active");
+        assertThat(report.current().getItems(0).getMigration().getNumber()).isOne();
+    }
+
+    @Test
+    void onFailureRestartsOnlyAfterAFailure() throws InstanceException {
+        Item.Builder item = item(true).toBuilder();
+        item.getInstanceBuilder().setRestartPolicy("onFailure");
+        engine.delivered = true;
+        want(item.build());
+        step();
+        engine.containers.put("a", new InstanceEngine.Container("c", false, 7));
+        assertThat(step()).isEqualTo("failed");
+        assertThat(step()).isEqualTo("active");
+        engine.containers.put("a", new InstanceEngine.Container("c", false, 0));
+        assertThat(step()).isEqualTo("stopped");
+        assertThat(step(Duration.ofHours(1))).isEqualTo("stopped");
+        restarts.onRequested(this::step);
+        restarts.restart("a");
+        assertThat(engine.runs()).isTrue();
     }
 
     @Test

@@ -6,7 +6,6 @@ import dev.covey.cli.output.TextTable;
 import dev.covey.model.json.Json;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -221,8 +220,6 @@ public final class InstanceCommands {
         }
     }
 
-    
-
     @Command(
             name = "update",
             description = {
@@ -246,12 +243,14 @@ public final class InstanceCommands {
                             description = "New command of a container.")
                     @Nullable List<String> command) {
         String path = ApiRequests.of(ALL, name);
-        if (update.image != null && !globalOptions.client().get(path).json().at("/guest/vm").asBoolean(false)) {
+        if (update.image != null
+                && !globalOptions.client().get(path).json().at("/guest/vm").asBoolean(false)) {
             confirm.ask(
                     "Replace the disk of container '%s' at its next start, keeping only its volumes"
                             .formatted(name));
         }
-        ObjectNode body = update.addTo(ApiRequests.body("command", command).setAll(settings.body()));
+        ObjectNode body =
+                update.addTo(ApiRequests.body("command", command).setAll(settings.body()));
         JsonNode changed = globalOptions.client().patch(path, body).json();
         InstanceWaiter waiter = new InstanceWaiter(globalOptions, waitOptions, clock);
         if (update.restart == InstanceUpdateOptions.RestartTime.NOW

@@ -1,8 +1,8 @@
 package dev.covey.dist.acceptance;
 
 import java.io.IOException;
-import java.util.concurrent.locks.LockSupport;
 import java.net.Socket;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Asks a guest's echo service 50 times a second over one TCP connection, and prints each wait that
@@ -29,7 +29,7 @@ public final class EchoClient {
                     throw new IOException("wrong answer to question " + question);
                 }
                 long millis = (System.nanoTime() - start) / 1_000_000;
-                if (millis > longest || question % 50 == 0) {
+                if (millis > longest || question % 10 == 0) {
                     longest = Math.max(longest, millis);
                     System.out.println("answers " + question + " longest " + longest);
                 }

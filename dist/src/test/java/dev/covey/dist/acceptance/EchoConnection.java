@@ -1,10 +1,11 @@
 package dev.covey.dist.acceptance;
 
-import java.time.Duration;
-import dev.covey.dist.lab.LabHost;
-import dev.covey.dist.lab.RunningProcess;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.RunningProcess;
+import java.time.Duration;
 
 /** A running {@link EchoClient}. */
 record EchoConnection(RunningProcess client) implements AutoCloseable {
@@ -14,8 +15,10 @@ record EchoConnection(RunningProcess client) implements AutoCloseable {
      *
      * @param wrapper a command prefix, such as one that enters a container's network
      */
-    static EchoConnection open(TestMachines machines, LabHost host, String wrapper, String address) {
-        EchoConnection connection = new EchoConnection(machines.startClass(host, wrapper, EchoClient.class, address));
+    static EchoConnection open(
+            TestMachines machines, LabHost host, String wrapper, String address) {
+        EchoConnection connection =
+                new EchoConnection(machines.startClass(host, wrapper, EchoClient.class, address));
         connection.awaitAnswers();
         return connection;
     }
@@ -23,7 +26,10 @@ record EchoConnection(RunningProcess client) implements AutoCloseable {
     /** Waits for further answers; fails if the connection has broken. */
     void awaitAnswers() {
         long before = last(1);
-        await("the guest answers").atMost(Duration.ofMinutes(2)).failFast(() -> assertThat(client.alive()).as(client::output).isTrue()).until(() -> last(1) > before);
+        await("the guest answers")
+                .atMost(Duration.ofMinutes(2))
+                .failFast(() -> assertThat(client.alive()).as(client::output).isTrue())
+                .until(() -> last(1) > before);
     }
 
     long answers() {
@@ -35,7 +41,12 @@ record EchoConnection(RunningProcess client) implements AutoCloseable {
     }
 
     private long last(int word) {
-        return client.output().lines().filter(line -> line.matches("answers [0-9]+ longest [0-9]+")).reduce((_, later) -> later).map(line -> Long.parseLong(line.split(" ")[word])).orElse(0L);
+        return client.output()
+                .lines()
+                .filter(line -> line.matches("answers [0-9]+ longest [0-9]+"))
+                .reduce((_, later) -> later)
+                .map(line -> Long.parseLong(line.split(" ")[word]))
+                .orElse(0L);
     }
 
     @Override

@@ -56,7 +56,9 @@ final class GuestLab {
         master = host("master");
         TestMachines.ready(
                 master,
-                machines.startOptimized(master, "create",
+                machines.start(
+                        master,
+                        "create",
                         "create lab --node-name master" + (worker ? "" : " --no-worker")));
         PodmanSetup.image(master, "/root/web.tar");
         covey("image import web /root/web.tar");
@@ -93,7 +95,9 @@ final class GuestLab {
         String string = machines.value(master, "join-info --role worker --uses " + names.length);
         hosts.forEach(
                 host ->
-                        machines.startOptimized(host, "join",
+                        machines.startOptimized(
+                                host,
+                                "join",
                                 "join --node-name %s %s".formatted(host.name(), string)));
         hosts.forEach(this::awaitCapacity);
         return hosts;

@@ -1,20 +1,23 @@
 package dev.covey.dist.acceptance;
 
-import java.time.Duration;
-import dev.covey.model.json.Json;
-import tools.jackson.databind.JsonNode;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import dev.covey.dist.lab.LabHost;
+import dev.covey.model.json.Json;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import tools.jackson.databind.JsonNode;
 
 /** A migration is killed at each of its stages, on either side. The guest goes on, once. */
 @Tag("acceptance")
 final class MigrationFaultsTest {
 
-    private static final String IDENTITY = "cat /proc/sys/kernel/random/boot_id; dd if=/dev/sda bs=1M iflag=direct 2>/dev/null | md5sum";
+    private static final String IDENTITY =
+            "cat /proc/sys/kernel/random/boot_id; dd if=/dev/sda bs=1M iflag=direct 2>/dev/null |"
+                    + " md5sum";
 
     /** The stages, each with a rate at which a migration stays in it. */
     private enum MigrationStage {
@@ -30,25 +33,32 @@ final class MigrationFaultsTest {
         }
     }
 
-    private enum MigrationFault { SOURCE_AGENT, TARGET_AGENT, TARGET_QEMU, CANCEL, MASTER }
+    private enum MigrationFault {
+        SOURCE_AGENT,
+        TARGET_AGENT,
+        TARGET_QEMU,
+        CANCEL,
+        MASTER
+    }
 
     @Test
     void theGuestGoesOnAndNothingStaysLocked() {
-        TestMachines.play(machines -> {
-            GuestLab lab = new GuestLab(machines, false);
-            Story story = new Story(lab, lab.workers("one", "two"));
-            for (MigrationStage stage : MigrationStage.values()) {
-                story.interrupt(stage, MigrationFault.SOURCE_AGENT);
-                story.interrupt(stage, MigrationFault.TARGET_AGENT);
-            }
-            story.interrupt(MigrationStage.DISKS, MigrationFault.TARGET_QEMU);
-            story.interrupt(MigrationStage.MEMORY, MigrationFault.TARGET_QEMU);
-            story.interrupt(MigrationStage.SWITCH, MigrationFault.TARGET_QEMU);
-            story.interrupt(MigrationStage.DISKS, MigrationFault.CANCEL);
-            story.interrupt(MigrationStage.MEMORY, MigrationFault.CANCEL);
-            story.interrupt(MigrationStage.MEMORY, MigrationFault.MASTER);
-            story.finish();
-        });
+        TestMachines.play(
+                machines -> {
+                    GuestLab lab = new GuestLab(machines, false);
+                    Story story = new Story(lab, lab.workers("one", "two"));
+                    for (MigrationStage stage : MigrationStage.values()) {
+                        story.interrupt(stage, MigrationFault.SOURCE_AGENT);
+                        story.interrupt(stage, MigrationFault.TARGET_AGENT);
+                    }
+                    story.interrupt(MigrationStage.DISKS, MigrationFault.TARGET_QEMU);
+                    story.interrupt(MigrationStage.MEMORY, MigrationFault.TARGET_QEMU);
+                    story.interrupt(MigrationStage.SWITCH, MigrationFault.TARGET_QEMU);
+                    story.interrupt(MigrationStage.DISKS, MigrationFault.CANCEL);
+                    story.interrupt(MigrationStage.MEMORY, MigrationFault.CANCEL);
+                    story.interrupt(MigrationStage.MEMORY, MigrationFault.MASTER);
+                    story.finish();
+                });
     }
 
     private static final class Story {
@@ -61,8 +71,13 @@ final class MigrationFaultsTest {
             this.lab = lab;
             this.workers = workers;
             lab.covey("image import live " + GuestLab.image("tiny.iso"));
-            lab.covey("instance create vm --image live --memory 128M --disk 4M --bridge vmbr0 --node one");
-            lab.awaitExec("vm", "ip address replace 10.77.0.100/24 dev eth1 && ip link set eth1 up && netstat -ltn | grep -q :7");
+            lab.covey(
+                    "instance create vm --image live --memory 128M --disk 4M --bridge vmbr0 --node"
+                            + " one");
+            lab.awaitExec(
+                    "vm",
+                    "ip address replace 10.77.0.100/24 dev eth1 && ip link set eth1 up && netstat"
+                            + " -ltn | grep -q :7");
             lab.exec("vm", "dd if=/dev/urandom of=/dev/sda bs=1M count=4 oflag=direct");
             identity = lab.exec("vm", IDENTITY);
             client = EchoConnection.open(lab.machines, lab.master, "", "10.77.0.100");
@@ -89,12 +104,26 @@ final class MigrationFaultsTest {
                 case MASTER -> lab.startAgent(lab.master);
                 case TARGET_QEMU, CANCEL -> {}
             }
-            VpnTestCluster.until("%s at %s: the migration has ended".formatted(fault, stage), () -> !status(operation).path("state").asString().equals("Running") && lab.api("instances/vm").at("/guest/migration").asString().isEmpty());
+            VpnTestCluster.until(
+                    "%s at %s: the migration has ended".formatted(fault, stage),
+                    () ->
+                            !status(operation).path("state").asString().equals("Running")
+                                    && lab.api("instances/vm")
+                                            .at("/guest/migration")
+                                            .asString()
+                                            .isEmpty());
             System.out.println("  " + status(operation).path("result").asString());
-            // After the switch only a target that has lost the guest gives it back. A new master starts over.
-            boolean moved = fault == MigrationFault.MASTER || (stage == MigrationStage.SWITCH && fault != MigrationFault.TARGET_QEMU);
-            if (stage != MigrationStage.PREPARE || fault != MigrationFault.TARGET_AGENT) { // which may be back in time
-                assertThat(lab.workerOf("vm")).as("%s at %s", fault, stage).isEqualTo((moved ? target : source).name());
+            // After the switch only a target that has lost the guest gives it back. A new master
+            // starts over.
+            boolean moved =
+                    fault == MigrationFault.MASTER
+                            || (stage == MigrationStage.SWITCH
+                                    && fault != MigrationFault.TARGET_QEMU);
+            if (stage != MigrationStage.PREPARE
+                    || fault != MigrationFault.TARGET_AGENT) { // which may be back in time
+                assertThat(lab.workerOf("vm"))
+                        .as("%s at %s", fault, stage)
+                        .isEqualTo((moved ? target : source).name());
             }
             client.awaitAnswers();
             assertThat(lab.awaitExec("vm", IDENTITY)).isEqualTo(identity);
@@ -106,9 +135,18 @@ final class MigrationFaultsTest {
             if (stage == MigrationStage.PREPARE) {
                 hold(target, "dport 8442");
             }
-            String operation = Json.readTree(Json.utf8(lab.covey("instance migrate vm %s --max-rate %s --no-wait -o json".formatted(target.name(), stage.rate)))).path("id").asString();
+            String operation =
+                    Json.readTree(
+                                    Json.utf8(
+                                            lab.covey(
+                                                    "instance migrate vm %s --max-rate %s --no-wait -o json"
+                                                            .formatted(target.name(), stage.rate))))
+                            .path("id")
+                            .asString();
             awaitStage(operation, Math.min(stage.ordinal(), MigrationStage.MEMORY.ordinal()));
-            VpnTestCluster.until("the workers know of it", () -> !lab.api("instances/vm").at("/guest/migration").asString().isEmpty());
+            VpnTestCluster.until(
+                    "the workers know of it",
+                    () -> !lab.api("instances/vm").at("/guest/migration").asString().isEmpty());
             if (stage == MigrationStage.SWITCH) {
                 hold(target, "sport 8444"); // so that it does not learn that it owns the guest
                 awaitStage(operation, stage.ordinal());
@@ -120,12 +158,27 @@ final class MigrationFaultsTest {
 
         /** Drops the incoming TCP packets that match. */
         private static void hold(LabHost host, String match) {
-            host.run("nft 'table inet hold { chain held { type filter hook input priority 0; tcp %s drop; }; }'".formatted(match));
+            host.run(
+                    "nft 'table inet hold { chain held { type filter hook input priority 0; tcp %s drop; }; }'"
+                            .formatted(match));
         }
 
         private void awaitStage(String operation, int stage) {
-            await("stage " + stage).atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofMillis(100)).failFast(() -> assertThat(status(operation).path("result").asString("")).isEmpty())
-                    .until(() -> status(operation).path("stages").path(stage).path("state").asString("").equals("Running"));
+            await("stage " + stage)
+                    .atMost(Duration.ofMinutes(2))
+                    .pollInterval(Duration.ofMillis(100))
+                    .failFast(
+                            () ->
+                                    assertThat(status(operation).path("result").asString(""))
+                                            .isEmpty())
+                    .until(
+                            () ->
+                                    status(operation)
+                                            .path("stages")
+                                            .path(stage)
+                                            .path("state")
+                                            .asString("")
+                                            .equals("Running"));
         }
 
         private JsonNode status(String operation) {
@@ -137,7 +190,14 @@ final class MigrationFaultsTest {
             lab.covey("instance migrate vm " + target.name());
             client.awaitAnswers();
             assertThat(lab.exec("vm", IDENTITY)).isEqualTo(identity);
-            VpnTestCluster.until("one process and one disk are left", () -> workers.stream().mapToInt(GuestLab::qemuCount).sum() == 1 && workers.stream().mapToInt(host -> GuestLab.disks(host).size()).sum() == 1);
+            VpnTestCluster.until(
+                    "one process and one disk are left",
+                    () ->
+                            workers.stream().mapToInt(GuestLab::qemuCount).sum() == 1
+                                    && workers.stream()
+                                                    .mapToInt(host -> GuestLab.disks(host).size())
+                                                    .sum()
+                                            == 1);
         }
     }
 }

@@ -1,16 +1,17 @@
 package dev.covey.dist.acceptance;
 
-import java.util.ArrayList;
-import java.io.BufferedReader;
-import java.nio.channels.Channels;
-import java.time.Duration;
-import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.covey.dist.lab.LabHost;
-import java.util.List;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
-import java.net.UnixDomainSocketAddress;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Moves the tiny guest between two hosts with QEMU alone, driven over QMP as its manual describes:
@@ -21,8 +22,16 @@ final class PlainQemuMigration implements AutoCloseable {
     static final String ADDRESS = "10.77.0.101";
 
     private static final String DIRECTORY = "/root/plain";
-    private static final String QEMU = "qemu-system-x86_64 -nodefaults -display none -M pc -accel tcg -m 128 -daemonize -pidfile pid -qmp unix:qmp,server=on,wait=off -serial unix:serial,server=on,wait=off,logfile=serial.log"
-            + " -netdev tap,id=net,ifname=plain,script=no,downscript=no -device virtio-net-pci,netdev=net,romfile= -blockdev file,node-name=disk,filename=disk.raw -device virtio-scsi-pci -device scsi-hd,drive=disk";
+
+    /** The odd memory size avoids a bug of QEMU's emulation, as Covey does. */
+    private static final String QEMU =
+            "qemu-system-x86_64 -nodefaults -display none -M pc -accel tcg -m 131136k -daemonize"
+                    + " -pidfile pid -qmp unix:qmp,server=on,wait=off -serial"
+                    + " unix:serial,server=on,wait=off,logfile=serial.log -netdev"
+                    + " tap,id=net,ifname=plain,script=no,downscript=no -device"
+                    + " virtio-net-pci,netdev=net,romfile= -blockdev"
+                    + " file,node-name=disk,filename=disk.raw -device virtio-scsi-pci -device"
+                    + " scsi-hd,drive=disk";
 
     private LabHost source;
     private LabHost target;
@@ -32,27 +41,54 @@ final class PlainQemuMigration implements AutoCloseable {
         source = first;
         target = second;
         for (LabHost host : List.of(first, second)) {
-            host.run("mkdir %s && ip tuntap add plain mode tap && ip link set plain address fe:00:00:00:00:01 master vmbr0 up".formatted(DIRECTORY));
+            host.run(
+                    "mkdir %s && ip tuntap add plain mode tap && ip link set plain address fe:00:00:00:00:01 master vmbr0 up"
+                            .formatted(DIRECTORY));
         }
-        source.run("cd %s && qemu-img convert %s disk.raw && %s >/dev/null".formatted(DIRECTORY, GuestLab.image("tiny.qcow2"), QEMU));
-        VpnTestCluster.until("the plain guest has its address", () -> {
-            source.run("echo 'ip address replace %s/24 dev eth0' | socat - UNIX-CONNECT:%s/serial".formatted(ADDRESS, DIRECTORY));
-            return source.exitOf(Duration.ofSeconds(10), "curl -sm 1 http://%s/".formatted(ADDRESS)) == 0;
-        });
+        source.run(
+                "cd %s && qemu-img convert %s disk.raw && %s >/dev/null"
+                        .formatted(DIRECTORY, GuestLab.image("tiny.qcow2"), QEMU));
+        VpnTestCluster.until(
+                "the plain guest has its address",
+                () -> {
+                    source.run(
+                            "echo 'ip address replace %s/24 dev eth0' | socat - UNIX-CONNECT:%s/serial"
+                                    .formatted(ADDRESS, DIRECTORY));
+                    return source.exitOf(
+                                    Duration.ofSeconds(10),
+                                    "curl -sm 1 http://%s/".formatted(ADDRESS))
+                            == 0;
+                });
     }
 
     /** Migrates the guest with its disk to the other host. */
     void migrate() throws IOException {
-        target.run("cd %s && rm -f disk.raw && truncate -s 64M disk.raw && %s -incoming defer >/dev/null".formatted(DIRECTORY, QEMU));
-        try (PlainMonitor from = new PlainMonitor(source); PlainMonitor to = new PlainMonitor(target)) {
+        target.run(
+                "cd %s && rm -f disk.raw && truncate -s 64M disk.raw && %s -incoming defer >/dev/null"
+                        .formatted(DIRECTORY, QEMU));
+        try (PlainMonitor from = new PlainMonitor(source);
+                PlainMonitor to = new PlainMonitor(target)) {
             String server = "{'host': '%s', 'port': '10809'".formatted(target.address());
             to.run("nbd-server-start", "'addr': {'type': 'inet', 'data': %s}}".formatted(server));
-            to.run("block-export-add", "'type': 'nbd', 'id': 'disk', 'node-name': 'disk', 'writable': true");
-            from.run("blockdev-add", "'driver': 'nbd', 'node-name': 'to', 'export': 'disk', 'server': %s, 'type': 'inet'}".formatted(server));
-            from.run("blockdev-mirror", "'job-id': 'copy', 'device': 'disk', 'target': 'to', 'sync': 'full', 'copy-mode': 'write-blocking'");
+            to.run(
+                    "block-export-add",
+                    "'type': 'nbd', 'id': 'disk', 'node-name': 'disk', 'writable': true");
+            from.run(
+                    "blockdev-add",
+                    "'driver': 'nbd', 'node-name': 'to', 'export': 'disk', 'server': %s, 'type': 'inet'}"
+                            .formatted(server));
+            from.run(
+                    "blockdev-mirror",
+                    "'job-id': 'copy', 'device': 'disk', 'target': 'to', 'sync': 'full',"
+                            + " 'copy-mode': 'write-blocking'");
             from.awaitLine("BLOCK_JOB_READY");
-            from.run("migrate-set-capabilities", "'capabilities': [{'capability': 'events', 'state': true}, {'capability': 'pause-before-switchover', 'state': true}]");
-            from.run("migrate-set-parameters", "'max-bandwidth': 1099511627776, 'downtime-limit': 50");
+            from.run(
+                    "migrate-set-capabilities",
+                    "'capabilities': [{'capability': 'events', 'state': true}, {'capability':"
+                            + " 'pause-before-switchover', 'state': true}]");
+            from.run(
+                    "migrate-set-parameters",
+                    "'max-bandwidth': 1099511627776, 'downtime-limit': 50");
             String uri = "'uri': 'tcp:%s:4444'".formatted(target.address());
             to.run("migrate-incoming", uri);
             from.run("migrate", uri);
@@ -72,7 +108,9 @@ final class PlainQemuMigration implements AutoCloseable {
     /** Ends the QEMU that had the guest last. */
     @Override
     public void close() {
-        source.run("pid=$(cat %s/pid); kill -9 $pid; while grep -qs qemu /proc/$pid/cmdline; do sleep 0.05; done".formatted(DIRECTORY));
+        source.run(
+                "pid=$(cat %s/pid); kill -9 $pid; while grep -qs qemu /proc/$pid/cmdline; do sleep 0.05; done"
+                        .formatted(DIRECTORY));
     }
 
     /** QEMU accepts single quotes in JSON. */
@@ -88,7 +126,10 @@ final class PlainQemuMigration implements AutoCloseable {
         }
 
         void run(String command, String arguments) throws IOException {
-            channel.write(StandardCharsets.UTF_8.encode("{'execute': '%s', 'arguments': {%s}}\n".formatted(command, arguments)));
+            channel.write(
+                    StandardCharsets.UTF_8.encode(
+                            "{'execute': '%s', 'arguments': {%s}}\n"
+                                    .formatted(command, arguments)));
             awaitLine("\"return\"");
             events.removeLast();
         }

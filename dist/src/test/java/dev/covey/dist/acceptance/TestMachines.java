@@ -178,7 +178,14 @@ final class TestMachines {
 
     /** Starts a node with the optimizing compiler, without which TLS and SHA-256 are slow. */
     RunningProcess startOptimized(LabHost host, String label, String arguments) {
-        return begin(host, label, "env " + command(BuiltProgram.nodeEnvironment().replace("-XX:TieredStopAtLevel=1", ""), arguments));
+        return begin(
+                host,
+                label,
+                "env "
+                        + command(
+                                BuiltProgram.nodeEnvironment()
+                                        .replace("-XX:TieredStopAtLevel=1", ""),
+                                arguments));
     }
 
     /** Starts a command of Covey that goes on, with a wall clock of its own. */
@@ -238,12 +245,16 @@ final class TestMachines {
 
     /** The same behind a command prefix. */
     RunningProcess startClass(LabHost host, String wrapper, Class<?> type, String arguments) {
-        String classes = Path.of("target/test-classes").toAbsolutePath().toString();
+        String classes =
+                Path.of(System.getProperty("covey.bench.classes", "target/test-classes"))
+                        .toAbsolutePath()
+                        .toString();
         return begin(
                 host,
                 type.getSimpleName() + "-" + started.size(),
-                wrapper + " %s/bin/java -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp %s %s %s"
-                        .formatted(java, classes, type.getName(), arguments));
+                wrapper
+                        + " %s/bin/java -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp %s %s %s"
+                                .formatted(java, classes, type.getName(), arguments));
     }
 
     /** Starts a TLS 1.3 site that inbounds can wear the face of. */

@@ -1,8 +1,7 @@
 package dev.covey.dist.acceptance;
 
-import static org.awaitility.Awaitility.await;
-
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -204,7 +203,12 @@ final class VirtualMachineTest {
         lab.covey("instance delete second --yes");
         lab.covey("instance delete vm --yes");
         assertThat(lab.covey("volume list")).contains("no volumes");
-        String leftovers = "pgrep -lr R,S,D 'qemu-system|dnsmasq'; ip -o link show type tun; nft list tables | grep cvy-; cd /var/lib/covey/guests; find machines volumes/data volumes/records isos -mindepth 1";
-        await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> assertThat(lab.master.run(leftovers)).isBlank());
+        String leftovers =
+                "pgrep -lr R,S,D 'qemu-system|dnsmasq'; ip -o link show type tun; nft list tables |"
+                        + " grep cvy-; cd /var/lib/covey/guests; find machines volumes/data"
+                        + " volumes/records isos -mindepth 1";
+        await().atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(lab.master.run(leftovers)).isBlank());
     }
 }

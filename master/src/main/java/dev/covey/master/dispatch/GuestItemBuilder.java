@@ -215,7 +215,10 @@ record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
     }
 
     private MigrationItem migration(InstanceMigration migration) {
-        MigrationItem.Builder item = MigrationItem.newBuilder().setNumber(migration.number());
+        MigrationItem.Builder item =
+                MigrationItem.newBuilder()
+                        .setNumber(migration.number())
+                        .setAbandoned(migration.phase() == InstanceMigration.Phase.ABANDONED);
         if (migration.isActive()) {
             item.setPhase(
                             migration.phase() == InstanceMigration.Phase.SWITCHED

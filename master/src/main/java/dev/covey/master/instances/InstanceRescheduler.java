@@ -82,6 +82,13 @@ record InstanceRescheduler(
                 .orElse(said);
     }
 
+    /** Returns whether an instance is a singleton that has certainly stopped on its lost worker. */
+    boolean isFenced(WorkerInstanceSpec instance, InstanceStatus status) {
+        return instance.kind() == InstanceClass.SINGLETON
+                && status.state().isWithdrawn()
+                && outage.shouldReschedule(status.node());
+    }
+
     /** Moves an instance that otherwise stays put, if its worker could never start it. */
     private Optional<InstanceStatus> afterStartFailure(
             Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before) {

@@ -1,30 +1,38 @@
 package dev.covey.master.instances;
 
-import dev.covey.model.CloudServerSpec;
+import dev.covey.master.instances.scheduler.ResourceRequirements;
+import dev.covey.master.instances.scheduler.SpreadPlacer;
 import dev.covey.master.migration.state.InstanceMigration;
+import dev.covey.master.volumes.state.VolumeStatusPlanner;
+import dev.covey.model.CloudServerSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import dev.covey.model.Resource;
-import dev.covey.master.instances.scheduler.ResourceRequirements;
-import dev.covey.master.instances.scheduler.SpreadPlacer;
-import dev.covey.runtime.store.StoreView;
-import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.master.volumes.state.VolumeStatusPlanner;
-import dev.covey.model.WorkerInstanceSpec;
 
 /**
  * Computes the next status of instances during one pass of the instances controller, and adds to
  * the transaction what must change with it: the instance's volumes and its migration.
  */
-record InstanceStatusPlanner(InstanceRescheduler rescheduler, VolumeStatusPlanner volumes, TransactionBuilder builder, Instant now) {
+record InstanceStatusPlanner(
+        InstanceRescheduler rescheduler,
+        VolumeStatusPlanner volumes,
+        TransactionBuilder builder,
+        Instant now) {
 
     InstanceStatus plan(Resource<InstanceSpec, InstanceStatus> instance) {
         return switch (instance.spec()) {
-            case CloudServerSpec _ -> new CloudInstanceStatus(rescheduler.resources()).computeStatus(instance);
-            case WorkerInstanceSpec spec -> InstanceMigration.active(view(), instance.id()).map(migration -> migrate(instance.narrowedTo(spec), migration)).orElseGet(() -> schedule(instance.narrowedTo(spec)));
+            case CloudServerSpec _ ->
+                    new CloudInstanceStatus(rescheduler.resources()).computeStatus(instance);
+            case WorkerInstanceSpec spec ->
+                    InstanceMigration.active(view(), instance.id())
+                            .map(migration -> migrate(instance.narrowedTo(spec), migration))
+                            .orElseGet(() -> schedule(instance.narrowedTo(spec)));
         };
     }
 
@@ -32,8 +40,11 @@ record InstanceStatusPlanner(InstanceRescheduler rescheduler, VolumeStatusPlanne
         return rescheduler.resources().view();
     }
 
-    private InstanceStatus migrate(Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceMigration migration) {
-        MigrationArbiter.Decision decision = new MigrationArbiter(rescheduler.resources(), rescheduler, now).decide(instance, instance.status().orElseThrow(), migration);
+    private InstanceStatus migrate(
+            Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceMigration migration) {
+        MigrationArbiter.Decision decision =
+                new MigrationArbiter(rescheduler.resources(), rescheduler, now)
+                        .decide(instance, instance.status().orElseThrow(), migration);
         if (!decision.migration().equals(migration)) {
             decision.migration().write(view(), instance.id(), builder);
         }
@@ -42,11 +53,21 @@ record InstanceStatusPlanner(InstanceRescheduler rescheduler, VolumeStatusPlanne
     }
 
     private InstanceStatus schedule(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
-        Optional<InstanceStatus> before = instance.status().filter(status -> !status.node().isEmpty());
-        InstanceStatus next = before.map(status -> rescheduler.computeStatus(instance, status)).orElseGet(() -> place(instance.spec()));
-        boolean leaves = before.filter(old -> !old.node().equals(next.node()) || (next.state() == InstanceStatus.State.MOVING && !old.equals(next))).isPresent();
+        Optional<InstanceStatus> before =
+                instance.status().filter(status -> !status.node().isEmpty());
+        InstanceStatus next =
+                before.map(status -> rescheduler.computeStatus(instance, status))
+                        .orElseGet(() -> place(instance.spec()));
+        boolean leaves =
+                before.filter(
+                                old ->
+                                        !old.node().equals(next.node())
+                                                || (next.state() == InstanceStatus.State.MOVING
+                                                        && !old.equals(next)))
+                        .isPresent();
         if (leaves) {
-            InstanceMigration.expectUnchanged(view(), instance.id(), builder); // none begins meanwhile
+            InstanceMigration.expectUnchanged(
+                    view(), instance.id(), builder); // none begins meanwhile
         }
         if (!next.node().isEmpty()) {
             volumes.follow(instance.spec(), next.node(), Map.of());
@@ -57,10 +78,18 @@ record InstanceStatusPlanner(InstanceRescheduler rescheduler, VolumeStatusPlanne
     /** Schedules an instance, unless it is still waiting for a join string. */
     private InstanceStatus place(WorkerInstanceSpec instance) {
         if (instance.owner().isPresent() && !instance.running()) {
-            return new InstanceStatus(InstanceStatus.State.PENDING, "", "It is waiting for its join string.");
+            return new InstanceStatus(
+                    InstanceStatus.State.PENDING, "", "It is waiting for its join string.");
         }
         ResourceRequirements requirements = rescheduler.workers().need(instance);
         SpreadPlacer placer = rescheduler.placer();
-        return placer.place(instance, requirements).map(node -> new InstanceStatus(InstanceStatus.State.PENDING, node.id(), "")).orElseGet(() -> new InstanceStatus(InstanceStatus.State.PENDING, "", placer.scheduler().why(requirements)));
+        return placer.place(instance, requirements)
+                .map(node -> new InstanceStatus(InstanceStatus.State.PENDING, node.id(), ""))
+                .orElseGet(
+                        () ->
+                                new InstanceStatus(
+                                        InstanceStatus.State.PENDING,
+                                        "",
+                                        placer.scheduler().why(requirements)));
     }
 }

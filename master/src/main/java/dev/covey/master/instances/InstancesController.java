@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.toSet;
 
 import dev.covey.master.elastic.state.ObservedBalancer;
 import dev.covey.master.elastic.state.ObservedStack;
-import dev.covey.master.instances.scheduler.ResourceRequirements;
 import dev.covey.master.instances.scheduler.SpreadPlacer;
 import dev.covey.master.instances.scheduler.WorkerInventory;
 import dev.covey.master.membership.ObservedNode;
@@ -12,7 +11,6 @@ import dev.covey.master.migration.state.InstanceMigration;
 import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.master.volumes.state.ObservedVolume;
 import dev.covey.master.volumes.state.VolumeStatusPlanner;
-import dev.covey.model.CloudServerSpec;
 import dev.covey.model.EventSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
@@ -125,7 +123,7 @@ public final class InstancesController implements Controller {
         WorkerSilenceTracker silence = new WorkerSilenceTracker(liveness, context.nanos());
         WorkerInventory workers = new WorkerInventory(resources, silence::isLeaseRevoked);
         SpreadPlacer placer = new SpreadPlacer(resources, workers);
-        
+
         InstanceRescheduler rescheduler =
                 new InstanceRescheduler(
                         resources,
@@ -177,8 +175,6 @@ public final class InstancesController implements Controller {
     private static boolean isFull(TransactionBuilder builder) {
         return builder.conditions().size() >= MAX_CONDITIONS;
     }
-
-    
 
     /** Schedules the next pass, since missed heartbeats cause no store change. */
     private ReconcilePlan lookingAgain(

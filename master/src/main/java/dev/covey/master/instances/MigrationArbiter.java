@@ -51,6 +51,16 @@ record MigrationArbiter(Resources resources, InstanceRescheduler rescheduler, In
                     why,
                     migration.in(InstanceMigration.Phase.ABORTED, now, why));
         }
+        if (migration.phase() == InstanceMigration.Phase.SWITCHED
+                && rescheduler.isFenced(instance.spec(), before)) {
+            // The source's copy is newer than any replica.
+            String why = "The target was lost during the switch, so it starts again at the source.";
+            return handOver(
+                    before,
+                    migration.source(),
+                    why,
+                    migration.in(InstanceMigration.Phase.ABANDONED, now, why));
+        }
         InstanceStatus status = rescheduler.computeStatus(instance, before);
         if (!status.node().equals(before.node())) {
             return new Decision(

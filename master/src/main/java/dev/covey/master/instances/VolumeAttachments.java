@@ -34,7 +34,9 @@ public final class VolumeAttachments {
             TransactionBuilder builder) {
         FeatureLevel.LEVEL_2.require(resources.view());
         requireDetached(resources, volume);
-        if (!volume.spec().filling().isEmpty() || volume.spec().deleting()) {
+        if (!volume.spec().filling().isEmpty()
+                || volume.spec().deleting()
+                || (volume.isShared() && isInOperation(resources, volume))) {
             throw CommandPreconditions.conflict(
                     "volume_incomplete",
                     "Expected volume '%s' to be complete, but it is being written or deleted. See 'covey operations'."
@@ -73,6 +75,18 @@ public final class VolumeAttachments {
                 volume.name());
         mounts.add(new VolumeMount(volume.id(), path));
         return instance.with(instance.options().withVolumes(mounts));
+    }
+
+    /** A worker's own locks do not keep another worker from a shared volume that it rolls back. */
+    private static boolean isInOperation(Resources resources, PlacedVolume volume) {
+        return resources.list(Type.OPERATION).stream()
+                .filter(operation -> operation.spec().parameters().containsValue(volume.id()))
+                .anyMatch(
+                        operation ->
+                                operation
+                                        .status()
+                                        .filter(status -> status.state().ended())
+                                        .isEmpty());
     }
 
     /** Refuses a volume that an instance uses. */

@@ -16,6 +16,7 @@ import dev.covey.wire.v1.MigrationProgress;
 import dev.covey.wire.v1.MigrationRequest;
 import dev.covey.wire.v1.NodeRequest;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -62,11 +63,7 @@ public record MigrationJob(
     @Override
     public String run(JobContext context) throws InterruptedException {
         Optional<InstanceMigration> earlier = own(context);
-        if (earlier.filter(
-                        migration ->
-                                migration.phase() != InstanceMigration.Phase.COPYING
-                                        && migration.phase() != InstanceMigration.Phase.ABORTED)
-                .isPresent()) {
+        if (earlier.filter(MigrationJob::isCommitted).isPresent()) {
             return awaitEnd(context);
         }
         // The previous master's request to the source has ended with its connection.
@@ -80,9 +77,7 @@ public record MigrationJob(
             advance(context, InstanceMigration.Phase.COMMITTED);
         } catch (ProblemException e) {
             advance(context, InstanceMigration.Phase.ABORTED);
-            if (own(context)
-                    .filter(migration -> migration.phase() != InstanceMigration.Phase.ABORTED)
-                    .isPresent()) {
+            if (own(context).filter(MigrationJob::isCommitted).isPresent()) {
                 return awaitEnd(context); // a commit with an unknown outcome has succeeded
             }
             throw e;
@@ -123,6 +118,11 @@ public record MigrationJob(
         }
     }
 
+    private static boolean isCommitted(InstanceMigration migration) {
+        return EnumSet.range(InstanceMigration.Phase.COMMITTED, InstanceMigration.Phase.SUCCEEDED)
+                .contains(migration.phase());
+    }
+
     private static long number(JobContext context, String parameter) {
         return context.parameter(parameter).isEmpty()
                 ? 0
@@ -138,7 +138,7 @@ public record MigrationJob(
                             .orElseThrow(
                                     () -> failed("The instance was deleted or migrated again."));
             var instance = context.resources().require(Type.INSTANCE, context.parameter(INSTANCE));
-            if (migration.phase() == InstanceMigration.Phase.ABORTED) {
+            if (!migration.isActive() && migration.phase() != InstanceMigration.Phase.SUCCEEDED) {
                 throw failed("The migration was aborted. " + migration.why());
             }
             if (migration.phase() == InstanceMigration.Phase.SUCCEEDED) {

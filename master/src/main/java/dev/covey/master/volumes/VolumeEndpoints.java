@@ -1,7 +1,5 @@
 package dev.covey.master.volumes;
 
-import java.util.stream.Stream;
-
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -17,6 +15,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import dev.covey.runtime.ids.IdGenerator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** REST endpoints for volumes and their snapshots. */
 public record VolumeEndpoints(CommandExecutor executor, ListHandler lists, IdGenerator ids) {

@@ -1,9 +1,6 @@
 package dev.covey.agent.instance.docker;
 
-import java.util.regex.Pattern;
-
 import com.github.dockerjava.api.command.InspectContainerResponse;
-import com.github.dockerjava.api.model.ContainerConfig;
 import dev.covey.agent.instance.InstanceException;
 import dev.covey.agent.volume.DiskFiles;
 import dev.covey.model.json.Json;
@@ -21,6 +18,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -48,8 +46,10 @@ record ContainerRoots(DockerConnection access, String repository) {
                             docker.inspectContainerCmd(DockerConnection.name(instance))
                                     .exec()
                                     .getImageId();
-                    ContainerConfig config = docker.inspectImageCmd(image).exec().getConfig();
-                    return Json.bytes(config == null ? Map.of() : config.getRawValues());
+                    // The client's own type lacks some fields, such as the stop signal.
+                    Object config =
+                            docker.inspectImageCmd(image).exec().getRawValues().get("Config");
+                    return Json.bytes(Objects.requireNonNullElse(config, Map.of()));
                 });
     }
 
@@ -103,8 +103,11 @@ record ContainerRoots(DockerConnection access, String repository) {
      *
      * @param directory where its first entry belongs; empty to keep all names
      */
-    private static void append(InputStream archive, String directory, List<String> excluded, TarArchiveOutputStream to) throws IOException {
-        try (TarArchiveInputStream from = new TarArchiveInputStream(new BufferedInputStream(archive))) {
+    private static void append(
+            InputStream archive, String directory, List<String> excluded, TarArchiveOutputStream to)
+            throws IOException {
+        try (TarArchiveInputStream from =
+                new TarArchiveInputStream(new BufferedInputStream(archive))) {
             TarArchiveEntry entry = from.getNextEntry();
             // Docker names the first entry after the directory, and Podman names it "/".
             String top = directory.isEmpty() || entry == null ? "" : relative(entry.getName(), "");
@@ -112,7 +115,10 @@ record ContainerRoots(DockerConnection access, String repository) {
                 String name = directory + relative(entry.getName(), top);
                 if (excluded.stream().noneMatch(path -> (name + "/").startsWith(path + "/"))) {
                     entry.setName(name);
-                    entry.setLinkName(entry.isLink() ? directory + relative(entry.getLinkName(), top) : entry.getLinkName());
+                    entry.setLinkName(
+                            entry.isLink()
+                                    ? directory + relative(entry.getLinkName(), top)
+                                    : entry.getLinkName());
                     to.putArchiveEntry(entry);
                     from.transferTo(to);
                     to.closeArchiveEntry();

@@ -189,6 +189,11 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
         return !exists(imageOf(instance));
     }
 
+    @Override
+    public boolean hasFiles(String instance) throws InstanceException {
+        return applied.find(instance).isPresent() && exists(roots.image(instance));
+    }
+
     private boolean exists(String image) throws InstanceException {
         return access.call("to look up an image", docker -> imageId(docker, image).isPresent());
     }

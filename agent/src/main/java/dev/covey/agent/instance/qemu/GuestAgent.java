@@ -28,6 +28,7 @@ final class GuestAgent {
     private final QemuMachine machine;
     private final ReentrantLock lock = new ReentrantLock();
     private final AtomicBoolean asking = new AtomicBoolean();
+    private volatile boolean needsThaw;
     private volatile List<String> addresses = List.of();
     private volatile Optional<Long> askedAt = Optional.empty();
 
@@ -83,12 +84,26 @@ final class GuestAgent {
 
     /** Has the guest flush and freeze its file systems. Without an agent, nothing happens. */
     void freeze() {
+        needsThaw = false;
         var _ = tryRun("guest-fsfreeze-freeze", FREEZE_TIMEOUT);
     }
 
     /** Lets the guest write again; harmless if it is not frozen. */
     void thaw() {
-        var _ = tryRun("guest-fsfreeze-thaw", FREEZE_TIMEOUT);
+        needsThaw = tryRun("guest-fsfreeze-thaw", FREEZE_TIMEOUT).isEmpty();
+    }
+
+    /** Has the background thread thaw the guest, until its agent confirms that. */
+    void thawSoon() {
+        needsThaw = true;
+    }
+
+    private void poll() {
+        if (needsThaw) {
+            thaw();
+        }
+        tryRun("guest-network-get-interfaces", SYNC_TIMEOUT)
+                .ifPresent(interfaces -> addresses = usable(interfaces));
     }
 
     /** Asks the guest to power off. The agent answers only if it fails. */
@@ -104,7 +119,8 @@ final class GuestAgent {
     /** Returns the guest's addresses as last reported, and refreshes them in the background. */
     List<String> addresses() {
         Clock clock = machine.host().clock();
-        Duration interval = addresses.isEmpty() ? FIRST_ADDRESS_INTERVAL : ADDRESS_INTERVAL;
+        Duration interval =
+                addresses.isEmpty() || needsThaw ? FIRST_ADDRESS_INTERVAL : ADDRESS_INTERVAL;
         if (askedAt.filter(at -> clock.since(at).compareTo(interval) < 0).isEmpty()
                 && asking.compareAndSet(false, true)) {
             askedAt = Optional.of(clock.nanos());
@@ -113,9 +129,7 @@ final class GuestAgent {
                     .execute(
                             () -> {
                                 try {
-                                    tryRun("guest-network-get-interfaces", SYNC_TIMEOUT)
-                                            .ifPresent(
-                                                    interfaces -> addresses = usable(interfaces));
+                                    poll();
                                 } finally {
                                     asking.set(false);
                                 }

@@ -73,7 +73,7 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
             Optional<VirtualHardware.Disk> disk =
                     hardware.disk(volume.getId()).filter(each -> !present.contains(each.device()));
             if (disk.isPresent()) {
-                plug(disk.get(), volume);
+                plug(disk.get(), volume, instance.getSingleton());
             }
         }
         for (VirtualHardware.NetworkCard card : hardware.cards()) {
@@ -97,14 +97,17 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
                 .collect(Collectors.toSet());
     }
 
-    private void plug(VirtualHardware.Disk disk, VolumeItem volume) throws IOException {
+    /** A singleton is fenced instead of locked: its lost worker's lock would delay the failover. */
+    private void plug(VirtualHardware.Disk disk, VolumeItem volume, boolean singleton)
+            throws IOException {
         monitor.tryRun("blockdev-del", "node-name", disk.id());
         machine.addBlockNode(
                 monitor,
                 disk.id(),
                 machine.host().volumes().path(volume),
                 DescriptorPassing.READ_WRITE
-                        | (VolumeStore.isShared(volume) ? DescriptorPassing.DIRECT : 0));
+                        | (VolumeStore.isShared(volume) ? DescriptorPassing.DIRECT : 0),
+                VolumeStore.isShared(volume) && !singleton);
         // The guest finds the disk as /dev/disk/by-id/scsi-0QEMU_QEMU_HARDDISK_NAME.
         monitor.run(
                 "device_add",
@@ -128,7 +131,7 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
 
     private void plugDrive(String id, Path medium, int target, int bootIndex) throws IOException {
         monitor.tryRun("blockdev-del", "node-name", id + "-data");
-        machine.addBlockNode(monitor, id + "-data", medium, DescriptorPassing.READ_ONLY);
+        machine.addBlockNode(monitor, id + "-data", medium, DescriptorPassing.READ_ONLY, false);
         monitor.run(
                 "device_add",
                 "id",

@@ -22,6 +22,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -57,6 +58,11 @@ public record MachineMigration(QemuEngine engine, ImageFetcher images) implement
                     .plug(machine.hardware(), instance); // a guest can eject a card
         }
         VirtualHardware hardware = machine.hardware();
+        if (!hardware.dimms().isEmpty() && engine.requireInstallation().missesWritesToModules()) {
+            throw new IOException(
+                    "In software emulation, this version of QEMU would lose writes to the memory"
+                            + " that was added while the guest ran. Restart it first.");
+        }
         boolean resized =
                 instance.getVolumesList().stream()
                         .allMatch(
@@ -153,6 +159,11 @@ public record MachineMigration(QemuEngine engine, ImageFetcher images) implement
                         "writable",
                         true);
             }
+            // It takes no lock on a shared disk until it runs, so the source can still continue.
+            monitor.run(
+                    "migrate-set-capabilities",
+                    "capabilities",
+                    List.of(Map.of("capability", "late-block-activate", "state", true)));
             monitor.run("migrate-incoming", "uri", "unix:memory.sock");
         }
     }

@@ -81,7 +81,8 @@ public record MachineSnapshots(QemuEngine engine) implements VolumeUser {
                             monitor,
                             target,
                             store.emptySnapshot(volume, id),
-                            DescriptorPassing.READ_WRITE);
+                            DescriptorPassing.READ_WRITE,
+                            false);
                     monitor.run(
                             "blockdev-backup",
                             "job-id",

@@ -327,6 +327,9 @@ public final class QemuEngine implements InstanceEngine {
                 throw new IOException(
                         "It is paused because a disk cannot be written. Free space in its pool.");
             }
+            if (status.equals("paused")) {
+                resume(monitor); // a snapshot gave up waiting for the pause that it had asked for
+            }
             if (List.of("shutdown", "guest-panicked", "internal-error").contains(status)) {
                 machine.kill(status.equals("shutdown"));
                 return false;
@@ -359,7 +362,7 @@ public final class QemuEngine implements InstanceEngine {
             new MachineDevices(machine, monitor).plug(machine.hardware(), instance);
         }
         machine.needsRecovery(false);
-        host.tasks().execute(machine.agent()::thaw);
+        machine.agent().thawSoon();
     }
 
     @Override

@@ -117,6 +117,12 @@ record QemuInstallation(
         return "pc-i440fx-" + version;
     }
 
+    /** A memory module cannot have the odd size that keeps emulation from missing writes. */
+    boolean missesWritesToModules() {
+        return accelerator.equals("tcg")
+                && Integer.parseInt(version.substring(0, version.indexOf('.'))) < 9;
+    }
+
     static boolean hasUefi() {
         return Files.exists(UEFI_CODE) && Files.exists(UEFI_VARIABLES);
     }

@@ -297,8 +297,10 @@ final class QemuMachine {
      * Gives QEMU a file that it could not open itself, as a block node.
      *
      * @param flags of {@link DescriptorPassing}
+     * @param exclusive whether to lock the file against the QEMU of another worker
      */
-    void addBlockNode(QmpSession monitor, String node, Path file, int flags) throws IOException {
+    void addBlockNode(QmpSession monitor, String node, Path file, int flags, boolean exclusive)
+            throws IOException {
         int set;
         try (DescriptorPassing files = new DescriptorPassing()) {
             files.connect(socket("files"), pid());
@@ -324,7 +326,7 @@ final class QemuMachine {
                     "filename",
                     "/dev/fdset/" + set,
                     "locking",
-                    "off",
+                    exclusive ? "on" : "off",
                     "read-only",
                     flags == DescriptorPassing.READ_ONLY,
                     "cache",

@@ -40,7 +40,7 @@ public record InstanceMigration(
     /** The prefix of all these rows. */
     public static final String PREFIX = "e/migration/";
 
-    /** The phases of a migration, in order. It can be aborted from all but the last. */
+    /** The phases of a migration, in order. The last three end it. */
     public enum Phase {
         /** The source owns the instance and copies it. */
         COPYING,
@@ -49,7 +49,10 @@ public record InstanceMigration(
         /** The target owns the instance. The source keeps its copy until the target has started. */
         SWITCHED,
         SUCCEEDED,
-        ABORTED
+        /** The instance never ran on the target, and continues at the source. */
+        ABORTED,
+        /** The target was lost and fenced after the switch. The source starts the instance anew. */
+        ABANDONED
     }
 
     /** The names of a volume's data on the two workers. They are equal in a shared pool. */
@@ -98,7 +101,8 @@ public record InstanceMigration(
 
     private static boolean isUnreachable(ResourceStatus status) {
         return status instanceof InstanceStatus instance
-                && instance.state() == InstanceStatus.State.UNREACHABLE;
+                && (instance.state() == InstanceStatus.State.UNREACHABLE
+                        || instance.state() == InstanceStatus.State.FAILED);
     }
 
     /** Makes a transaction fail if the instance's migration changes first. */
@@ -117,7 +121,7 @@ public record InstanceMigration(
 
     /** Returns whether both workers hold the instance. */
     public boolean isActive() {
-        return phase != Phase.SUCCEEDED && phase != Phase.ABORTED;
+        return phase.compareTo(Phase.SUCCEEDED) < 0;
     }
 
     /** Returns the id of the worker that holds the instance without owning it. */

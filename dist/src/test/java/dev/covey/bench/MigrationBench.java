@@ -1,0 +1,23 @@
+package dev.covey.bench;
+
+import dev.covey.dist.acceptance.MigrationComparison;
+import java.util.Optional;
+import java.util.OptionalDouble;
+
+/** Measures what a client of a virtual machine notices of its live migration. */
+record MigrationBench(BenchReport report) {
+
+    void run() {
+        report.say("The peer of migration/bridged is QEMU alone, driven over QMP.");
+        MigrationComparison longest = MigrationComparison.run(report.times(1, 10));
+        report.tell(
+                new BenchResult(
+                        "migration/bridged",
+                        longest.bridgedWait(),
+                        OptionalDouble.of(longest.plainWait()),
+                        "ms",
+                        Optional.empty()));
+        report.tell(BenchResult.free("migration/private-network", longest.routedWait(), "ms"));
+        report.tell(BenchResult.free("migration/pause", longest.pause(), "ms"));
+    }
+}
