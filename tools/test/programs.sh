@@ -7,7 +7,8 @@ test_packages=(nftables iproute2 openssh-server openssh-client openssl curl proc
     wireguard-tools wireguard-go fuse3 shellcheck faketime bind9 systemd gpg gpg-agent gpgv
     vim-tiny nano rsync git inotify-tools python3-jsonschema yq socat ufw fail2ban
     haproxy podman runc iptables netavark aardvark-dns busybox-static docker-registry
-    qemu-system-x86 qemu-utils ovmf genisoimage dnsmasq-base xfsprogs btrfs-progs restic)
+    qemu-system-x86 qemu-utils ovmf genisoimage dnsmasq-base xfsprogs btrfs-progs restic
+    grub-common)
 
 install_test_packages() {
     local package missing=() packages=("${test_packages[@]}")

@@ -21,6 +21,18 @@ export interface AddMasterRequest {
   node: string;
 }
 
+export interface AddRepositoryRequest {
+  name: string;
+  to: string;
+  passphrase: string;
+  node?: string | null;
+  shared?: boolean | null;
+  endpoint?: string | null;
+  region?: string | null;
+  accessKey?: string | null;
+  secretKey?: string | null;
+}
+
 export interface Address {
   virtualIp?: {
     address: string;
@@ -106,6 +118,12 @@ export interface AuditList {
   items: Audit[];
   continue?: string;
   revision: number;
+}
+
+export interface BackupFileRequest {
+  path: string;
+  volume?: string | null;
+  partition?: number | null;
 }
 
 export interface Backups {
@@ -348,6 +366,13 @@ export interface ConnectNodeRequest {
     privateKey?: string | null;
     hostKey?: string | null;
   };
+}
+
+export interface CopyInstanceRequest {
+  name: string;
+  node?: string | null;
+  pool?: string | null;
+  running?: boolean | null;
 }
 
 export interface CreateAdminRequest {
@@ -873,6 +898,20 @@ export interface ImageProgress {
   arrived: number;
 }
 
+export interface ImportInstanceRequest {
+  target: {
+    name: string;
+    node?: string | null;
+    pool?: string | null;
+    running?: boolean | null;
+  };
+  bytes: number;
+}
+
+export interface ImportProgress {
+  arrived: number;
+}
+
 export interface Inbound {
   id: string;
   name: string;
@@ -952,6 +991,21 @@ export interface Instance {
     nodeName: string;
     beforeName: string;
   };
+}
+
+export interface InstanceBackup {
+  id: string;
+  instance: string;
+  instanceName: string;
+  vm: boolean;
+  diskBytes: number;
+  savedAt: string;
+}
+
+export interface InstanceBackupList {
+  items: InstanceBackup[];
+  continue?: string;
+  revision: number;
 }
 
 export interface InstanceFailureList {
@@ -1462,6 +1516,29 @@ export interface Replication {
   dataFrom: string | null;
 }
 
+export interface Repository {
+  name: string;
+  to: string;
+  nodeName: string;
+  schedule: {
+    everyHours: number;
+    instances: string[];
+    keepLast: number;
+    keepHourly: number;
+    keepDaily: number;
+    keepWeekly: number;
+    keepMonthly: number;
+  };
+  nextAt?: string;
+  trouble: string;
+}
+
+export interface RepositoryList {
+  items: Repository[];
+  continue?: string;
+  revision: number;
+}
+
 export interface RetryOperationRequest {
   server?: {
     host: string;
@@ -1502,6 +1579,20 @@ export interface RunCommandRequest {
   command: string[];
   columns?: number | null;
   rows?: number | null;
+}
+
+export interface SaveInstancesRequest {
+  instances?: string[] | null;
+}
+
+export interface ScheduleRepositoryRequest {
+  everyHours?: number | null;
+  instances?: string[] | null;
+  keepLast?: number | null;
+  keepHourly?: number | null;
+  keepDaily?: number | null;
+  keepWeekly?: number | null;
+  keepMonthly?: number | null;
 }
 
 export interface Session {

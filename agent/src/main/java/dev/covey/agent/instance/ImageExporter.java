@@ -26,23 +26,26 @@ public record ImageExporter(InstanceOperations operations, Path directory) {
 
     /** Writes an image as {@code docker save} does. */
     @FunctionalInterface
-    private interface Source {
-        void write(OutputStream to) throws InstanceException;
+    public interface Source {
+        /** Writes the whole image. */
+        void write(OutputStream to) throws InstanceException, IOException;
     }
 
     /** Sends a snapshot of an instance's disk. */
     void snapshot(String instance, NodeReplyStream out) throws InstanceException, IOException {
-        send(to -> operations.save(instance, to), out);
+        send(to -> operations.save(instance, to), directory, out);
     }
 
     /** Pulls an image from a registry and sends it. */
     void pull(Pull what, NodeReplyStream out) throws InstanceException, IOException {
-        send(to -> operations.pull(what, to), out);
+        send(to -> operations.pull(what, to), directory, out);
     }
 
-    private void send(Source image, NodeReplyStream out) throws InstanceException, IOException {
+    /** Sends an image by way of a temporary file in a directory. */
+    public static void send(Source image, Path directory, NodeReplyStream out)
+            throws InstanceException, IOException {
         out.begun();
-        Path file = file();
+        Path file = file(directory);
         try {
             out.send(NodeReply.newBuilder().setContent(saved(image, file)));
             try (InputStream in = Files.newInputStream(file)) {
@@ -58,7 +61,7 @@ public record ImageExporter(InstanceOperations operations, Path directory) {
         }
     }
 
-    private Path file() throws InstanceException {
+    private static Path file(Path directory) throws InstanceException {
         try {
             Files.createDirectories(directory);
             return Files.createTempFile(directory, "image", ".tar");
@@ -67,7 +70,7 @@ public record ImageExporter(InstanceOperations operations, Path directory) {
         }
     }
 
-    private Content saved(Source image, Path file) throws InstanceException {
+    private static Content saved(Source image, Path file) throws InstanceException {
         try {
             MessageDigest digest = Sha256Digests.newDigest();
             try (OutputStream to = new DigestOutputStream(Files.newOutputStream(file), digest)) {

@@ -1,5 +1,6 @@
 package dev.covey.dist.node;
 
+import dev.covey.agent.archive.ArchiveTasks;
 import dev.covey.agent.desired.DesiredState;
 import dev.covey.agent.host.ControlGroups;
 import dev.covey.agent.instance.AssignmentHistory;
@@ -22,12 +23,14 @@ import dev.covey.agent.instance.qemu.MachineOperations;
 import dev.covey.agent.migration.MigrationEngine;
 import dev.covey.agent.migration.MigrationReceiver;
 import dev.covey.agent.migration.MigrationSender;
+import dev.covey.agent.network.HostPrograms;
 import dev.covey.agent.network.HostsFiles;
 import dev.covey.agent.report.StatusReporter;
 import dev.covey.agent.session.MasterAddressBook;
 import dev.covey.agent.time.ClusterTimeEstimate;
 import dev.covey.agent.transfer.TransferClient;
 import dev.covey.agent.transfer.TransferServer;
+import dev.covey.agent.volume.RootDiskExporter;
 import dev.covey.agent.volume.VolumeReconciler;
 import dev.covey.agent.volume.VolumeReplicator;
 import dev.covey.agent.volume.VolumeTasks;
@@ -110,13 +113,29 @@ final class GuestComponent implements AutoCloseable {
     /** Returns the tasks for the masters' requests about instances and volumes. */
     Map<NodeRequest.TaskCase, NodeTask> tasks() {
         InstanceOperations containers = engines.docker().operations(context.tasks());
-        InstanceOperations machines = new MachineOperations(engines.qemu());
+        HostPrograms programs = new HostPrograms(System.getenv().getOrDefault("PATH", ""));
+        Path archives = context.directory().guests().resolve("archives");
+        InstanceOperations machines =
+                new MachineOperations(
+                        engines.qemu(),
+                        new RootDiskExporter(
+                                desired, engines.volumes(), programs, archives.resolve("work")));
         Map<NodeRequest.TaskCase, NodeTask> all = new EnumMap<>(NodeRequest.TaskCase.class);
         all.putAll(
                 new InstanceTasks(
                                 id -> engines.qemu().has(id) ? machines : containers,
                                 restarts,
                                 context.directory().agent().resolve("images"))
+                        .all());
+        all.putAll(
+                new ArchiveTasks(
+                                desired,
+                                engines.volumes(),
+                                engines.docker(),
+                                archives,
+                                programs,
+                                context.tasks(),
+                                context.clock())
                         .all());
         all.putAll(new VolumeTasks(desired, engines.volumes(), replicator).all());
         all.put(

@@ -5,6 +5,7 @@ import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.preflight.AddressDetector;
 import dev.covey.dist.upgrade.SignedReleases;
 import dev.covey.master.addresses.ZoneServer;
+import dev.covey.master.archives.InstanceCopyJob;
 import dev.covey.master.backups.BackupJob;
 import dev.covey.master.certificates.AuthorityRotation;
 import dev.covey.master.certificates.DomainCertificateJob;
@@ -40,6 +41,7 @@ import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
+import dev.covey.master.repositories.RepositoryJob;
 import dev.covey.master.upgrade.NodeUpgradeClient;
 import dev.covey.master.upgrade.UpgradeJob;
 import dev.covey.master.volumes.PoolJob;
@@ -273,6 +275,9 @@ final class MasterComponent implements MemberComponent {
         Stream.of(VolumeAction.values())
                 .forEach(action -> all.add(new VolumeJob(action, broker, commands)));
         all.add(new PoolJob(broker, commands));
+        var images = new ImageReceiver(broker, commands, context.images().blobs());
+        all.addAll(InstanceCopyJob.all(images, keys, context.tasks()));
+        all.addAll(RepositoryJob.all(images, keys, context.ids(), context.tasks()));
         all.add(new MigrationJob(broker, commands, context.clock(), TaskRunner::pause));
         return all;
     }

@@ -7,6 +7,7 @@ import dev.covey.master.membership.ssh.PendingSshCredentials;
 import dev.covey.master.membership.ssh.SshCredentials;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceSpec.Placement;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -56,7 +57,12 @@ public record ImagePullJob(ImageReceiver parcels, PendingSshCredentials password
                 && passwords.take(context.operation()) instanceof SshCredentials.Password known) {
             pull.setUser(user).setPassword(known.value());
         }
-        parcels.fetch(context, worker, NodeRequest.newBuilder().setPull(pull), name);
+        parcels.fetch(
+                context,
+                worker,
+                NodeRequest.newBuilder().setPull(pull),
+                name,
+                ImageSpec.Layout.ARCHIVE);
         return "image " + name;
     }
 

@@ -22,28 +22,32 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
     private static final int PIECES_BETWEEN_LOOKS = 256;
 
     /** Asks a worker to produce an image and stores it under {@code name}. */
-    void fetch(JobContext context, String node, NodeRequest.Builder errand, String name)
+    void fetch(
+            JobContext context,
+            String node,
+            NodeRequest.Builder errand,
+            String name,
+            ImageSpec.Layout layout)
             throws InterruptedException, IOException {
         try (NodeRequestBroker.ActiveRequest worker = broker.ask(node, errand)) {
             Content content = worker.next(context).getContent();
             context.stage(STAGE);
-            ImageSpec image =
-                    new ImageSpec(
-                            content.getDigest(),
-                            content.getLength(),
-                            ImageSpec.Layout.ARCHIVE,
-                            false);
-            steps.run(context, "image", new CreateInstanceDependency(name, image));
-            receive(context, worker, name, image);
+            store(
+                    context,
+                    worker,
+                    name,
+                    new ImageSpec(content.getDigest(), content.getLength(), layout, false));
         }
     }
 
-    private void receive(
+    /** Stores an image whose content a worker sends next. Leaves no image if that fails. */
+    public void store(
             JobContext context,
             NodeRequestBroker.ActiveRequest worker,
             String name,
             ImageSpec image)
             throws InterruptedException, IOException {
+        steps.run(context, "image", new CreateInstanceDependency(name, image));
         boolean whole = false;
         try {
             long arrived = 0;

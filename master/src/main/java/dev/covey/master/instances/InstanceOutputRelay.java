@@ -16,7 +16,7 @@ import java.util.Optional;
  * and {@code errors} in base64, then {@code end} with an exit code or {@code failure} with a
  * reason. Not thread-safe.
  */
-record InstanceOutputRelay(NodeRequestBroker.ActiveRequest begun, SseWriter sse) {
+public record InstanceOutputRelay(NodeRequestBroker.ActiveRequest begun, SseWriter sse) {
 
     private static final Duration LIFE = Duration.ofSeconds(5);
 
@@ -34,7 +34,7 @@ record InstanceOutputRelay(NodeRequestBroker.ActiveRequest begun, SseWriter sse)
     }
 
     /** Relays until the output is complete or the client disconnects. */
-    void pass() throws IOException {
+    public void pass() throws IOException {
         try (begun) {
             Optional<NodeReply> said = Optional.of(begun.first());
             while (said.isEmpty() || say(said.get())) {

@@ -46,6 +46,8 @@ public final class NodeRequestBroker implements NodeReplyListener {
     private final IdGenerator ids;
     private final Map<String, Waiting> waiting = new ConcurrentHashMap<>();
 
+    private final UploadQueues uploads = new UploadQueues();
+
     private record Waiting(String node, CompletableFuture<ActiveRequest> begun) {}
 
     /**
@@ -151,6 +153,11 @@ public final class NodeRequestBroker implements NodeReplyListener {
                 reply = request.next(job);
             }
         }
+    }
+
+    /** Returns the files that clients are uploading as the input of requests. */
+    public UploadQueues uploads() {
+        return uploads;
     }
 
     private static ProblemException unavailable(String message) {

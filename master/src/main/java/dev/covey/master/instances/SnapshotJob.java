@@ -1,7 +1,9 @@
 package dev.covey.master.instances;
 
+import dev.covey.master.instances.scheduler.InstanceShape;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Resource;
@@ -46,7 +48,17 @@ public record SnapshotJob(ImageReceiver parcels) implements OperationJob {
                 NodeRequest.newBuilder()
                         .setInstance(instance.id())
                         .setSnapshot(Snapshot.getDefaultInstance());
-        parcels.fetch(context, node, errand, name);
+        boolean machine =
+                instance.spec()
+                        .onWorker()
+                        .filter(spec -> InstanceShape.isMachine(context.resources(), spec))
+                        .isPresent();
+        parcels.fetch(
+                context,
+                node,
+                errand,
+                name,
+                machine ? ImageSpec.Layout.QCOW2 : ImageSpec.Layout.ARCHIVE);
         return "image " + name;
     }
 }

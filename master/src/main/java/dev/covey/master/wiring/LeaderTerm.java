@@ -40,6 +40,7 @@ import dev.covey.master.openstack.StackReconciler;
 import dev.covey.master.operations.OperationsController;
 import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.master.platform.operations.OperationEffect;
+import dev.covey.master.repositories.RepositoryController;
 import dev.covey.master.vpn.InboundStatusController;
 import dev.covey.master.vpn.RoutesController;
 import dev.covey.master.vpn.limits.UserLimitController;
@@ -233,6 +234,7 @@ final class LeaderTerm {
                 new FirewallExpiryController(),
                 new OperationsController(context.jobs()),
                 new BackupsController(),
+                new RepositoryController(),
                 new CertificatesController(),
                 new CertificateOrderController(),
                 new DomainsController(),

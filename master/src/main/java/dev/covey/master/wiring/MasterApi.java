@@ -5,6 +5,7 @@ import dev.covey.master.addresses.DnsPublisher;
 import dev.covey.master.administrators.AccountEndpoints;
 import dev.covey.master.administrators.LoginService;
 import dev.covey.master.administrators.SessionEndpoints;
+import dev.covey.master.archives.ArchiveEndpoints;
 import dev.covey.master.backups.BackupEndpoints;
 import dev.covey.master.backups.BackupLister;
 import dev.covey.master.backups.BackupTargetResolver;
@@ -26,6 +27,7 @@ import dev.covey.master.instances.ImageEndpoints;
 import dev.covey.master.instances.InstanceConsoleEndpoints;
 import dev.covey.master.instances.InstanceDependencyEndpoints;
 import dev.covey.master.instances.InstanceEndpoints;
+import dev.covey.master.instances.NodeRequestBroker;
 import dev.covey.master.membership.JoinCommandFormatter;
 import dev.covey.master.membership.JoinEndpoint;
 import dev.covey.master.membership.JoinStringEndpoints;
@@ -68,6 +70,8 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.recovery.EpochEndpoint;
+import dev.covey.master.repositories.InstanceBackupEndpoints;
+import dev.covey.master.repositories.RepositoryEndpoints;
 import dev.covey.master.upgrade.NodeUpgradeClient;
 import dev.covey.master.upgrade.UpgradeEndpoints;
 import dev.covey.master.volumes.PoolEndpoints;
@@ -460,6 +464,11 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(new VolumeEndpoints(executor, lists, ids).endpoints());
             all.addAll(new PoolEndpoints(executor, lists, ids).endpoints());
             all.addAll(new MigrationEndpoints(executor, ids).endpoints());
+            NodeRequestBroker broker = ports.outside().broker();
+            StoreSealer seals = ports.trust().seals();
+            all.addAll(new ArchiveEndpoints(executor, broker, seals, ids).endpoints());
+            all.addAll(new RepositoryEndpoints(executor, broker, seals).endpoints());
+            all.addAll(new InstanceBackupEndpoints(executor, broker, seals, ids).endpoints());
             return all;
         }
 

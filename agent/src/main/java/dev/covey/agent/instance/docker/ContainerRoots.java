@@ -30,7 +30,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
  *
  * @param repository holds at most one such image for each instance, tagged with its id
  */
-record ContainerRoots(DockerConnection access, String repository) {
+public record ContainerRoots(DockerConnection access, String repository) {
 
     /** Returns the name of an instance's root image. */
     String image(String instance) {
@@ -38,7 +38,7 @@ record ContainerRoots(DockerConnection access, String repository) {
     }
 
     /** Returns the configuration of a container's image as JSON, such as its entry point. */
-    byte[] configuration(String instance) throws InstanceException {
+    public byte[] configuration(String instance) throws InstanceException {
         return access.call(
                 "to inspect the container",
                 docker -> {
@@ -54,7 +54,7 @@ record ContainerRoots(DockerConnection access, String repository) {
     }
 
     /** Writes a container's files as a tar file, without those in Covey's volumes. */
-    void export(String instance, Path file) throws InstanceException {
+    public void export(String instance, Path file) throws InstanceException {
         String name = DockerConnection.name(instance);
         access.call(
                 "to save the container's files",
@@ -131,23 +131,27 @@ record ContainerRoots(DockerConnection access, String repository) {
         return name.replaceFirst("^/*(" + Pattern.quote(top) + ")?", "");
     }
 
+    /** Opens an exported file as an image archive. */
+    public static InputStream archive(Path file, String name, byte[] configuration)
+            throws IOException {
+        MessageDigest digest = Sha256Digests.newDigest();
+        try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
+            in.transferTo(OutputStream.nullOutputStream());
+        }
+        return new RootArchive(
+                        file,
+                        HexFormat.of().formatHex(digest.digest()),
+                        name,
+                        Json.readTree(configuration))
+                .open();
+    }
+
     /** Makes an exported file the instance's root image. */
     void load(String instance, Path file, byte[] configuration) throws InstanceException {
         access.call(
                 "to import the container's files",
                 docker -> {
-                    MessageDigest digest = Sha256Digests.newDigest();
-                    try (InputStream in =
-                            new DigestInputStream(Files.newInputStream(file), digest)) {
-                        in.transferTo(OutputStream.nullOutputStream());
-                    }
-                    try (InputStream in =
-                            new RootArchive(
-                                            file,
-                                            HexFormat.of().formatHex(digest.digest()),
-                                            image(instance),
-                                            Json.readTree(configuration))
-                                    .open()) {
+                    try (InputStream in = archive(file, image(instance), configuration)) {
                         docker.tagImageCmd(
                                         DockerEngine.loadArchive(docker, in), repository, instance)
                                 .exec();

@@ -328,7 +328,8 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
         return applied.of(instance).getImage().equals(instance.getImage());
     }
 
-    ContainerRoots roots() {
+    /** Returns the access to the containers' own files. */
+    public ContainerRoots roots() {
         return roots;
     }
 

@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
  * Specification 1.2), without copying it.
  *
  * @param digest SHA-256 of the file, hexadecimal
- * @param name the image's name
+ * @param name the image's name; empty for none
  * @param settings the image's execution parameters, such as its entry point
  */
 record RootArchive(Path file, String digest, String name, JsonNode settings) {
@@ -69,7 +69,7 @@ record RootArchive(Path file, String digest, String name, JsonNode settings) {
                                 "Config",
                                 CONFIG,
                                 "RepoTags",
-                                List.of(name),
+                                name.isEmpty() ? List.of() : List.of(name),
                                 "Layers",
                                 List.of(LAYER))));
     }

@@ -3,6 +3,7 @@ package dev.covey.agent.instance.qemu;
 import dev.covey.agent.instance.InstanceException;
 import dev.covey.agent.instance.InstanceOperations;
 import dev.covey.agent.instance.LogArchive;
+import dev.covey.agent.volume.RootDiskExporter;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.Pull;
@@ -20,7 +21,8 @@ import tools.jackson.databind.JsonNode;
 /**
  * Reads the serial console's log of virtual machines, and runs commands through their guest agent.
  */
-public record MachineOperations(QemuEngine engine) implements InstanceOperations {
+public record MachineOperations(QemuEngine engine, RootDiskExporter disks)
+        implements InstanceOperations {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final int CHUNK_BYTES = 16 << 10;
@@ -136,8 +138,11 @@ public record MachineOperations(QemuEngine engine) implements InstanceOperations
 
     @Override
     public void save(String instance, OutputStream to) throws InstanceException {
-        throw new InstanceException(
-                "A virtual machine's disk is a volume. Use 'covey volume snapshot'.");
+        try {
+            disks.write(instance, to);
+        } catch (IOException e) {
+            throw new InstanceException(e);
+        }
     }
 
     @Override

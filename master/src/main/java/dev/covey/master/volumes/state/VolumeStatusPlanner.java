@@ -66,11 +66,28 @@ public final class VolumeStatusPlanner {
                 PlacedVolume volume = PlacedVolume.of(resources, resource);
                 if (volume.spec().deleting() && isErased(volume)) {
                     builder.delete(resource);
+                } else if (isAbandoned(volume.spec())) {
+                    volume.delete(builder);
                 } else {
                     write(volume);
                 }
             }
         }
+    }
+
+    /** The operation that was filling the volume ended without cleaning up, with its master. */
+    private boolean isAbandoned(VolumeSpec volume) {
+        return !volume.filling().isEmpty()
+                && !volume.deleting()
+                && resources
+                        .get(Type.OPERATION, volume.filling())
+                        .map(
+                                operation ->
+                                        operation
+                                                .status()
+                                                .filter(status -> status.state().ended())
+                                                .isPresent())
+                        .orElse(true);
     }
 
     private boolean isErased(PlacedVolume volume) {

@@ -1,0 +1,78 @@
+package dev.covey.master.repositories;
+
+import dev.covey.master.platform.operations.DueOperation;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.runtime.control.Controller;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Starts the scheduled backups of instances. Keyed by the repository's name. */
+public final class RepositoryController implements Controller {
+    /** The parameter that marks an operation as scheduled. */
+    static final String SCHEDULED = "scheduled";
+
+    @Override
+    public String name() {
+        return "instance-backups";
+    }
+
+    @Override
+    public Set<String> inputs() {
+        return Set.of(BackupRepository.PREFIX, Key.statusPrefix(Kind.OPERATION));
+    }
+
+    @Override
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.creation(Kind.OPERATION));
+    }
+
+    @Override
+    public Collection<String> keys(StoreView view) {
+        return view.list(BackupRepository.PREFIX).stream().map(StoreRow::id).toList();
+    }
+
+    @Override
+    public Collection<String> touched(RowChange change, StoreView view) {
+        return keys(view);
+    }
+
+    @Override
+    public ReconcilePlan reconcile(String name, ReconcileContext context) {
+        Resources resources = new Resources(context.untrackedView());
+        Optional<BackupRepository> repository =
+                BackupRepository.of(context.view(), name)
+                        .filter(found -> found.unfinished(resources, _ -> true).isEmpty());
+        Optional<Instant> next = repository.flatMap(found -> found.next(resources));
+        if (next.isEmpty()) {
+            return ReconcilePlan.NOTHING;
+        }
+        if (next.get().isAfter(context.time())) {
+            return ReconcilePlan.later(Duration.between(context.time(), next.get()).plusMillis(1));
+        }
+        String cause =
+                "%s %s %s"
+                        .formatted(
+                                name,
+                                next.get(),
+                                repository.orElseThrow().scheduled(resources).before());
+        return ReconcilePlan.of(
+                new DueOperation(
+                                RepositoryJob.Action.SAVE.type,
+                                name,
+                                Map.of(BackupRepository.PARAMETER, name, SCHEDULED, "true"))
+                        .begin(context, cause),
+                "a backup of instances is due");
+    }
+}

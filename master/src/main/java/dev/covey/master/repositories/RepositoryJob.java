@@ -1,0 +1,248 @@
+package dev.covey.master.repositories;
+
+import dev.covey.master.archives.ArchiveTransfer;
+import dev.covey.master.archives.InstanceCopyJob;
+import dev.covey.master.archives.InstanceManifest;
+import dev.covey.master.instances.ImageReceiver;
+import dev.covey.master.instances.NodeRequestBroker;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.wire.v1.ArchiveRequest;
+import dev.covey.wire.v1.RepositoryRequest;
+import dev.covey.wire.v1.StoredBackup;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+
+/** Saves instances to a repository, verifies it, or deletes a backup from it. */
+public final class RepositoryJob implements OperationJob {
+    static final String RESTORE = "instance-restore";
+
+    /** The parameter with the id of a backup. */
+    static final String BACKUP = "backup";
+
+    /** The parameter with the ids of instances; without it, the schedule chooses them. */
+    static final String INSTANCES = "instances";
+
+    private static final String RETAIN = "Delete old backups";
+
+    enum Action {
+        SAVE("instance-backup", "Back up the instances"),
+        VERIFY("backup-verify", "Read and check all data"),
+        DELETE("backup-delete", "Delete the backup");
+
+        final String type;
+        final String stage;
+
+        Action(String type, String stage) {
+            this.type = type;
+            this.stage = stage;
+        }
+    }
+
+    private final Action action;
+    private final NodeRequestBroker broker;
+    private final StoreSealer seals;
+    private final IdGenerator ids;
+    private final Executor threads;
+
+    private RepositoryJob(
+            Action action,
+            NodeRequestBroker broker,
+            StoreSealer seals,
+            IdGenerator ids,
+            Executor threads) {
+        this.action = action;
+        this.broker = broker;
+        this.seals = seals;
+        this.ids = ids;
+        this.threads = threads;
+    }
+
+    /** Returns the jobs for all operations on repositories, including restores. */
+    public static List<OperationJob> all(
+            ImageReceiver images, StoreSealer seals, IdGenerator ids, Executor threads) {
+        List<OperationJob> all = new ArrayList<>();
+        Stream.of(Action.values())
+                .forEach(
+                        action ->
+                                all.add(
+                                        new RepositoryJob(
+                                                action, images.broker(), seals, ids, threads)));
+        all.add(
+                new InstanceCopyJob(
+                        RESTORE,
+                        job -> {
+                            BackupRepository repository = repository(job);
+                            String worker =
+                                    repository.node().isEmpty()
+                                            ? InstanceCopyJob.worker(job, "")
+                                            : repository.worker(job.resources());
+                            return Optional.of(
+                                    repository.source(worker, job.parameter(BACKUP), seals));
+                        },
+                        images,
+                        seals,
+                        threads));
+        return all;
+    }
+
+    private static BackupRepository repository(JobContext job) {
+        return BackupRepository.find(job.resources(), job.parameter(BackupRepository.PARAMETER));
+    }
+
+    @Override
+    public String type() {
+        return action.type;
+    }
+
+    @Override
+    public List<String> stages() {
+        return action == Action.SAVE ? List.of(action.stage, RETAIN) : List.of(action.stage);
+    }
+
+    @Override
+    public boolean resumable() {
+        return true;
+    }
+
+    @Override
+    public String run(JobContext job) throws InterruptedException {
+        job.stage(action.stage);
+        BackupRepository repository = repository(job);
+        return switch (action) {
+            case SAVE -> saveAll(job, repository);
+            case VERIFY -> {
+                ask(job, repository, RepositoryRequest.newBuilder().setVerify(true));
+                yield "repository '%s'".formatted(repository.name());
+            }
+            case DELETE -> {
+                ask(
+                        job,
+                        repository,
+                        RepositoryRequest.newBuilder().setDelete(job.parameter(BACKUP)));
+                yield "backup " + job.parameter(BACKUP);
+            }
+        };
+    }
+
+    private void ask(JobContext job, BackupRepository repository, RepositoryRequest.Builder request)
+            throws InterruptedException {
+        broker.run(job, repository.worker(job.resources()), repository.request(request, seals));
+    }
+
+    /** One instance that fails does not keep the others from being saved. */
+    private String saveAll(JobContext job, BackupRepository repository)
+            throws InterruptedException {
+        ask(job, repository, RepositoryRequest.newBuilder().setUnlock(true));
+        List<String> saved = new ArrayList<>();
+        List<String> failures = new ArrayList<>();
+        for (var instance : chosen(job, repository.schedule())) {
+            job.step();
+            try {
+                save(job, repository, instance);
+                saved.add(instance.id());
+            } catch (ProblemException e) {
+                job.step(); // a cancellation is not this instance's failure
+                failures.add(
+                        "Instance '%s' was not backed up: %s"
+                                .formatted(instance.name(), e.problem().message()));
+                job.log(failures.getLast());
+            }
+        }
+        if (!saved.isEmpty()) {
+            job.stage(RETAIN);
+            RepositorySchedule rules = repository.schedule();
+            ask(
+                    job,
+                    repository,
+                    RepositoryRequest.newBuilder()
+                            .setRetain(
+                                    RepositoryRequest.Retention.newBuilder()
+                                            .addAllInstances(saved)
+                                            .setLast(rules.keepLast())
+                                            .setHourly(rules.keepHourly())
+                                            .setDaily(rules.keepDaily())
+                                            .setWeekly(rules.keepWeekly())
+                                            .setMonthly(rules.keepMonthly())));
+        }
+        if (!failures.isEmpty()) {
+            throw new ProblemException(
+                    new Problem.Failed(
+                            "backup_failed",
+                            "%d of %d backups failed. %s"
+                                    .formatted(
+                                            failures.size(),
+                                            failures.size() + saved.size(),
+                                            failures.getFirst())));
+        }
+        return saved.size() == 1 ? "1 instance" : saved.size() + " instances";
+    }
+
+    private static List<Resource<WorkerInstanceSpec, InstanceStatus>> chosen(
+            JobContext job, RepositorySchedule schedule) {
+        Resources resources = job.resources();
+        List<String> wanted =
+                job.parameter(INSTANCES).isEmpty()
+                        ? schedule.instances()
+                        : List.of(job.parameter(INSTANCES).split(",", -1));
+        return resources.list(Type.WORKER_INSTANCE).stream()
+                .filter(
+                        instance ->
+                                wanted.isEmpty()
+                                        ? InstanceManifest.obstacle(resources, instance).isEmpty()
+                                        : wanted.contains(instance.id()))
+                .sorted(Comparator.comparing(Resource::name))
+                .toList();
+    }
+
+    private void save(
+            JobContext job,
+            BackupRepository repository,
+            Resource<WorkerInstanceSpec, InstanceStatus> instance)
+            throws InterruptedException {
+        ArchiveTransfer.End source = InstanceManifest.source(job.resources(), instance.id(), seals);
+        StoredBackup backup =
+                StoredBackup.newBuilder()
+                        .setId(HexFormat.of().formatHex(ids.secret(6)))
+                        .setInstance(instance.id())
+                        .setName(instance.name())
+                        .setMachine(instance.spec().options().machine().isPresent())
+                        .setDiskBytes(
+                                source.request().getInstance().getSizesList().stream()
+                                        .mapToLong(Long::longValue)
+                                        .sum())
+                        .build();
+        var sink =
+                new ArchiveTransfer.End(
+                        repository.node().isEmpty()
+                                ? source.node()
+                                : repository.worker(job.resources()),
+                        ArchiveRequest.newBuilder()
+                                .setSave(
+                                        ArchiveRequest.BackupSink.newBuilder()
+                                                .setRepository(repository.access(seals))
+                                                .setBackup(backup))
+                                .build());
+        try (ArchiveTransfer transfer = ArchiveTransfer.between(source, sink, broker, threads)) {
+            long added = transfer.next(job).getArchive().getAddedBytes();
+            var _ = transfer.next(job); // the worker has deleted its snapshot
+            job.log(
+                    "Saved '%s' as backup %s, with %d KiB of new data."
+                            .formatted(instance.name(), backup.getId(), added >> 10));
+        }
+    }
+}
