@@ -15,8 +15,10 @@ import dev.covey.cli.command.FirewallCommands;
 import dev.covey.cli.command.FlavorCommands;
 import dev.covey.cli.command.ImageCommands;
 import dev.covey.cli.command.InboundCommands;
+import dev.covey.cli.command.InstanceBackupCommands;
 import dev.covey.cli.command.InstanceCommands;
 import dev.covey.cli.command.InstanceConsoleCommand;
+import dev.covey.cli.command.InstanceCopyCommands;
 import dev.covey.cli.command.KeypairCommands;
 import dev.covey.cli.command.LoadBalancerCommands;
 import dev.covey.cli.command.MailCommands;
@@ -26,6 +28,7 @@ import dev.covey.cli.command.NodeCommands;
 import dev.covey.cli.command.OperationCommands;
 import dev.covey.cli.command.PoolCommands;
 import dev.covey.cli.command.QuorumCommands;
+import dev.covey.cli.command.RepositoryCommands;
 import dev.covey.cli.command.RootCommand;
 import dev.covey.cli.command.RouteCommands;
 import dev.covey.cli.command.StandbyCommands;
@@ -98,12 +101,18 @@ public final class CliFactory {
         commands.put(
                 "instance",
                 () ->
-                        new CommandLine(new InstanceCommands(clock))
+                        InstanceCopyCommands.addTo(
+                                        new CommandLine(new InstanceCommands(clock)), clock)
                                 .addSubcommand(new InstanceConsoleCommand()));
         commands.put("volume", () -> new CommandLine(new VolumeCommands(clock)));
         commands.put("pool", () -> new CommandLine(new PoolCommands(clock)));
         commands.put("operation", () -> new CommandLine(new OperationCommands(clock)));
-        commands.put("backup", () -> new CommandLine(new BackupCommands(clock)));
+        commands.put(
+                "backup",
+                () ->
+                        new CommandLine(new BackupCommands(clock))
+                                .addSubcommand(new RepositoryCommands())
+                                .addSubcommand(new InstanceBackupCommands(clock)));
         commands.put("cert", () -> new CommandLine(new CertCommands(clock)));
         commands.put("upgrade", () -> new CommandLine(new UpgradeCommands(clock)));
         commands.put("admin", () -> new CommandLine(new AccountCommands.Admins()));

@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The {@code covey backup} commands. */
-@Command(name = "backup", description = "Creates and restores encrypted cluster backups.")
+@Command(name = "backup", description = "Backs up and restores the cluster and its instances.")
 public final class BackupCommands {
 
     private static final String ALL = "backups";
@@ -85,7 +85,7 @@ public final class BackupCommands {
         options.output().done(changed, "Schedule saved. Run 'covey backup save' to back up now.");
     }
 
-    private static int hours(String every) {
+    static int hours(String every) {
         Duration period = ApiRequests.parseDuration(every);
         if (period.toMinutesPart() != 0 || period.toSecondsPart() != 0) {
             throw new CliException(

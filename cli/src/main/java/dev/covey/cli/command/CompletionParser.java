@@ -36,6 +36,7 @@ final class CompletionParser {
                     Map.entry("NETWORK", ApiRequests.of("networks")),
                     Map.entry("INSTANCE", ApiRequests.of("instances")),
                     Map.entry("VOLUME", ApiRequests.of("volumes")),
+                    Map.entry("REPOSITORY", ApiRequests.of(RepositoryCommands.ALL)),
                     Map.entry("POOL", ApiRequests.of("pools")),
                     Map.entry("USER", ApiRequests.of("users")),
                     Map.entry("OPERATION", ApiRequests.of("operations")),

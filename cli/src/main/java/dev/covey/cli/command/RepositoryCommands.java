@@ -1,0 +1,205 @@
+package dev.covey.cli.command;
+
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.TextTable;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The {@code covey backup repository} commands. */
+@Command(name = "repository", description = "Manages the places that hold backups of instances.")
+public final class RepositoryCommands {
+    static final String ALL = "backup-repositories";
+
+    private static final String NAME = "The repository's name.";
+
+    /** How many backups of each instance stay. */
+    static final class Retention {
+        @Option(
+                names = "--keep-last",
+                paramLabel = "N",
+                description = "Keep the N newest backups of each instance. Defaults to 3.")
+        @Nullable Integer last;
+
+        @Option(
+                names = "--keep-hourly",
+                paramLabel = "N",
+                description = "Also keep one for each of N hours. Defaults to 0.")
+        @Nullable Integer hourly;
+
+        @Option(
+                names = "--keep-daily",
+                paramLabel = "N",
+                description = "Also keep one for each of N days. Defaults to 7.")
+        @Nullable Integer daily;
+
+        @Option(
+                names = "--keep-weekly",
+                paramLabel = "N",
+                description = "Also keep one for each of N weeks. Defaults to 4.")
+        @Nullable Integer weekly;
+
+        @Option(
+                names = "--keep-monthly",
+                paramLabel = "N",
+                description = "Also keep one for each of N months. Defaults to 6.")
+        @Nullable Integer monthly;
+    }
+
+    @Command(name = "list", description = "Lists repositories and their schedules.")
+    void list(@Mixin GlobalOptions options) {
+        TextTable table =
+                new TextTable(
+                        TableColumn.at("NAME", "/name"),
+                        TableColumn.at("PLACE", "/to"),
+                        TableColumn.at("WORKER", "/nodeName"),
+                        new TableColumn(
+                                "INSTANCES",
+                                item ->
+                                        item.at("/schedule/instances").isEmpty()
+                                                ? "all"
+                                                : CellFormatter.text(
+                                                        item.at("/schedule/instances"))),
+                        new TableColumn(
+                                "EVERY",
+                                item ->
+                                        item.at("/schedule/everyHours").asInt(0) == 0
+                                                ? "on demand"
+                                                : item.at("/schedule/everyHours").asInt(0) + "h"),
+                        TableColumn.time("NEXT", "/nextAt"),
+                        TableColumn.at("LAST FAILURE", "/trouble"));
+        options.output()
+                .list(
+                        options.client().list(ApiRequests.of(ALL)),
+                        table,
+                        "There are no repositories. Add one with 'covey backup repository add'.");
+    }
+
+    @Command(
+            name = "add",
+            description = {
+                "Creates a repository, or opens one that exists.",
+                "You need the passphrase to restore a backup. Store it outside the cluster."
+            })
+    void add(
+            @Mixin GlobalOptions options,
+            @Mixin PassphraseOption passphrase,
+            @Mixin BucketOptions bucket,
+            @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
+            @Option(
+                            names = "--to",
+                            required = true,
+                            paramLabel = "PLACE",
+                            description = "A directory on a worker, or s3://BUCKET/PREFIX.")
+                    String to,
+            @Option(
+                            names = "--on",
+                            paramLabel = "NODE",
+                            description =
+                                    "Worker that has the directory. Defaults to the only worker.")
+                    @Nullable String node,
+            @Option(
+                            names = "--shared",
+                            description =
+                                    "Every worker has mounted this directory, for example by NFS.")
+                    boolean shared) {
+        ObjectNode body =
+                ApiRequests.body(
+                        "name",
+                        name,
+                        "to",
+                        to,
+                        "node",
+                        node,
+                        "shared",
+                        shared,
+                        "passphrase",
+                        passphrase.need());
+        if (to.startsWith("s3://")) {
+            body.setAll(
+                    ApiRequests.body(
+                            "endpoint",
+                            bucket.endpoint().orElse(null),
+                            "region",
+                            bucket.region().orElse(null),
+                            "accessKey",
+                            bucket.accessKey().orElse(null),
+                            "secretKey",
+                            bucket.secretKey().orElse(null)));
+        }
+        options.output()
+                .done(
+                        options.client().post(ApiRequests.of(ALL), body).json(),
+                        "Repository '%s' is ready. Next: 'covey backup repository schedule'."
+                                .formatted(name));
+    }
+
+    @Command(
+            name = "schedule",
+            description = {
+                "Sets which instances are backed up, how often, and which backups stay.",
+                "Omitted settings are unchanged."
+            })
+    void schedule(
+            @Mixin GlobalOptions options,
+            @Mixin Retention keep,
+            @Parameters(paramLabel = "REPOSITORY", description = NAME) String name,
+            @Option(
+                            names = "--every",
+                            paramLabel = "TIME",
+                            description =
+                                    "Interval, such as 6h or 1d; 0h disables scheduled backups.")
+                    @Nullable String every,
+            @Option(
+                            names = "--instance",
+                            split = ",",
+                            paramLabel = "INSTANCE",
+                            description =
+                                    "Instance to back up. Defaults to all; --instance= returns to"
+                                            + " that.")
+                    @Nullable List<String> instances) {
+        ObjectNode body =
+                ApiRequests.body(
+                        "everyHours",
+                        every == null ? null : BackupCommands.hours(every),
+                        "instances",
+                        instances == null
+                                ? null
+                                : instances.stream().filter(each -> !each.isEmpty()).toList(),
+                        "keepLast",
+                        keep.last,
+                        "keepHourly",
+                        keep.hourly,
+                        "keepDaily",
+                        keep.daily,
+                        "keepWeekly",
+                        keep.weekly,
+                        "keepMonthly",
+                        keep.monthly);
+        options.output()
+                .done(
+                        options.client().patch(ApiRequests.of(ALL, name), body).json(),
+                        "Schedule saved.");
+    }
+
+    @Command(
+            name = "remove",
+            description = "Removes a repository from the cluster. Its backups stay.")
+    void remove(
+            @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
+            @Parameters(paramLabel = "REPOSITORY", description = NAME) String name) {
+        confirm.ask("Remove repository '%s' and forget its passphrase".formatted(name));
+        options.client().delete(ApiRequests.of(ALL, name));
+        options.output()
+                .deleted(
+                        name,
+                        "Repository '%s' removed. Its backups stay where they are."
+                                .formatted(name));
+    }
+}
