@@ -1,0 +1,69 @@
+package dev.covey.dist.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.dist.lab.LabHost;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Clones, exports, imports and images of guests, within a worker and between two. */
+@Tag("acceptance")
+@Tag("long")
+final class GuestCloneTest {
+    @Test
+    void guestsAreClonedExportedAndImportedAndAFailureLeavesNothing() {
+        TestMachines.play(
+                machines -> {
+                    GuestLab lab = new GuestLab(machines, true);
+                    LabHost other = lab.workers("other").getFirst();
+                    lab.covey("network create back");
+                    GuestBackupTest.createGuests(lab, "--node master --network back");
+                    String content = lab.exec("vm", GuestBackupTest.VM_CONTENT);
+
+                    assertThat(lab.refused("instance clone vm box"))
+                            .contains("already an instance");
+                    assertThat(lab.covey("instance clone vm twin")).contains("port 8080 is taken");
+                    assertThat(lab.api("instances/twin").path("address"))
+                            .isNotEqualTo(lab.api("instances/vm").path("address"));
+                    lab.covey("instance update twin --port 8081:80 --no-wait");
+                    lab.awaitState("twin", "Stopped");
+                    lab.covey("instance start twin");
+                    lab.covey("instance clone box box2 --on other");
+                    assertThat(lab.awaitExec("box2", GuestBackupTest.BOX_CONTENT))
+                            .isEqualTo("own\nvolume\nsesame");
+                    assertThat(lab.workerOf("box2")).isEqualTo("other");
+                    assertContent(lab, "twin", content);
+
+                    lab.covey("instance export vm /root/vm.tar.gz");
+                    assertThat(
+                                    lab.master.run(
+                                            "tar -tzf /root/vm.tar.gz; stat -c %a /root/vm.tar.gz"))
+                            .isEqualToIgnoringWhitespace("manifest.json disk-0.raw 600");
+                    List<String> disks = GuestLab.disks(other);
+                    lab.master.run("head -c -4 /root/vm.tar.gz >/root/short.tar.gz");
+                    assertThat(lab.refused("instance import bad /root/short.tar.gz --on other"))
+                            .contains("damaged or incomplete");
+                    assertThat(lab.refused("instance import bad /root/pass"))
+                            .contains("damaged or incomplete");
+                    assertThat(lab.covey("volume list") + lab.covey("instance list"))
+                            .doesNotContain("bad");
+                    VpnTestCluster.until(
+                            "the disk is gone", () -> GuestLab.disks(other).equals(disks));
+                    lab.covey("instance import moved /root/vm.tar.gz --on other");
+                    assertContent(lab, "moved", content);
+
+                    lab.covey("instance snapshot vm golden");
+                    assertThat(lab.api("images/golden").path("layout").asString())
+                            .isEqualToIgnoringCase("qcow2");
+                    lab.covey("instance create child --image golden --memory 128M --disk 64M");
+                    assertContent(lab, "child", content);
+                });
+    }
+
+    static void assertContent(GuestLab lab, String vm, String content) {
+        lab.awaitBoot(vm);
+        assertThat(lab.exec(vm, GuestBackupTest.VM_CONTENT)).isEqualTo(content);
+        lab.covey("instance delete %s --yes".formatted(vm));
+    }
+}
