@@ -13,6 +13,7 @@ import * as joins from "./handlers/joins.ts";
 import * as masters from "./handlers/masters.ts";
 import * as nodes from "./handlers/nodes.ts";
 import * as parts from "./handlers/parts.ts";
+import * as repositories from "./handlers/repositories.ts";
 import * as upgrade from "./handlers/upgrade.ts";
 import * as users from "./handlers/users.ts";
 import * as volumes from "./handlers/volumes.ts";
@@ -109,6 +110,16 @@ const TABLE: readonly [string, string, Handler][] = [
   ["POST", `${SELF}/pools`, volumes.createPool],
   ["POST", `${SELF}/pools/*:extend`, volumes.extendPool],
   ["DELETE", `${SELF}/pools/*`, volumes.deletePool],
+  ["POST", `${SELF}/instances/*:clone`, repositories.clone],
+  ["GET", `${SELF}/backup-repositories`, repositories.list],
+  ["POST", `${SELF}/backup-repositories`, repositories.add],
+  ["PATCH", `${SELF}/backup-repositories/*`, repositories.schedule],
+  ["DELETE", `${SELF}/backup-repositories/*`, repositories.remove],
+  ["POST", `${SELF}/backup-repositories/*:verify`, repositories.verify],
+  ["GET", `${SELF}/backup-repositories/*/backups`, repositories.backups],
+  ["POST", `${SELF}/backup-repositories/*/backups`, repositories.save],
+  ["DELETE", `${SELF}/backup-repositories/*/backups/*`, repositories.deleteBackup],
+  ["POST", `${SELF}/backup-repositories/*/backups/*:restore`, repositories.restore],
   ["GET", `${SELF}/operations`, work.listOperations],
   ["GET", `${SELF}/operations/*`, work.oneOperation],
   ["POST", `${SELF}/operations/*:retry`, work.retryOperation],

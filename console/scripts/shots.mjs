@@ -34,6 +34,7 @@ const PAGES = [
   ["instance", "/clusters/self/instances/database"], // with --world guests
   ["volumes", "/clusters/self/volumes"],
   ["volume", "/clusters/self/volumes/database-root"], // with --world guests
+  ["backups", "/clusters/self/backups"], // with --world guests
   ["operations", "/clusters/self/operations"],
   ["notifications", "/clusters/self/notifications"],
   ["settings", "/settings"],

@@ -154,7 +154,12 @@ function workers(world: World): string[] {
   return rows.map(({ name }) => name).toSorted();
 }
 
-function finished({ world, actor }: Call, type: string, subject: Row, step: string): Reply {
+export function finished(
+  { world, actor }: Call,
+  type: string,
+  subject: { name: string },
+  step: string,
+): Reply {
   const stages = [stage(step, "Succeeded", "")];
   const operation = world.create("operations", {
     name: `${type}-${world.revision}`,

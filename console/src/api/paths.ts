@@ -97,6 +97,15 @@ export const paths = {
   instanceInput: (id: string, session: string) =>
     `${self}/instances/${part(id)}/commands/${part(session)}`,
   migrateInstance: (id: string) => `${self}/instances/${part(id)}:migrate`,
+  cloneInstance: (id: string) => `${self}/instances/${part(id)}:clone`,
+  repositories: `${self}/backup-repositories`,
+  repository: (name: string) => `${self}/backup-repositories/${part(name)}`,
+  verifyRepository: (name: string) => `${self}/backup-repositories/${part(name)}:verify`,
+  instanceBackups: (name: string) => `${self}/backup-repositories/${part(name)}/backups`,
+  instanceBackup: (name: string, id: string) =>
+    `${self}/backup-repositories/${part(name)}/backups/${part(id)}`,
+  restoreBackup: (name: string, id: string) =>
+    `${self}/backup-repositories/${part(name)}/backups/${part(id)}:restore`,
   volumes: `${self}/volumes`,
   volume: (id: string) => `${self}/volumes/${part(id)}`,
   volumeVerb: (id: string, verb: "attach" | "detach" | "replicate") =>

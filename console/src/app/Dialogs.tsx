@@ -23,6 +23,7 @@ const PLAIN: Record<string, Form<{ id: string }>> = {
 /** Dialogs about one instance or volume. */
 const GUESTS: Record<string, ComponentType<{ id: string; onClose(): void }>> = {
   "instance-log": about("instances", () => import("~/pages/instances/InstanceLog")),
+  "clone-instance": about("instances", () => import("~/pages/instances/CloneInstance")),
   "snapshot-instance": about("instances", () => import("~/forms/SnapshotInstance")),
   "edit-instance": about("instances", () => import("~/pages/instances/EditInstance")),
   "migrate-instance": about("instances", () => import("~/pages/instances/MigrateInstance")),

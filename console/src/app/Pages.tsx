@@ -16,6 +16,7 @@ const OperationsPage = lazy(() => import("~/pages/operations/OperationsPage"));
 const RoutesPage = lazy(() => import("~/pages/routes/RoutesPage"));
 const SettingsPage = lazy(() => import("~/pages/settings/SettingsPage"));
 const UsersPage = lazy(() => import("~/pages/users/UsersPage"));
+const BackupsPage = lazy(() => import("~/pages/backups/BackupsPage"));
 const VolumePage = lazy(() => import("~/pages/volumes/VolumePage"));
 const VolumesPage = lazy(() => import("~/pages/volumes/VolumesPage"));
 
@@ -33,6 +34,7 @@ export function Pages() {
       <Route path="/clusters/self/users" element={<UsersPage />} />
       <Route path="/clusters/self/instances" element={<InstancesPage />} />
       <Route path="/clusters/self/instances/:id" element={<InstancePage />} />
+      <Route path="/clusters/self/backups" element={<BackupsPage />} />
       <Route path="/clusters/self/volumes" element={<VolumesPage />} />
       <Route path="/clusters/self/volumes/:id" element={<VolumePage />} />
       <Route path="/clusters/self/files" element={<FilesPage />} />

@@ -1,4 +1,5 @@
 import {
+  Archive,
   Bell,
   Box,
   DoorOpen,
@@ -31,6 +32,7 @@ export const CLUSTER: readonly NavEntry[] = [
   { to: "/clusters/self/users", label: "Users", icon: Users, count: (c) => c.users },
   { to: "/clusters/self/instances", label: "Instances", icon: Box },
   { to: "/clusters/self/volumes", label: "Volumes", icon: HardDrive },
+  { to: "/clusters/self/backups", label: "Backups", icon: Archive },
   { to: "/clusters/self/files", label: "Files", icon: FileText },
   { to: "/clusters/self/firewall", label: "Firewall", icon: Shield },
   { to: "/clusters/self/operations", label: "Operations", icon: ListChecks },

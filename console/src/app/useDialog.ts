@@ -22,6 +22,7 @@ export type DialogKind =
   | "new-instance"
   | "delete-instance"
   | "instance-log"
+  | "clone-instance"
   | "snapshot-instance"
   | "edit-instance"
   | "migrate-instance"

@@ -2,6 +2,9 @@ import type * as api from "../schema";
 
 export type { Image, Flavor, Cloud, Keypair, Network, Instance, Volume, Pool } from "../schema";
 
+export type { Repository } from "../schema";
+
+export type InstanceBackup = api.InstanceBackupList["items"][number];
 export type Guest = NonNullable<api.Instance["guest"]>;
 export type CloudOffer = api.ProjectInventory;
 export type InstanceFailure = api.InstanceFailureList["items"][number];

@@ -1,6 +1,7 @@
 import {
   ArrowRightLeft,
   Camera,
+  Copy,
   EllipsisVertical,
   type LucideIcon,
   Monitor,
@@ -34,6 +35,7 @@ interface Entry {
 const ENTRIES: readonly Entry[] = [
   { label: "Edit…", icon: Pencil, dialog: "edit-instance", reason: ownedReason },
   { label: "Migrate…", icon: ArrowRightLeft, dialog: "migrate-instance", reason: fixedReason },
+  { label: "Clone…", icon: Copy, dialog: "clone-instance", reason: ownedReason },
   { label: "Make an image…", icon: Camera, dialog: "snapshot-instance" },
   { label: "Delete…", icon: Trash2, dialog: "delete-instance", danger: true },
 ];

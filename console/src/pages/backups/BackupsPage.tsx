@@ -1,0 +1,47 @@
+import { Archive, Plus } from "lucide-react";
+import { useState } from "react";
+import { Link } from "react-router";
+import { paths } from "~/api/paths";
+import { asProblem } from "~/api/problem";
+import type { Repository } from "~/api/types/instance";
+import { useWriteReason } from "~/app/useWriteReason";
+import { Button } from "~/ui/Button";
+import { Empty } from "~/ui/Empty";
+import { Notice } from "~/ui/Notice";
+import { Page } from "~/ui/Page";
+import { Skeleton } from "~/ui/Skeleton";
+import { AddRepository } from "./AddRepository";
+import { RepositoryCard } from "./RepositoryCard";
+import { useBackupList } from "./useBackupList";
+
+export default function BackupsPage() {
+  const { items, error, again } = useBackupList<Repository>(paths.repositories);
+  const [adding, setAdding] = useState(false);
+  const reason = useWriteReason();
+  const add = (
+    <Button
+      look="primary"
+      icon={<Plus size={15} />}
+      reason={reason}
+      onClick={() => setAdding(true)}
+    >
+      Add repository
+    </Button>
+  );
+  return (
+    <Page title="Backups" text="Encrypted copies of containers and virtual machines." actions={add}>
+      {items?.length === 0 ? (
+        <Empty title="No repository yet" icon={<Archive size={18} />} action={add}>
+          A repository is a directory or bucket for backups of instances. The cluster's own backups
+          are <Link to="/settings/cluster">in the settings</Link>.
+        </Empty>
+      ) : null}
+      {items === undefined && !error ? <Skeleton rows={3} /> : null}
+      {error ? <Notice tone="bad">{asProblem(error).detail}</Notice> : null}
+      {items?.map((each) => (
+        <RepositoryCard key={each.name} repository={each} onChange={again} />
+      ))}
+      {adding ? <AddRepository onClose={() => setAdding(false)} onDone={again} /> : null}
+    </Page>
+  );
+}

@@ -1,0 +1,200 @@
+import { ArchiveRestore, Trash2 } from "lucide-react";
+import { useCallback, useEffect, useState } from "react";
+import { call } from "~/api/client";
+import { paths } from "~/api/paths";
+import type { InstanceBackup, Repository } from "~/api/types/instance";
+import { useWriteReason } from "~/app/useWriteReason";
+import { FormDialog } from "~/forms/FormDialog";
+import { useAction } from "~/forms/useAction";
+import { useOperation } from "~/forms/useOperation";
+import { CopyDialog } from "~/pages/instances/CopyDialog";
+import styles from "~/pages/instances/Guests.module.css";
+import { ListState } from "~/pages/settings/ListState";
+import { Button } from "~/ui/Button";
+import { Card, CardHead } from "~/ui/Card";
+import { IconButton } from "~/ui/IconButton";
+import { Notice } from "~/ui/Notice";
+import { Head, TableFrame, tableStyles as t } from "~/ui/Table";
+import { warn } from "~/ui/toasts";
+import { binary } from "~/util/bytes";
+import { exact } from "~/util/time";
+import { ScheduleRepository } from "./ScheduleRepository";
+import { useBackupList } from "./useBackupList";
+
+const COLUMNS = [
+  "Instance",
+  "Type",
+  "Saved",
+  "Volumes",
+  "Backup",
+  { name: "Actions", hidden: true },
+] as const;
+
+interface Props {
+  repository: Repository;
+  onChange(): void;
+}
+
+/** One repository with its schedule and its backups. */
+export function RepositoryCard(props: Props) {
+  const { name, to, nodeName, trouble } = props.repository;
+  const [dialog, setDialog] = useState<"schedule" | "remove">();
+  const reason = useWriteReason();
+  const onClose = () => setDialog(undefined);
+  return (
+    <Card aria-label={name}>
+      <CardHead
+        title={name}
+        text={
+          <>
+            <code>{to}</code>
+            {nodeName ? ` on ${nodeName}` : ""}. {scheduleText(props.repository)}
+          </>
+        }
+      />
+      <div className={styles["inside"]}>
+        <div className={styles["todo"]}>
+          <Start label="Back up now" path={paths.instanceBackups(name)} />
+          <Start label="Verify" path={paths.verifyRepository(name)} />
+          <Button reason={reason} onClick={() => setDialog("schedule")}>
+            Schedule…
+          </Button>
+          <Button reason={reason} onClick={() => setDialog("remove")}>
+            Remove…
+          </Button>
+        </div>
+      </div>
+      {trouble ? (
+        <div className={styles["inside"]}>
+          <Notice tone="bad" title="The latest backup failed.">
+            {trouble}
+          </Notice>
+        </div>
+      ) : null}
+      <Backups repository={name} />
+      {dialog === "schedule" ? <ScheduleRepository {...props} onClose={onClose} /> : null}
+      {dialog === "remove" ? <Remove {...props} onClose={onClose} /> : null}
+    </Card>
+  );
+}
+
+function scheduleText({ schedule, nextAt }: Repository): string {
+  const { everyHours, instances } = schedule;
+  const who = instances.length === 0 ? "all instances" : instances.join(", ");
+  const when = everyHours === 0 ? "on demand" : `every ${everyHours} h`;
+  return `Backs up ${who} ${when}${nextAt ? `, next at ${exact(nextAt)}` : ""}.`;
+}
+
+function Start(props: { label: string; path: string }) {
+  const reason = useWriteReason();
+  const { run, busy, problem } = useOperation(props.path);
+  useEffect(() => problem && warn("It did not start", problem.detail), [problem]);
+  return (
+    <Button busy={busy} reason={reason} onClick={() => void run({})}>
+      {props.label}
+    </Button>
+  );
+}
+
+function Backups({ repository }: { repository: string }) {
+  const { items, error } = useBackupList<InstanceBackup>(paths.instanceBackups(repository));
+  const [restoring, restore] = useState<InstanceBackup>();
+  const [deleting, remove] = useState<InstanceBackup>();
+  const reason = useWriteReason();
+  return (
+    <>
+      <ListState items={items} error={error} empty="There is no backup yet.">
+        {(all) => (
+          <TableFrame label={`Backups in ${repository}`}>
+            <Head columns={COLUMNS} />
+            <tbody>
+              {all.map((backup) => (
+                <tr key={backup.id}>
+                  <td className={t["name"]}>{backup.instanceName}</td>
+                  <td data-label="Type">{backup.vm ? "Virtual machine" : "Container"}</td>
+                  <td data-label="Saved">{exact(backup.savedAt)}</td>
+                  <td data-label="Volumes">{binary(backup.diskBytes)}</td>
+                  <td data-label="Backup">
+                    <code>{backup.id}</code>
+                  </td>
+                  <td className={t["actions"]}>
+                    <IconButton
+                      name={`Restore ${backup.id}`}
+                      icon={<ArchiveRestore size={15} />}
+                      reason={reason}
+                      onClick={() => restore(backup)}
+                    />
+                    <IconButton
+                      name={`Delete ${backup.id}`}
+                      icon={<Trash2 size={15} />}
+                      reason={reason}
+                      onClick={() => remove(backup)}
+                    />
+                  </td>
+                </tr>
+              ))}
+            </tbody>
+          </TableFrame>
+        )}
+      </ListState>
+      {restoring ? (
+        <CopyDialog
+          title={`Restore ${restoring.instanceName}`}
+          description={`Creates a new instance from the backup of ${exact(restoring.savedAt)}.`}
+          submit="Restore"
+          name={restoring.instanceName}
+          path={paths.restoreBackup(repository, restoring.id)}
+          onStarted={() => restore(undefined)}
+          onClose={() => restore(undefined)}
+        />
+      ) : null}
+      {deleting ? (
+        <Delete repository={repository} backup={deleting} onClose={() => remove(undefined)} />
+      ) : null}
+    </>
+  );
+}
+
+function Delete(props: { repository: string; backup: InstanceBackup; onClose(): void }) {
+  const { backup, onClose } = props;
+  const action = useOperation(paths.instanceBackup(props.repository, backup.id), {
+    method: "DELETE",
+    onStarted: onClose,
+  });
+  return (
+    <FormDialog
+      title={`Delete backup ${backup.id}`}
+      submit="Delete backup"
+      action={action}
+      fields={[]}
+      onSubmit={() => void action.run(undefined)}
+      onClose={onClose}
+    >
+      <p>
+        You can no longer restore {backup.instanceName} as of {exact(backup.savedAt)}.
+      </p>
+    </FormDialog>
+  );
+}
+
+function Remove(props: Props & { onClose(): void }) {
+  const { name } = props.repository;
+  const send = useCallback(
+    (_: undefined, requestId: string) =>
+      call(paths.repository(name), { method: "DELETE", requestId }),
+    [name],
+  );
+  const action = useAction(send, props.onChange);
+  return (
+    <FormDialog
+      title={`Remove ${name}`}
+      submit="Remove repository"
+      action={action}
+      fields={[]}
+      onSubmit={() => void action.run(undefined)}
+      onClose={props.onClose}
+    >
+      <p>Its backups stay where they are. You need the passphrase to add it again.</p>
+    </FormDialog>
+  );
+}

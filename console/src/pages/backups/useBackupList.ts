@@ -1,0 +1,22 @@
+import { useEffect, useRef } from "react";
+import { useItems } from "~/live/hooks";
+import { type Listed, useList } from "~/live/useList";
+
+/** No stream carries repositories and backups, so they are read again when a change has ended. */
+export function useBackupList<T>(path: string): Listed<T> {
+  const list = useList<T>(path);
+  const { again } = list;
+  const ended = useItems("operations").items.filter(
+    ({ type, status }) =>
+      (type === "instance-backup" || type === "backup-delete") &&
+      (status.state === "Succeeded" || status.state === "Failed"),
+  ).length;
+  const seen = useRef(ended);
+  useEffect(() => {
+    if (seen.current !== ended) {
+      seen.current = ended;
+      again();
+    }
+  }, [ended, again]);
+  return list;
+}
