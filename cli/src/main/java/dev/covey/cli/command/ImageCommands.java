@@ -73,6 +73,9 @@ public final class ImageCommands {
                                     "Expected checksum, as sha256:HEX or sha512:HEX. Required for"
                                             + " a URL.")
                     @Nullable String checksum) {
+        if (source.indexOf('\0') >= 0) {
+            throw new CliException(ExitCode.USAGE, "Expected a file or an http(s) URL.");
+        }
         if (!source.matches("(?s)[A-Za-z][A-Za-z0-9+.-]*://.*")) {
             upload(options, name, new ImageFile(Path.of(source)), checksum);
             return;

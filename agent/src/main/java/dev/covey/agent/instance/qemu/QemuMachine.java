@@ -315,8 +315,6 @@ final class QemuMachine {
                             .asInt(0);
         }
         try {
-            // The masters fence the old worker; a lock that it still holds on NFS would block the
-            // new one.
             monitor.run(
                     "blockdev-add",
                     "node-name",

@@ -193,7 +193,7 @@ record VirtualHardware(
                                                 volume.getCopy(),
                                                 lun,
                                                 volume.getSize())))
-                        .sorted(Comparator.comparing(Disk::lun))
+                        .sorted(Comparator.comparingInt(Disk::lun))
                         .toList());
     }
 
