@@ -72,6 +72,7 @@ Maintainer: The Covey authors <authors@covey.dev>
 Installed-Size: $size
 Depends: libc6, iproute2, nftables
 Recommends: fuse3, gpgv, openssh-client, wireguard-tools
+Suggests: grub-common, ovmf, qemu-system-x86, qemu-utils, restic
 Section: admin
 Priority: optional
 Description: turns separate servers into one cluster
