@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param node id of the assigned worker; empty while unscheduled
  * @param why the reason for the state, in one sentence
  * @param before id of the previous worker; empty if it was never moved
- * @param applied absent until its worker reports on it
+ * @param applied absent until its worker reports on it, or the scheduler finds none
  */
 public record InstanceStatus(
         State state, String node, String why, String before, Optional<Applied> applied)
@@ -33,6 +33,16 @@ public record InstanceStatus(
     /** Creates a status that does not rest on a worker's report. */
     public InstanceStatus(State state, String node, String why, String before) {
         this(state, node, why, before, Optional.empty());
+    }
+
+    /** Returns the status of a generation of the specification that no worker can take. */
+    public static InstanceStatus unschedulable(String why, long generation) {
+        return new InstanceStatus(
+                State.PENDING,
+                "",
+                why,
+                "",
+                Optional.of(new Applied(generation, List.of(), List.of())));
     }
 
     /** Returns a copy with another reason. */

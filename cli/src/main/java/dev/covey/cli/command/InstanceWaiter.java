@@ -107,8 +107,7 @@ record InstanceWaiter(GlobalOptions options, WaitOptions patience, InstantSource
         boolean nowhere =
                 item.at("/status/node").asString("").isEmpty()
                         && !item.at("/status/why").asString("").isEmpty();
-        return nowhere
-                || state(item).equals("unreachable")
-                || (state(item).equals("failed") && isCurrent(item, changed));
+        return state(item).equals("unreachable")
+                || ((nowhere || state(item).equals("failed")) && isCurrent(item, changed));
     }
 }

@@ -26,8 +26,7 @@ final class GuestCloneTest {
                     assertThat(lab.covey("instance clone vm twin")).contains("port 8080 is taken");
                     assertThat(lab.api("instances/twin").path("address"))
                             .isNotEqualTo(lab.api("instances/vm").path("address"));
-                    lab.covey("instance update twin --port 8081:80 --no-wait");
-                    lab.awaitState("twin", "Stopped");
+                    lab.covey("instance update twin --port 8081:80");
                     lab.covey("instance start twin");
                     lab.covey("instance clone box box2 --on other");
                     assertThat(lab.awaitExec("box2", GuestBackupTest.BOX_CONTENT))

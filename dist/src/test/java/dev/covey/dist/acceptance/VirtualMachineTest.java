@@ -204,7 +204,7 @@ final class VirtualMachineTest {
         lab.covey("instance delete vm --yes");
         assertThat(lab.covey("volume list")).contains("no volumes");
         String leftovers =
-                "pgrep -lr R,S,D 'qemu-system|dnsmasq'; ip -o link show type tun; nft list tables |"
+                "pgrep -lr R,S,D 'qemu|dnsmasq'; ip -o link show type tun; nft list tables |"
                         + " grep cvy-; cd /var/lib/covey/guests; find machines volumes/data"
                         + " volumes/records isos -mindepth 1";
         await().atMost(Duration.ofMinutes(1))

@@ -57,7 +57,7 @@ record InstanceStatusPlanner(
                 instance.status().filter(status -> !status.node().isEmpty());
         InstanceStatus next =
                 before.map(status -> rescheduler.computeStatus(instance, status))
-                        .orElseGet(() -> place(instance.spec()));
+                        .orElseGet(() -> place(instance));
         boolean leaves =
                 before.filter(
                                 old ->
@@ -76,7 +76,8 @@ record InstanceStatusPlanner(
     }
 
     /** Schedules an instance, unless it is still waiting for a join string. */
-    private InstanceStatus place(WorkerInstanceSpec instance) {
+    private InstanceStatus place(Resource<WorkerInstanceSpec, InstanceStatus> resource) {
+        WorkerInstanceSpec instance = resource.spec();
         if (instance.owner().isPresent() && !instance.running()) {
             return new InstanceStatus(
                     InstanceStatus.State.PENDING, "", "It is waiting for its join string.");
@@ -87,9 +88,8 @@ record InstanceStatusPlanner(
                 .map(node -> new InstanceStatus(InstanceStatus.State.PENDING, node.id(), ""))
                 .orElseGet(
                         () ->
-                                new InstanceStatus(
-                                        InstanceStatus.State.PENDING,
-                                        "",
-                                        placer.scheduler().why(requirements)));
+                                InstanceStatus.unschedulable(
+                                        placer.scheduler().why(requirements),
+                                        resource.meta().generation()));
     }
 }
