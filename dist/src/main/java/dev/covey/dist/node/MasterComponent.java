@@ -87,6 +87,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
@@ -169,7 +170,7 @@ final class MasterComponent implements MemberComponent {
         zone = stack.add(new ZoneServer(store, node.nodeId(), context.tasks(), context.clock()));
         new StoreInitializer(context, store).initializeOnce();
         String token = new BearerTokens(context.ids()::secret).api();
-        broker = new NodeRequestBroker(this::ask, context.tasks(), context.ids());
+        broker = new NodeRequestBroker(this::offer, context.tasks(), context.ids());
         control = stack.add(new ControlPlane(seat(token), StepScheduler.threads(context.clock())));
         control.start();
         var at = new InetSocketAddress(node.listen(), node.ports().agents());
@@ -291,8 +292,8 @@ final class MasterComponent implements MemberComponent {
     }
 
     /** Only called once the API has started, so the control plane exists. */
-    private void ask(String node, NodeRequest errand) {
-        control.ask(node, errand);
+    private void offer(String node, NodeRequest errand, BooleanSupplier claim) {
+        control.offer(node, errand, claim);
     }
 
     private UpgradeJob upgradeJob() {

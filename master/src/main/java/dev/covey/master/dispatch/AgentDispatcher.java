@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -141,12 +142,13 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
                         });
     }
 
-    /** Sends a request to a node, if it has a session. */
-    public void ask(String node, NodeRequest errand) {
+    /** Sends a request if the node has a session and {@code claim} then agrees. */
+    public void offer(String node, NodeRequest errand, BooleanSupplier claim) {
         mailbox.post(
                 () ->
                         context.sessions()
                                 .of(node)
+                                .filter(_ -> claim.getAsBoolean())
                                 .ifPresent(
                                         session ->
                                                 session.send(

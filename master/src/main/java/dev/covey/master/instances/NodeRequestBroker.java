@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BiConsumer;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Sends requests such as logs and exec from the active master to nodes. Safe from any thread;
@@ -36,12 +36,13 @@ public final class NodeRequestBroker implements NodeReplyListener {
     private static final Duration NAMED_WITHIN = Duration.ofSeconds(10);
 
     private static final Duration JOB_CHECK_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration OFFER_INTERVAL = Duration.ofMillis(250);
     private static final int SECRET_BYTES = 16;
 
     /** Maximum number of pending requests. */
     private static final int MOST = 500;
 
-    private final BiConsumer<String, NodeRequest> session;
+    private final NodeRequestSender sender;
     private final TaskRunner tasks;
     private final IdGenerator ids;
     private final Map<String, Waiting> waiting = new ConcurrentHashMap<>();
@@ -93,14 +94,9 @@ public final class NodeRequestBroker implements NodeReplyListener {
         }
     }
 
-    /**
-     * Creates the broker.
-     *
-     * @param session sends a request over a node's session, if it has one
-     */
-    public NodeRequestBroker(
-            BiConsumer<String, NodeRequest> session, TaskRunner tasks, IdGenerator ids) {
-        this.session = session;
+    /** Creates the broker. */
+    public NodeRequestBroker(NodeRequestSender sender, TaskRunner tasks, IdGenerator ids) {
+        this.sender = sender;
         this.tasks = tasks;
         this.ids = ids;
     }
@@ -123,8 +119,7 @@ public final class NodeRequestBroker implements NodeReplyListener {
         Waiting one = new Waiting(node, new CompletableFuture<>());
         waiting.put(id, one);
         try {
-            session.accept(node, errand.setId(id).build());
-            ActiveRequest request = one.begun().get(timeout.toSeconds(), TimeUnit.SECONDS);
+            ActiveRequest request = deliver(errand.setId(id).build(), one, timeout);
             if (request.first().getWhatCase() == NodeReply.WhatCase.FAILURE) {
                 request.close();
                 throw new ProblemException(
@@ -140,6 +135,31 @@ public final class NodeRequestBroker implements NodeReplyListener {
             throw unavailable("This master is shutting down.");
         } finally {
             waiting.remove(id);
+        }
+    }
+
+    /**
+     * Offers a request until the node has a session, which it may lack for a moment after a master
+     * has failed, and returns its first reply.
+     */
+    private ActiveRequest deliver(NodeRequest request, Waiting one, Duration timeout)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        AtomicBoolean unsent = new AtomicBoolean(true);
+        try {
+            for (long left = timeout.dividedBy(OFFER_INTERVAL); ; left--) {
+                if (unsent.get()) {
+                    sender.offer(one.node(), request, () -> unsent.getAndSet(false));
+                }
+                try {
+                    return one.begun().get(OFFER_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                } catch (TimeoutException e) {
+                    if (left <= 1) {
+                        throw e;
+                    }
+                }
+            }
+        } finally {
+            unsent.set(false);
         }
     }
 

@@ -19,6 +19,7 @@ import dev.covey.wire.v1.Refused;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -101,14 +102,14 @@ public final class ControlPlane implements AgentStreamAcceptor, AutoCloseable {
         return log.all();
     }
 
-    /** Sends a request to a node, if it has a session with this master. */
-    public void ask(String node, NodeRequest errand) {
+    /** Sends a request if the node has a session with this master and {@code claim} agrees. */
+    public void offer(String node, NodeRequest errand, BooleanSupplier claim) {
         LeaderTerm now;
         synchronized (this) {
             now = term;
         }
         if (now != null) {
-            now.dispatch().ask(node, errand);
+            now.dispatch().offer(node, errand, claim);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.covey.master.wiring;
 
+import dev.covey.master.instances.NodeRequestSender;
 import dev.covey.wire.request.BlockingBidiStream;
 import dev.covey.wire.server.NodeReplyListener;
 import dev.covey.wire.v1.NodeReply;
@@ -9,11 +10,11 @@ import io.grpc.stub.CallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** Workers that answer each errand at once as a test says, or not at all. */
-final class FakeRequestWorker implements BiConsumer<String, NodeRequest> {
+final class FakeRequestWorker implements NodeRequestSender {
 
     /** What is said about an errand; nothing for no answer. */
     volatile Function<NodeRequest, List<NodeReply.Builder>> says = _ -> List.of();
@@ -30,7 +31,10 @@ final class FakeRequestWorker implements BiConsumer<String, NodeRequest> {
     }
 
     @Override
-    public void accept(String node, NodeRequest errand) {
+    public void offer(String node, NodeRequest errand, BooleanSupplier claim) {
+        if (!claim.getAsBoolean()) {
+            return;
+        }
         asked.add(errand);
         List<NodeReply.Builder> all = says.apply(errand);
         if (all.isEmpty()) {
