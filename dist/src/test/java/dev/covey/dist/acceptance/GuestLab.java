@@ -31,14 +31,6 @@ final class GuestLab {
 
     private static final Duration BOUND = Duration.ofMinutes(2);
 
-    /** Puts the host's own card into a bridge, as on a Proxmox VE host. */
-    private static final String BRIDGE =
-            """
-            ip link add vmbr0 type bridge && ip link set vmbr0 address 02:77:00:00:00:%1$02x
-            ip address flush dev eth0 && ip link set eth0 master vmbr0 && ip link set vmbr0 up
-            ip address add 10.77.0.%1$d/24 dev vmbr0
-            """;
-
     final TestMachines machines;
     final LabHost master;
     private final Map<LabHost, Integer> numbers = new HashMap<>();
@@ -86,7 +78,14 @@ final class GuestLab {
 
     private void prepare(LabHost host) {
         PodmanSetup.prepare(host);
-        host.run(BRIDGE.formatted(numbers.get(host)));
+        // Puts the host's own card into a bridge, as on a Proxmox VE host.
+        host.run(
+                """
+                ip link add vmbr0 type bridge && ip link set vmbr0 address 02:77:00:00:00:%1$02x
+                ip address flush dev eth0 && ip link set eth0 master vmbr0 && ip link set vmbr0 up
+                ip address add 10.77.0.%1$d/24 dev vmbr0
+                """
+                        .formatted(numbers.get(host)));
     }
 
     /** Adds workers, which have a bridge vmbr0 on the lab's switch. */
