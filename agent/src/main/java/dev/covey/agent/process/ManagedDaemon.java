@@ -141,11 +141,28 @@ public final class ManagedDaemon {
                 return false;
             }
             // An administrator's shell in this directory has a terminal; see proc_pid_stat(5).
-            String stat = Files.readString(proc.resolve("stat"), StandardCharsets.ISO_8859_1);
-            return stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)[4].equals("0");
+            return stat(process)[4].equals("0");
         } catch (IOException e) {
             return false;
         }
+    }
+
+    /** An exiting process loses its working directory before it releases its ports and locks. */
+    private static boolean holdsFiles(ProcessHandle process) {
+        try {
+            String[] stat = stat(process);
+            boolean zombieWithoutThreads = stat[0].equals("Z") && stat[17].equals("1");
+            return process.isAlive() && !zombieWithoutThreads;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Returns the fields of proc_pid_stat(5) after the program's name. */
+    private static String[] stat(ProcessHandle process) throws IOException {
+        Path file = Path.of("/proc", Long.toString(process.pid()), "stat");
+        String stat = Files.readString(file, StandardCharsets.ISO_8859_1);
+        return stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
     }
 
     /** Sends SIGTERM to all processes, SIGKILL after three seconds, and waits for their end. */
@@ -153,7 +170,9 @@ public final class ManagedDaemon {
         List<ProcessHandle> processes = processes();
         processes.forEach(ProcessHandle::destroy);
         long polls = STOP_TIMEOUT.dividedBy(STOP_POLL);
-        for (int i = 0; i < 2 * polls && processes.stream().anyMatch(this::runs); i++) {
+        for (int i = 0;
+                i < 2 * polls && processes.stream().anyMatch(ManagedDaemon::holdsFiles);
+                i++) {
             if (i == polls) {
                 processes.forEach(ProcessHandle::destroyForcibly);
             }
