@@ -18,7 +18,7 @@ final class CommandListRenderer {
                     new Group("VPN", "inbound route user"),
                     new Group(
                             "Instances",
-                            "instance image flavor network keypair loadbalancer cloud"),
+                            "instance image volume pool flavor network keypair loadbalancer cloud"),
                     new Group(
                             "Administration",
                             "config admin token audit backup cert mail webhook operation"

@@ -7,6 +7,8 @@ import dev.covey.cli.output.CellFormatter;
 import dev.covey.model.json.Json;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -97,6 +99,15 @@ final class ApiRequests {
             throw usage(option + " to be a number from 0 to 1000", number.toString());
         }
         return milli.intValue();
+    }
+
+    /** Reads the name of a local file, from an argument that may also be something else. */
+    static Path parsePath(String text) {
+        try {
+            return Path.of(text);
+        } catch (InvalidPathException e) {
+            throw usage("a valid file name", text);
+        }
     }
 
     /** Reads a duration such as {@code 30m} or {@code 7d}. */

@@ -7,7 +7,6 @@ import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
 import dev.covey.model.ImageChecksum;
 import dev.covey.model.ProblemException;
-import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -73,11 +72,8 @@ public final class ImageCommands {
                                     "Expected checksum, as sha256:HEX or sha512:HEX. Required for"
                                             + " a URL.")
                     @Nullable String checksum) {
-        if (source.indexOf('\0') >= 0) {
-            throw new CliException(ExitCode.USAGE, "Expected a file or an http(s) URL.");
-        }
         if (!source.matches("(?s)[A-Za-z][A-Za-z0-9+.-]*://.*")) {
-            upload(options, name, new ImageFile(Path.of(source)), checksum);
+            upload(options, name, new ImageFile(ApiRequests.parsePath(source)), checksum);
             return;
         }
         if (checksum == null) {

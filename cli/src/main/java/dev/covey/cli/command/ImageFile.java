@@ -30,7 +30,7 @@ record ImageFile(Path path) {
         try {
             return Files.size(path);
         } catch (IOException e) {
-            throw unread(e.getClass().getSimpleName() + ": " + e.getMessage());
+            throw unread("it is missing or cannot be read");
         }
     }
 
@@ -94,7 +94,6 @@ record ImageFile(Path path) {
     private CliException unread(@org.jspecify.annotations.Nullable String why) {
         return new CliException(
                 ExitCode.USAGE,
-                "Expected '%s' to be an image, but: %s."
-                        .formatted(CellFormatter.quoted(path.toString()), why));
+                "Cannot upload '%s': %s.".formatted(CellFormatter.quoted(path.toString()), why));
     }
 }

@@ -7,7 +7,6 @@ import dev.covey.model.InstanceClass;
 import dev.covey.model.MachineSettings;
 import dev.covey.model.json.Json;
 import java.math.BigDecimal;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -176,7 +175,7 @@ final class InstanceSettingsOptions {
         String key =
                 fileOrKey.isEmpty() || fileOrKey.matches("(ssh|ecdsa|sk)-\\S+ .*")
                         ? fileOrKey
-                        : TextFile.read(Path.of(fileOrKey));
+                        : TextFile.read(ApiRequests.parsePath(fileOrKey));
         if (key.contains("PRIVATE KEY")) {
             throw new CliException(
                     ExitCode.USAGE,
