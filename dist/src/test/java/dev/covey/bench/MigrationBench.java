@@ -13,11 +13,12 @@ record MigrationBench(BenchReport report) {
         report.tell(
                 new BenchResult(
                         "migration/bridged",
-                        longest.bridgedWait(),
-                        OptionalDouble.of(longest.plainWait()),
+                        (double) longest.bridgedWait(),
+                        OptionalDouble.of((double) longest.plainWait()),
                         "ms",
                         Optional.empty()));
-        report.tell(BenchResult.free("migration/private-network", longest.routedWait(), "ms"));
-        report.tell(BenchResult.free("migration/pause", longest.pause(), "ms"));
+        report.tell(
+                BenchResult.free("migration/private-network", (double) longest.routedWait(), "ms"));
+        report.tell(BenchResult.free("migration/pause", (double) longest.pause(), "ms"));
     }
 }

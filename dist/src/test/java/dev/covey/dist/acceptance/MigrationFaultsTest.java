@@ -21,14 +21,16 @@ final class MigrationFaultsTest {
 
     /** The stages, each with a rate at which a migration stays in it. */
     private enum MigrationStage {
-        PREPARE("1G"),
-        DISKS("100K"),
-        MEMORY("4M"),
-        SWITCH("12M");
+        PREPARE(0, "1G"),
+        DISKS(1, "100K"),
+        MEMORY(2, "4M"),
+        SWITCH(3, "12M");
 
+        final int index;
         final String rate;
 
-        MigrationStage(String rate) {
+        MigrationStage(int index, String rate) {
+            this.index = index;
             this.rate = rate;
         }
     }
@@ -143,13 +145,13 @@ final class MigrationFaultsTest {
                                                             .formatted(target.name(), stage.rate))))
                             .path("id")
                             .asString();
-            awaitStage(operation, Math.min(stage.ordinal(), MigrationStage.MEMORY.ordinal()));
+            awaitStage(operation, Math.min(stage.index, MigrationStage.MEMORY.index));
             VpnTestCluster.until(
                     "the workers know of it",
                     () -> !lab.api("instances/vm").at("/guest/migration").asString().isEmpty());
             if (stage == MigrationStage.SWITCH) {
                 hold(target, "sport 8444"); // so that it does not learn that it owns the guest
-                awaitStage(operation, stage.ordinal());
+                awaitStage(operation, stage.index);
             } else {
                 assertThat(lab.refused("instance stop vm")).contains("it is migrating");
             }
