@@ -10,6 +10,8 @@ test("a virtual machine leads to its volume, and both are accessible", async ({ 
   await expect(page.getByText("Restart needed: CPU, firmware")).toBeVisible();
   await checkThemes(page, "instances");
   await page.getByRole("link", { name: "database" }).click();
+  // The list, which has the same menu, stays on screen until the next page's code has loaded.
+  await expect(page.getByRole("heading", { name: "database", level: 1 })).toBeVisible();
   await page.getByRole("button", { name: "Actions for database", exact: true }).click();
   await page.getByRole("menuitem", { name: "Edit…" }).click();
   await page.reload();
