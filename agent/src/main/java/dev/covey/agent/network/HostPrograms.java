@@ -24,11 +24,11 @@ public record HostPrograms(String path) {
     /** System tools are often installed outside the PATH. */
     private static final List<String> SBIN_DIRECTORIES = List.of("/usr/sbin", "/sbin");
 
-    /** Returns the path of a program, if it is installed. */
+    /** Returns the path of a program, given by its name or absolute path, if it is installed. */
     public Optional<Path> find(String name) {
         return Stream.concat(Stream.of(path.split(":", -1)), SBIN_DIRECTORIES.stream())
                 .filter(directory -> !directory.isEmpty())
-                .map(directory -> Path.of(directory, name))
+                .map(directory -> Path.of(directory).resolve(name))
                 .filter(Files::isExecutable)
                 .findFirst();
     }
