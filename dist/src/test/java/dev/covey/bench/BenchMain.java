@@ -40,12 +40,20 @@ public final class BenchMain {
         }
         // A measurement that fails or is interrupted leaves no servers behind.
         Runtime.getRuntime().addShutdownHook(new Thread(BenchMain::killServers));
-        report.say(BenchResult.header());
+        String peer = "";
         for (String name : words.isEmpty() ? ALL : words) {
+            if (!peer.equals(peerOf(name))) {
+                peer = peerOf(name);
+                report.say(BenchResult.header(peer));
+            }
             measure(name, report);
         }
         report.end();
         System.exit(0);
+    }
+
+    private static String peerOf(String benchmark) {
+        return benchmark.equals("migration") ? "QEMU" : "etcd";
     }
 
     private static void killServers() {

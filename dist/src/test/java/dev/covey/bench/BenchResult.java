@@ -26,9 +26,11 @@ record BenchResult(
         return new BenchResult(name, ours, OptionalDouble.empty(), unit, Optional.empty());
     }
 
-    /** What stands above the lines. */
-    static String header() {
-        return COLUMNS.formatted("", "Covey", "etcd", "ratio", "", "aim");
+    /**
+     * Returns the heading of the lines, with the name of the program that Covey is compared with.
+     */
+    static String header(String peer) {
+        return COLUMNS.formatted("", "Covey", peer, "ratio", "", "aim");
     }
 
     OptionalDouble ratio() {

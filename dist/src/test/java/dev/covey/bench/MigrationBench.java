@@ -4,11 +4,11 @@ import dev.covey.dist.acceptance.MigrationComparison;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
-/** Measures what a client of a virtual machine notices of its live migration. */
+/** Measures what a client notices of a live migration, beside QEMU alone, driven over QMP. */
 record MigrationBench(BenchReport report) {
 
     void run() {
-        report.say("The peer of migration/bridged is QEMU alone, driven over QMP.");
+
         MigrationComparison longest = MigrationComparison.run(report.times(1, 10));
         report.tell(
                 new BenchResult(
