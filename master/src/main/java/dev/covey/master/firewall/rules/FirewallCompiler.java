@@ -336,6 +336,21 @@ public final class FirewallCompiler {
                                 .formatted(node.name()));
             }
         }
+        if (config.isEnabled()) {
+            inventory.resources().list(Type.WORKER_INSTANCE).stream()
+                    .filter(
+                            instance ->
+                                    instance.spec()
+                                            .options()
+                                            .machine()
+                                            .filter(machine -> !machine.bridges().isEmpty())
+                                            .isPresent())
+                    .map(
+                            instance ->
+                                    "No rule applies to the bridged cards of instance '%s'. Filter them inside the guest."
+                                            .formatted(instance.name()))
+                    .forEach(warnings::add);
+        }
         return warnings;
     }
 }
