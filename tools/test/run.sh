@@ -7,7 +7,7 @@ all_layers=(static unit conformance scenarios store acceptance console)
 # Checks the scripts that people start, and all that those source.
 shellcheck_all=(shellcheck -a -x covey dev .ci/run tools/gates "$root"/dist/src/main/package/bin/*
     dist/src/main/resources/dev/covey/dist/{bundle/install,upgrade/unpack}.sh
-    tools/test/{release-data,lvm-guest,guest/build} "$root"/tools/test/guest/tiny/*.sh)
+    tools/test/{release-data,storage-guest,guest/build} "$root"/tools/test/guest/tiny/*.sh)
 
 # Maven's arguments to compile the program and its tests and to write down their class paths.
 build_for_tests=(-T1C -DskipTests package dependency:build-classpath

@@ -2,7 +2,8 @@
 # Builds tiny.qcow2 and tiny.iso: Debian's cloud kernel, and BusyBox in an initramfs whose scripts
 # are in tiny/. Expects $scripts and the functions of build.
 
-tiny_modules=(virtio_pci virtio_scsi virtio_net virtio_console sd_mod sr_mod isofs button evdev xfs)
+tiny_modules=(virtio_pci virtio_scsi virtio_net virtio_console sd_mod sr_mod isofs button evdev xfs
+    efivarfs)
 
 tiny_kernel_arguments=(
     console=ttyS0 quiet panic=-1 scsi_mod.scan=sync

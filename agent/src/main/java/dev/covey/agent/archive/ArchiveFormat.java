@@ -22,7 +22,8 @@ import org.apache.commons.compress.archivers.zip.ZipEncodingHelper;
 
 /**
  * The archive of an instance is a tar file with, in this order, its manifest, a raw disk for each
- * volume, and for a container its image's configuration and its own files.
+ * volume, followed by the UEFI variables if a virtual machine boots from it, and for a container
+ * its image's configuration and its own files.
  */
 final class ArchiveFormat {
     static final String MANIFEST = "manifest.json";
@@ -37,6 +38,10 @@ final class ArchiveFormat {
 
     static String disk(int index) {
         return "disk-%d.raw".formatted(index);
+    }
+
+    static String firmwareVariables(int index) {
+        return "disk-%d.uefi".formatted(index);
     }
 
     /** Returns the archive of these files or block devices, by their names in it. */

@@ -213,8 +213,14 @@ public record ArchiveTasks(
         VolumeStore.TemporarySnapshot snapshot =
                 volumes.temporarySnapshot(instance.getVolumesList());
         try {
-            for (VolumeItem volume : assigned(source).getVolumesList()) {
-                entries.put(ArchiveFormat.disk(entries.size() - 1), snapshot.path(volume));
+            List<VolumeItem> disks = assigned(source).getVolumesList();
+            for (int index = 0; index < disks.size(); index++) {
+                entries.put(ArchiveFormat.disk(index), snapshot.path(disks.get(index)));
+                byte[] variables = volumes.firmwareVariables(disks.get(index));
+                if (variables.length > 0) {
+                    String name = ArchiveFormat.firmwareVariables(index);
+                    entries.put(name, Files.write(scratch.resolve(name), variables));
+                }
             }
             if (!instance.hasMachine()) {
                 entries.put(ArchiveFormat.CONFIGURATION, configuration);
@@ -262,11 +268,17 @@ public record ArchiveTasks(
         int filled = 0;
         String name = ArchiveFormat.next(tar);
         while (filled < ids.size() && name.equals(ArchiveFormat.disk(filled))) {
-            VolumeItem volume = awaitVolume(ids.get(filled++), work);
+            VolumeItem volume = awaitVolume(ids.get(filled), work);
             try (VolumeStore.Locks _ = volumes.lock(List.of(volume))) {
                 ArchiveFormat.write(tar, volumes.path(volume));
+                name = ArchiveFormat.next(tar);
+                if (name.equals(ArchiveFormat.firmwareVariables(filled))) {
+                    volumes.saveFirmwareVariables(
+                            volume, tar.readNBytes(VolumeStore.MAX_FIRMWARE_BYTES + 1));
+                    name = ArchiveFormat.next(tar);
+                }
             }
-            name = ArchiveFormat.next(tar);
+            filled++;
         }
         byte[] configuration =
                 tar.readNBytes(

@@ -167,7 +167,11 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
         try {
             run("check", "--read-data", "--quiet");
         } catch (IOException e) {
-            throw new IOException("The repository did not pass the check: " + e.getMessage(), e);
+            throw new IOException(
+                    "The repository did not pass the check. If data is damaged, add a new"
+                            + " repository and back up to it. restic ended with: "
+                            + e.getMessage(),
+                    e);
         }
     }
 

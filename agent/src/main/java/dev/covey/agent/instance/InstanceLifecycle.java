@@ -216,7 +216,8 @@ final class InstanceLifecycle {
         details = engine.update(one);
         ports.boot().settled(one, now);
         started = true;
-        return report(one, "active", "");
+        boolean changesIso = one.hasMachine() && details.afterRestart().contains("image");
+        return report(one, "active", changesIso ? "Changing its ISO." : "");
     }
 
     private ItemStatus bringUp(

@@ -8,6 +8,7 @@ import dev.covey.agent.transfer.TransferChannel;
 import dev.covey.agent.transfer.TransferServer;
 import dev.covey.agent.volume.BlockSync;
 import dev.covey.agent.volume.DiskFiles;
+import dev.covey.agent.volume.MirrorCheck;
 import dev.covey.agent.volume.VolumeStore;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;
@@ -18,6 +19,7 @@ import dev.covey.wire.v1.MigrationOffer;
 import dev.covey.wire.v1.TransferRequest;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -80,10 +82,14 @@ public final class MigrationReceiver implements TransferServer.Handler {
             throw new IOException("The target has given up the migration.");
         }
         session.channels().add(channel);
-        if (request.getPurpose() == TransferRequest.Purpose.MIGRATION_VOLUME) {
-            receiveVolume(instance, request, channel);
-        } else {
-            session.arrival().serve(request.getPurpose(), channel);
+        switch (request.getPurpose()) {
+            case MIGRATION_VOLUME -> receiveVolume(newCopy(instance, request), request, channel);
+            case MIGRATION_CHECK -> {
+                Path mirror = volumes.path(newCopy(instance, request));
+                channel.reply("");
+                MirrorCheck.serve(mirror, channel);
+            }
+            default -> session.arrival().serve(request.getPurpose(), channel);
         }
     }
 
@@ -179,17 +185,16 @@ public final class MigrationReceiver implements TransferServer.Handler {
         }
     }
 
-    private void receiveVolume(
-            InstanceItem instance, TransferRequest request, TransferChannel channel)
+    private static VolumeItem newCopy(InstanceItem instance, TransferRequest request)
             throws IOException {
-        VolumeItem volume =
-                instance.getVolumesList().stream()
-                        .filter(
-                                each ->
-                                        each.getId().equals(request.getVolume())
-                                                && each.getCreate())
-                        .findFirst()
-                        .orElseThrow(() -> new IOException("The target expects no such volume."));
+        return instance.getVolumesList().stream()
+                .filter(each -> each.getId().equals(request.getVolume()) && each.getCreate())
+                .findFirst()
+                .orElseThrow(() -> new IOException("The target expects no such volume."));
+    }
+
+    private void receiveVolume(VolumeItem volume, TransferRequest request, TransferChannel channel)
+            throws IOException {
         if (!request.getSnapshot().isEmpty()
                 && !volume.getSnapshotsList().contains(request.getSnapshot())) {
             throw new IOException("The target expects no such snapshot.");

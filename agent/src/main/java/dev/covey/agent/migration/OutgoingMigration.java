@@ -3,6 +3,7 @@ package dev.covey.agent.migration;
 import dev.covey.agent.instance.NodeReplyStream;
 import dev.covey.agent.transfer.TransferChannel;
 import dev.covey.agent.volume.BlockSync;
+import dev.covey.agent.volume.MirrorCheck;
 import dev.covey.agent.volume.VolumeStore;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
@@ -174,6 +175,24 @@ public final class OutgoingMigration implements AutoCloseable {
                         volumeRequest(volume).setSnapshot(id));
             }
         }
+    }
+
+    /** Compares a volume with its mirror on the target, and returns the check to be finished. */
+    public MirrorCheck beginCheck(VolumeItem volume) throws IOException {
+        MirrorCheck check =
+                new MirrorCheck(
+                        sender.volumes().path(volume),
+                        volume.getSize(),
+                        open(
+                                volumeRequest(volume)
+                                        .setPurpose(TransferRequest.Purpose.MIGRATION_CHECK)));
+        check.begin(
+                (examined, _) ->
+                        progress(
+                                "Checksums of volume '%s'".formatted(volume.getName()),
+                                examined,
+                                volume.getSize()));
+        return check;
     }
 
     /** Sends what differs between the volumes and their copies, and returns its size in bytes. */

@@ -76,6 +76,14 @@ final class DirectoryBackend implements VolumeBackend {
     }
 
     @Override
+    public int usedPercent() throws IOException {
+        var store = Files.getFileStore(directory);
+        return store.getTotalSpace() == 0
+                ? 0
+                : (int) (100 - 100.0 * store.getUsableSpace() / store.getTotalSpace());
+    }
+
+    @Override
     public Path path(String copy) {
         return directory.resolve(copy);
     }

@@ -44,6 +44,16 @@ record DiskImages(HostPrograms programs) {
     /** Writes an image, which {@link #diskBytes} has accepted, into a disk of zeros. */
     void write(Path image, String layout, Path disk) throws IOException {
         if (layout.equals("qcow2")) {
+            // QEMU would read zeros beyond the end of a truncated file. Leaked clusters are
+            // harmless.
+            if (!programs.tryRun(
+                    "sh",
+                    "-c",
+                    "qemu-img check -q -f qcow2 \"$0\" 2>/dev/null; case $? in 1 | 2) exit 1 ;;"
+                            + " esac",
+                    image.toString())) {
+                throw new IOException("The image is damaged or incomplete. Import it again.");
+            }
             programs.output(
                     "qemu-img",
                     "convert",

@@ -90,6 +90,23 @@ final class LvmThinBackend implements VolumeBackend {
         return true;
     }
 
+    /** A thin pool also stops when its metadata is full. */
+    @Override
+    public int usedPercent() throws IOException {
+        return lvm(
+                        "lvs",
+                        "--noheadings",
+                        "--separator=\n",
+                        "--options=data_percent,metadata_percent",
+                        qualified(pool))
+                .lines()
+                .map(String::strip)
+                .filter(line -> line.matches("\\d{1,3}[.,]\\d+"))
+                .mapToInt(line -> Integer.parseInt(line.split("[.,]")[0]))
+                .max()
+                .orElse(0);
+    }
+
     @Override
     public Path path(String copy) {
         return device(prefix + copy);

@@ -30,6 +30,12 @@ public interface VolumeBackend {
      */
     boolean exists(String copy) throws IOException;
 
+    /**
+     * Returns how full the pool is, from 0 to 100. Volumes are sparse, so it can fill before they
+     * do.
+     */
+    int usedPercent() throws IOException;
+
     /** Returns the file or block device of a copy. */
     Path path(String copy);
 

@@ -57,6 +57,10 @@ record VolumeRecords(Path directory) {
         return Files.exists(directory.resolve("promoted"));
     }
 
+    Path firmwareVariables() {
+        return directory.resolve("uefi");
+    }
+
     boolean isRollingBack() {
         return Files.exists(directory.resolve("rollback"));
     }
@@ -64,6 +68,15 @@ record VolumeRecords(Path directory) {
     /** Commits to a rollback, which {@link #finishPending} carries out. */
     void beginRollback(String snapshot) {
         SecretFile.write(directory.resolve("rollback"), snapshot);
+    }
+
+    /** Makes {@link #finishPending} delete a snapshot, until {@link #endSnapshot}. */
+    void beginSnapshot(String id) {
+        SecretFile.write(directory.resolve("snapshot"), id);
+    }
+
+    void endSnapshot() {
+        SecretFile.delete(directory.resolve("snapshot"));
     }
 
     /** Returns the file that collects a replica's update: pairs of an offset and a block. */
@@ -78,8 +91,16 @@ record VolumeRecords(Path directory) {
         DiskFiles.sync(directory);
     }
 
-    /** Carries out a committed rollback or update. Can be repeated after a crash. */
+    /**
+     * Deletes a partial snapshot, and carries out a committed rollback or update. Can be repeated.
+     */
     void finishPending(VolumeBackend backend, String copy) throws IOException {
+        Optional<String> partial =
+                SecretFile.readText(directory.resolve("snapshot"), MAX_RECORD_BYTES);
+        if (partial.isPresent()) {
+            backend.deleteSnapshot(copy, partial.get());
+            endSnapshot();
+        }
         Optional<String> snapshot =
                 SecretFile.readText(directory.resolve("rollback"), MAX_RECORD_BYTES);
         if (snapshot.isPresent()) {
@@ -108,7 +129,16 @@ record VolumeRecords(Path directory) {
 
     void delete() throws IOException {
         for (String name :
-                List.of("journal.new", "journal", "rollback", "replicated", "promoted", "pool")) {
+                List.of(
+                        "journal.new",
+                        "journal",
+                        "rollback",
+                        "snapshot",
+                        "replicated",
+                        "promoted",
+                        "uefi",
+                        "uefi.new",
+                        "pool")) {
             Files.deleteIfExists(directory.resolve(name));
         }
         Files.deleteIfExists(directory);

@@ -1,5 +1,6 @@
 package dev.covey.agent.volume;
 
+import com.google.protobuf.ByteString;
 import dev.covey.agent.desired.DesiredState;
 import dev.covey.agent.instance.InstanceException;
 import dev.covey.agent.transfer.TransferChannel;
@@ -127,7 +128,10 @@ public final class VolumeReplicator {
                                 volume.getReplication().getTarget(),
                                 TransferRequest.newBuilder()
                                         .setPurpose(TransferRequest.Purpose.REPLICA)
-                                        .setSubject(volume.getId()));
+                                        .setSubject(volume.getId())
+                                        .setFirmwareVariables(
+                                                ByteString.copyFrom(
+                                                        store.firmwareVariables(volume))));
                 VolumeStore.TemporarySnapshot snapshot = store.temporarySnapshot(List.of(volume))) {
             channel.readTimeout(STALL_TIMEOUT);
             BlockSync.send(snapshot.path(volume), volume.getSize(), channel, (_, _) -> {});
@@ -164,6 +168,7 @@ public final class VolumeReplicator {
             } else {
                 receiveUpdate(node, replica, channel);
             }
+            store.saveFirmwareVariables(replica, request.getFirmwareVariables().toByteArray());
             records.replicated(Math.max(1, dataFrom));
             channel.reply("");
         } finally {

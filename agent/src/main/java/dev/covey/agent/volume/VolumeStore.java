@@ -10,8 +10,11 @@ import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.wire.v1.PoolItem;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +34,9 @@ public final class VolumeStore {
     /** The ids of snapshots that no master knows begin with this. A new agent deletes them. */
     static final String TEMPORARY = "t";
 
+    /** The most that a virtual machine's UEFI variables may take, in bytes. */
+    public static final int MAX_FIRMWARE_BYTES = 4 << 20;
+
     private final String node;
     private final Path directory;
     private final HostPrograms programs;
@@ -39,7 +45,10 @@ public final class VolumeStore {
     private final Map<PoolItem, VolumeBackend> backends = new ConcurrentHashMap<>();
     private final Map<String, ReentrantLock> locks = new ConcurrentHashMap<>();
     private final Map<String, Long> readyBytes = new ConcurrentHashMap<>();
-    private final Map<String, String> failures = new ConcurrentHashMap<>();
+    private final Map<String, Failure> failures = new ConcurrentHashMap<>();
+
+    /** Why a generation of a volume's specification could not be applied. */
+    private record Failure(long generation, String why) {}
 
     /** Locks that the thread that took them must release. */
     public interface Locks extends AutoCloseable {
@@ -138,6 +147,39 @@ public final class VolumeStore {
         return new VolumeRecords(directory.resolve("records").resolve(copy));
     }
 
+    /**
+     * Returns the UEFI variables of the virtual machine that boots from a volume; none if there is
+     * no such machine. They name its boot loader, so they go wherever the volume's data goes.
+     */
+    public byte[] firmwareVariables(VolumeItem volume) throws IOException {
+        try {
+            return SecretFile.read(firmwareFile(volume), MAX_FIRMWARE_BYTES).orElse(new byte[0]);
+        } catch (ProblemException e) {
+            throw new IOException(e.problem().message(), e);
+        }
+    }
+
+    /** Keeps UEFI variables with a volume. Empty ones change nothing. */
+    public void saveFirmwareVariables(VolumeItem volume, byte[] variables) throws IOException {
+        if (variables.length > MAX_FIRMWARE_BYTES) {
+            throw new IOException("The UEFI variables are too large.");
+        }
+        if (variables.length > 0 && !Arrays.equals(variables, firmwareVariables(volume))) {
+            // SecretFile has one lock for the process, which a shared file system could block.
+            Path file = firmwareFile(volume);
+            Path unfinished = Path.of(file + ".new");
+            DiskFiles.extend(unfinished, 0);
+            DiskFiles.sync(Files.write(unfinished, variables));
+            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+        }
+    }
+
+    private Path firmwareFile(VolumeItem volume) {
+        return isShared(volume)
+                ? Path.of(path(volume) + ".uefi")
+                : records(volume.getCopy()).firmwareVariables();
+    }
+
     /** Returns the directory at which a volume is mounted for a moment. */
     Path mountPoint(String volume) {
         return mountPoints().resolve(volume);
@@ -169,9 +211,11 @@ public final class VolumeStore {
         return lockOf(volume.getCopy()).isLocked();
     }
 
-    /** Returns why preparing a volume last failed. */
+    /** Returns why preparing a volume last failed, unless the volume has changed since. */
     public Optional<String> failure(VolumeItem volume) {
-        return Optional.ofNullable(failures.get(volume.getCopy()));
+        return Optional.ofNullable(failures.get(volume.getCopy()))
+                .filter(failure -> failure.generation() >= volume.getGeneration())
+                .map(Failure::why);
     }
 
     /** Returns whether an instance has a volume open. */
@@ -242,7 +286,8 @@ public final class VolumeStore {
             }
             failures.remove(copy);
         } catch (IOException | InstanceException | ProblemException e) {
-            failures.put(copy, InstanceException.reason(e));
+
+            failures.put(copy, new Failure(volume.getGeneration(), InstanceException.reason(e)));
         }
     }
 
@@ -308,6 +353,9 @@ public final class VolumeStore {
             for (VolumeItem volume : volumes) {
                 requireReady(volume);
                 backend(volume).deleteSnapshot(volume.getCopy(), id);
+                if (!id.startsWith(TEMPORARY)) {
+                    records(volume.getCopy()).beginSnapshot(id);
+                }
                 Optional<VolumeUser> user = userOf(volume);
                 if (user.isPresent()) {
                     open.computeIfAbsent(user.get(), _ -> new ArrayList<>()).add(volume);
@@ -320,6 +368,7 @@ public final class VolumeStore {
             }
             for (VolumeItem volume : volumes) {
                 DiskFiles.sync(backend(volume).snapshotPath(volume.getCopy(), id));
+                records(volume.getCopy()).endSnapshot();
             }
         } catch (IOException e) {
             new TemporarySnapshot(this, volumes, id).close();

@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Keeps each copy as a sparse ZFS volume (zvol) directly below a dataset, with ZFS's own snapshots.
- * Unlike LVM, ZFS does not wait for udev, so this class waits for each link to come or go.
+ * Keeps each copy as a sparse ZFS volume (zvol) below this node's child of a dataset, with ZFS's
+ * own snapshots. Unlike LVM, ZFS does not wait for udev, so this class waits for each link to come
+ * or go.
  */
 final class ZfsBackend implements VolumeBackend {
 
@@ -21,7 +22,7 @@ final class ZfsBackend implements VolumeBackend {
     private static final long BLOCK_BYTES = 16 << 10;
 
     /** ZFS has 255 characters for the whole name of a snapshot. */
-    private static final int MAX_DATASET_LENGTH = 170;
+    private static final int MAX_DATASET_LENGTH = 160;
 
     /**
      * A user property that marks a zvol whose content is still being written. A temporary name
@@ -33,13 +34,15 @@ final class ZfsBackend implements VolumeBackend {
     private static final int BUSY_ATTEMPTS = 10;
 
     private final String dataset;
+    private final String parent;
     private final String prefix;
     private final HostPrograms programs;
 
     /** Uses a dataset that the administrator has created. */
     ZfsBackend(String dataset, String node, HostPrograms programs) {
         this.dataset = dataset;
-        this.prefix = dataset + "/" + BlockDevices.prefix(node);
+        this.parent = dataset + "/" + BlockDevices.prefix(node) + "disks";
+        this.prefix = parent + "/";
         this.programs = programs;
     }
 
@@ -61,6 +64,21 @@ final class ZfsBackend implements VolumeBackend {
                     "This worker would activate the LVM volume groups inside guests' disks. Set"
                             + " 'global_filter = [\"r|/dev/zd.*|\"]' in the section 'devices' of"
                             + " /etc/lvm/lvm.conf.");
+        }
+        if (create && !children("filesystem", dataset).contains(parent)) {
+            // volmode=dev hides a guest's partitions from the host. The zvols inherit it, because
+            // setting it
+            // on a new one makes its device appear, vanish and appear again.
+            programs.output(
+                    "zfs",
+                    "create",
+                    "-o",
+                    "mountpoint=none",
+                    "-o",
+                    "volmode=dev",
+                    "-o",
+                    "snapdev=visible",
+                    parent);
         }
     }
 
@@ -86,6 +104,16 @@ final class ZfsBackend implements VolumeBackend {
     }
 
     @Override
+    public int usedPercent() throws IOException {
+        long[] bytes =
+                programs.output("zfs", "get", "-Hp", "-o", "value", "used,available", dataset)
+                        .lines()
+                        .mapToLong(Long::parseLong)
+                        .toArray();
+        return (int) (100.0 * bytes[0] / (bytes[0] + bytes[1]));
+    }
+
+    @Override
     public Path path(String copy) {
         return device(prefix + copy);
     }
@@ -96,7 +124,6 @@ final class ZfsBackend implements VolumeBackend {
             throw new FileAlreadyExistsException(path(copy).toString());
         }
         delete(copy);
-        // volmode=dev hides a guest's partitions from the host.
         programs.output(
                 "zfs",
                 "create",
@@ -105,10 +132,6 @@ final class ZfsBackend implements VolumeBackend {
                 rounded(bytes),
                 "-b",
                 String.valueOf(BLOCK_BYTES),
-                "-o",
-                "volmode=dev",
-                "-o",
-                "snapdev=visible",
                 "-o",
                 UNFINISHED + "=yes",
                 prefix + copy);
@@ -196,11 +219,11 @@ final class ZfsBackend implements VolumeBackend {
 
     /** Throws if the dataset is away, for example because its pool is not imported. */
     private List<String> volumes() throws IOException {
-        return children("volume", dataset);
+        return children("volume", parent);
     }
 
-    private List<String> children(String type, String parent) throws IOException {
-        return programs.output("zfs", "list", "-H", "-o", "name", "-t", type, "-d", "1", parent)
+    private List<String> children(String type, String name) throws IOException {
+        return programs.output("zfs", "list", "-H", "-o", "name", "-t", type, "-d", "1", name)
                 .lines()
                 .toList();
     }

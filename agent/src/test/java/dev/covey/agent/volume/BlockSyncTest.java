@@ -3,6 +3,7 @@ package dev.covey.agent.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import dev.covey.agent.desired.DesiredState;
 import dev.covey.agent.instance.ImageFetcher;
 import dev.covey.agent.instance.InstanceException;
@@ -21,6 +22,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -151,7 +153,12 @@ final class BlockSyncTest {
         @Override
         public void receive(TransferChannel channel) throws IOException {
             replicator.receive(
-                    sender, TransferRequest.newBuilder().setSubject("v").build(), channel);
+                    sender,
+                    TransferRequest.newBuilder()
+                            .setSubject("v")
+                            .setFirmwareVariables(ByteString.copyFromUtf8("boot entries"))
+                            .build(),
+                    channel);
         }
     }
 
@@ -206,6 +213,9 @@ final class BlockSyncTest {
         Path second = disk("second", 2, 69);
         Path replica = store.path(item.getVolume());
         send(first, (_, _) -> {}, primary);
+        assertThat(store.firmwareVariables(item.getVolume()))
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo("boot entries");
 
         assertThatThrownBy(
                         () ->
@@ -247,6 +257,31 @@ final class BlockSyncTest {
         store.records("v-0").beginRollback("s1");
         assertThat(prepared(volume).isReady(volume)).isTrue();
         assertThat(Files.mismatch(disk("expected", 1), store.path(volume))).isEqualTo(-1);
+    }
+
+    @Test
+    void theNextAgentDeletesOnlyASnapshotThatWasInterrupted() throws IOException {
+        VolumeItem volume = volume().build();
+        VolumeStore store = prepared(volume);
+        store.snapshot(List.of(volume), "s1");
+        assertThat(prepared(volume).backend(volume).snapshots("v-0")).containsExactly("s1");
+        store.register(
+                new VolumeUser() {
+                    @Override
+                    public boolean hasOpen(VolumeItem asked) {
+                        return true;
+                    }
+
+                    @Override
+                    public void snapshot(List<VolumeItem> volumes, String id) throws IOException {
+                        store.emptySnapshot(volume, id);
+                        throw new IllegalStateException("crash");
+                    }
+                });
+
+        assertThatThrownBy(() -> store.snapshot(List.of(volume), "s2")).hasMessage("crash");
+
+        assertThat(prepared(volume).backend(volume).snapshots("v-0")).containsExactly("s1");
     }
 
     @Test

@@ -5,15 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.wire.v1.PoolItem;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
-/**
- * Runs the suite on LVM, and erases /dev/vda for it. Only {@link LvmThinConformanceTest} starts it,
- * inside a guest.
- */
+/** Runs the suite on LVM. {@link StorageGuestTest} starts it inside a guest. */
 final class LvmThinConformance extends VolumeBackendConformance {
 
     /** The longest name that the backend accepts. */
@@ -26,9 +21,7 @@ final class LvmThinConformance extends VolumeBackendConformance {
 
     @Override
     PoolItem createPool(Path scratch) throws IOException {
-        Assumptions.assumeTrue(
-                Files.readString(Path.of("/proc/cmdline")).contains("covey_guest="),
-                "runs only inside tools/test/lvm-guest");
+        StorageGuestTest.requireGuest();
         PROGRAMS.output("vgcreate", GROUP, "/dev/vda");
         PROGRAMS.output("lvcreate", NO_BACKUP, "--thin", "--size=1G", GROUP + "/data");
         return PoolItem.newBuilder()

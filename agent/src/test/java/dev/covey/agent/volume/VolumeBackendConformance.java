@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -104,6 +105,13 @@ abstract class VolumeBackendConformance {
     }
 
     private VolumeStore prepared(VolumeItem volume, Path image) {
+        VolumeStore store = tryToPrepare(volume, image);
+        assertThat(store.failure(volume)).isEmpty();
+        assertThat(store.isReady(volume)).isTrue();
+        return store;
+    }
+
+    private VolumeStore tryToPrepare(VolumeItem volume, Path image) {
         VolumeStore store = store(node);
         store.prepare(
                 volume,
@@ -116,8 +124,6 @@ abstract class VolumeBackendConformance {
                     @Override
                     public void keepOnly(Set<String> digests) {}
                 });
-        assertThat(store.failure(volume)).isEmpty();
-        assertThat(store.isReady(volume)).isTrue();
         return store;
     }
 
@@ -243,20 +249,32 @@ abstract class VolumeBackendConformance {
     }
 
     @Test
-    void aDeletionSparesOtherCopiesAndOtherNodesOnTheMachine() throws IOException {
-        VolumeBackend neighbour = store(IDS.id()).backend(pool);
-        neighbour.inspect(true);
-        neighbour.create(copy, SIZE, disk -> write(disk, "neighbour"));
+    void aDeletionSparesOtherCopies() throws IOException {
         backend().create(copy + "0", SIZE, disk -> write(disk, "longer name"));
-        assertThat(backend().exists(copy)).isFalse();
         backend().create(copy, SIZE, _ -> {});
 
         backend().delete(copy);
         backend().delete(copy);
 
         assertThat(backend().exists(copy)).isFalse();
-        assertThat(read(neighbour.path(copy))).isEqualTo("neighbour");
         assertThat(read(backend().path(copy + "0"))).isEqualTo("longer name");
+    }
+
+    @Test
+    void anotherNodeOnTheMachineSeesOnlyTheVolumesOfASharedPool() throws IOException {
+        VolumeItem volume = volume(SIZE);
+        VolumeStore store = prepared(volume, directory);
+        store.saveFirmwareVariables(volume, new byte[] {1});
+        boolean shared = VolumeStore.isShared(volume);
+        VolumeStore neighbour = store(IDS.id());
+        neighbour.backend(pool).inspect(true);
+
+        assertThat(neighbour.backend(pool).exists(copy)).isEqualTo(shared);
+        assertThat(neighbour.firmwareVariables(volume)).hasSize(shared ? 1 : 0);
+        neighbour.backend(pool).delete(copy);
+
+        assertThat(backend().exists(copy)).isEqualTo(!shared);
+        assertThat(store.firmwareVariables(volume)).hasSize(shared ? 0 : 1);
     }
 
     @Test
@@ -275,6 +293,31 @@ abstract class VolumeBackendConformance {
     }
 
     @Test
+    void thePoolGetsFullerWithItsData() throws IOException {
+        int before = backend().usedPercent();
+
+        backend()
+                .create(
+                        copy,
+                        16 * SIZE,
+                        disk ->
+                                PROGRAMS.output(
+                                        "dd",
+                                        "if=/dev/urandom",
+                                        "of=" + disk,
+                                        "bs=1M",
+                                        "count=64",
+                                        "conv=notrunc,nocreat"));
+
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(
+                        () ->
+                                assertThat(backend().usedPercent())
+                                        .isBetween(before + 1, before + 20));
+        backend().delete(copy);
+    }
+
+    @Test
     void aQcow2ImageFillsADisk() throws IOException {
         Assumptions.assumeTrue(PROGRAMS.find("qemu-img").isPresent(), "needs qemu-img");
         Path raw = Files.writeString(directory.resolve("image.raw"), "a system");
@@ -290,6 +333,13 @@ abstract class VolumeBackendConformance {
                 image.toString());
         VolumeItem volume = volume(SIZE).toBuilder().setImage("digest").setLayout("qcow2").build();
 
+        Path truncated =
+                Files.write(
+                        directory.resolve("truncated.qcow2"),
+                        Arrays.copyOf(Files.readAllBytes(image), 4 << 16));
+
+        assertThat(tryToPrepare(volume, truncated).failure(volume).orElse(""))
+                .contains("incomplete");
         assertThat(read(prepared(volume, image).path(volume))).isEqualTo("a system");
     }
 

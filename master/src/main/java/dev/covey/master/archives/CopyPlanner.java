@@ -24,10 +24,13 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Plans the steps that turn a manifest into an instance: its volumes before they are filled, the
@@ -60,6 +63,7 @@ record CopyPlanner(
                 context -> {
                     TransactionBuilder builder = context.newTransaction();
                     long reserved = 0;
+                    Set<String> names = new HashSet<>();
                     for (int i = 0; i < manifest.disks().size(); i++) {
                         InstanceManifest.Disk disk = manifest.disks().get(i);
                         VolumeSpec spec =
@@ -69,23 +73,33 @@ record CopyPlanner(
                                         new VolumeSpec.Origin(node, "", ""));
                         reserved += spec.pool().isEmpty() ? spec.bytes() : 0;
                         VolumeRoom.require(context.resources(), spec, node, reserved);
-                        String name =
-                                "%.45s-%s"
-                                        .formatted(
-                                                target.name(),
-                                                disk.path().equals(VolumeMount.ROOT)
-                                                        ? "root"
-                                                        : "disk" + i);
-                        String free =
-                                context.resources().named(Type.VOLUME, name).isEmpty()
-                                        ? name
-                                        : "%s-%.8s".formatted(name, volumes.get(i));
+                        String name = volumeName(context.resources(), disk, volumes.get(i), names);
                         builder.create(
-                                ResourceMeta.first(volumes.get(i), free, context.now()),
+                                ResourceMeta.first(volumes.get(i), name, context.now()),
                                 spec.filledBy(operation));
                     }
                     return plan(builder);
                 });
+    }
+
+    /** A data volume keeps its name if that is free. The new name is added to {@code taken}. */
+    private String volumeName(
+            Resources resources, InstanceManifest.Disk disk, String id, Set<String> taken) {
+        boolean root = disk.path().equals(VolumeMount.ROOT);
+        String prefixed =
+                root
+                        ? "%.45s-root".formatted(target.name())
+                        : "%.25s-%.25s".formatted(target.name(), disk.name());
+        String name =
+                Stream.of(root ? prefixed : disk.name(), prefixed)
+                        .filter(
+                                each ->
+                                        resources.named(Type.VOLUME, each).isEmpty()
+                                                && !taken.contains(each))
+                        .findFirst()
+                        .orElse("%s-%.8s".formatted(prefixed, id));
+        taken.add(name);
+        return name;
     }
 
     private String pool(
@@ -130,7 +144,7 @@ record CopyPlanner(
                     for (InstanceManifest.Disk disk : manifest.disks()) {
                         var volume = resources.require(Type.VOLUME, volumes.get(mounts.size()));
                         builder.update(volume, volume.spec().filledBy("").attachedTo(meta.id()));
-                        mounts.add(new VolumeMount(volume.id(), disk.path()));
+                        mounts.add(new VolumeMount(volume.id(), disk.path(), disk.serial()));
                     }
                     Map<String, Optional<String>> variables = new HashMap<>();
                     manifest.environment()

@@ -171,7 +171,7 @@ public record InstanceCopyJob(
         boolean running = planner.target().running().orElse(taken.isEmpty());
         if (!taken.isEmpty() && !running) {
             job.log(
-                    "It stays stopped, because port %d is taken.".formatted(taken.getFirst())
+                    "It does not start, because port %d is taken.".formatted(taken.getFirst())
                             + " Choose another with 'covey instance update --port'.");
         }
         images.steps().run(job, "instance", planner.createInstance(manifest, running, seals));

@@ -57,8 +57,9 @@ public record InstanceManifest(
      *
      * @param path as in {@link VolumeMount}
      * @param pool its name; empty for the default pool
+     * @param serial by which a virtual machine knows it, and must find it in a copy
      */
-    public record Disk(String name, String path, long bytes, String pool) {}
+    public record Disk(String name, String path, long bytes, String pool, String serial) {}
 
     public InstanceManifest {
         FieldChecks.that(format == FORMAT, "the archive's format", "1", format);
@@ -123,7 +124,8 @@ public record InstanceManifest(
                             volume.name(),
                             mount.path(),
                             volume.spec().bytes(),
-                            nameOf(resources, Type.POOL, volume.spec().pool())));
+                            nameOf(resources, Type.POOL, volume.spec().pool()),
+                            mount.serialOr(volume.name())));
         }
         source.setManifest(Json.text(of(resources, instance, disks, seals)));
         return new ArchiveTransfer.End(

@@ -237,7 +237,8 @@ record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
             Optional<InstanceMigration> migration) {
         for (VolumeMount mount : spec.options().volumes()) {
             PlacedVolume volume = PlacedVolume.find(resources, mount.volume());
-            VolumeItem.Builder disk = item(volume).setPath(mount.path());
+            VolumeItem.Builder disk =
+                    item(volume).setPath(mount.path()).setSerial(mount.serialOr(volume.name()));
             if (!volume.location().node().equals(node)) {
                 Optional<String> copy =
                         migration.map(active -> active.copiesOn(node).get(volume.id()));
@@ -266,6 +267,7 @@ record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                                     resources.require(Type.IMAGE, spec.image()).spec())
                             .setId(item.getId())
                             .setName("root")
+                            .setSerial("root")
                             .setCopy(item.getId() + "-root")
                             .setSize(size)
                             .setCreate(true)

@@ -73,7 +73,11 @@ public final class VolumeAttachments {
                 "volumes",
                 "each volume once",
                 volume.name());
-        mounts.add(new VolumeMount(volume.id(), path));
+        // The disk of a restored instance has kept the serial number of its original.
+        boolean ambiguous =
+                volume.name().equals("root")
+                        || mounts.stream().anyMatch(mount -> mount.serial().equals(volume.name()));
+        mounts.add(new VolumeMount(volume.id(), path, ambiguous ? volume.id() : ""));
         return instance.with(instance.options().withVolumes(mounts));
     }
 

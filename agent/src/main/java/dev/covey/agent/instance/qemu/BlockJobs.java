@@ -25,6 +25,47 @@ record BlockJobs(QemuMachine machine, QmpSession monitor) {
      */
     record JobProgress(long doneBytes, long totalBytes, boolean ready, boolean concluded) {}
 
+    /**
+     * Starts copying a disk to the node that {@link #targetOf} names. The mirror keeps up with any
+     * guest, because each write waits for the target.
+     *
+     * @param bytesPerSecond 0 for no limit
+     */
+    void startMirror(VirtualHardware.Disk disk, long bytesPerSecond) throws IOException {
+        monitor.run(
+                "blockdev-mirror",
+                "job-id",
+                targetOf(disk),
+                "device",
+                disk.id(),
+                "target",
+                targetOf(disk),
+                "sync",
+                "full",
+                "copy-mode",
+                "write-blocking",
+                "speed",
+                bytesPerSecond,
+                "auto-dismiss",
+                false);
+    }
+
+    /** Ends the mirrors of a paused guest, which must be ready, and leaves complete copies. */
+    void completeMirrors(List<VirtualHardware.Disk> disks) throws IOException {
+        for (VirtualHardware.Disk disk : disks) {
+            // Completing would switch the guest to the copy. Cancelling a ready mirror only
+            // finishes it.
+            monitor.run("block-job-cancel", "device", targetOf(disk));
+        }
+        long start = machine.host().clock().nanos();
+        while (!progress().concluded()) {
+            if (machine.host().clock().since(start).compareTo(CANCEL_TIMEOUT) > 0) {
+                throw new IOException("QEMU does not finish copying a disk.");
+            }
+            TaskRunner.pause(Duration.ofMillis(1));
+        }
+    }
+
     /** Returns the progress of all jobs; throws if one has failed. */
     JobProgress progress() throws IOException {
         List<JsonNode> jobs = jobs();

@@ -2,6 +2,7 @@ package dev.covey.agent.instance.qemu;
 
 import dev.covey.agent.migration.OutgoingMigration;
 import dev.covey.agent.transfer.TransferChannel;
+import dev.covey.agent.volume.MirrorCheck;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.MigrationProgress;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -59,16 +61,20 @@ final class LiveMigration {
             migration.progress("Disks", done.doneBytes(), done.totalBytes());
             TaskRunner.pause(DISK_POLL_INTERVAL);
         }
+        Map<String, MirrorCheck> checks = new TreeMap<>();
+        for (VolumeItem volume : migration.localVolumes()) {
+            checks.put(volume.getName(), migration.beginCheck(volume));
+        }
         migration.stage(MigrationProgress.Stage.MEMORY, "");
         sendMemory();
         migration.paused();
-        // The guest is paused, so cancelling a mirror that is ready completes it.
-        for (VirtualHardware.Disk disk : disks) {
-            monitor.run("block-job-cancel", "device", BlockJobs.targetOf(disk));
-        }
-        while (!jobs.progress().concluded()) {
-            migration.check();
-            TaskRunner.pause(Duration.ofMillis(1));
+        jobs.completeMirrors(disks);
+        for (Map.Entry<String, MirrorCheck> check : checks.entrySet()) {
+            if (!check.getValue().finish()) {
+                throw new IOException(
+                        "The checksum of the copy of volume '%s' differs. Check the target's disk."
+                                .formatted(check.getKey()));
+            }
         }
         monitor.run("migrate-continue", "state", "pre-switchover");
         while (!poll().path("status").asString("").equals("completed")) {
@@ -77,7 +83,6 @@ final class LiveMigration {
         jobs.clear();
     }
 
-    /** Write-blocking mode keeps up with any guest, because each write waits for the target. */
     private void mirror(VirtualHardware.Disk disk) throws IOException {
         String target = BlockJobs.targetOf(disk);
         try (ServerSocketChannel _ = relay("nbd-out", TransferRequest.Purpose.MIGRATION_NBD)) {
@@ -94,22 +99,7 @@ final class LiveMigration {
                     "server",
                     Map.of("type", "unix", "path", "nbd-out.sock"));
         }
-        monitor.run(
-                "blockdev-mirror",
-                "job-id",
-                target,
-                "device",
-                disk.id(),
-                "target",
-                target,
-                "sync",
-                "full",
-                "copy-mode",
-                "write-blocking",
-                "speed",
-                migration.limits().getMaxBytesPerSecond(),
-                "auto-dismiss",
-                false);
+        jobs.startMirror(disk, migration.limits().getMaxBytesPerSecond());
     }
 
     /** Returns when QEMU has paused the guest for the last pages. */

@@ -108,7 +108,7 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
                 DescriptorPassing.READ_WRITE
                         | (VolumeStore.isShared(volume) ? DescriptorPassing.DIRECT : 0),
                 VolumeStore.isShared(volume) && !singleton);
-        // The guest finds the disk as /dev/disk/by-id/scsi-0QEMU_QEMU_HARDDISK_NAME.
+        // The guest finds the disk as /dev/disk/by-id/scsi-0QEMU_QEMU_HARDDISK_SERIAL.
         monitor.run(
                 "device_add",
                 "id",
@@ -124,7 +124,7 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
                 "drive",
                 disk.id(),
                 "device_id",
-                disk.name().replaceAll("[^A-Za-z0-9_.-]", "_"),
+                disk.serial().replaceAll("[^A-Za-z0-9_.-]", "_"),
                 "bootindex",
                 disk.lun() == 0 ? 1 : -1);
     }

@@ -45,6 +45,7 @@ public record MachineMigration(QemuEngine engine, ImageFetcher images) implement
     @Override
     public MigrationOffer offer(InstanceItem instance) throws IOException {
         QemuMachine machine = engine.existing(instance.getId());
+        engine.restoreUefiVariables(machine, instance);
         MigrationOffer.Builder offer =
                 MigrationOffer.newBuilder()
                         .setRunning(machine.isRunning())
@@ -105,6 +106,7 @@ public record MachineMigration(QemuEngine engine, ImageFetcher images) implement
         machine.create();
         if (!offer.getFirmwareVariables().isEmpty()) {
             machine.uefiVariables(offer.getFirmwareVariables().toByteArray());
+            QemuEngine.saveUefiVariables(machine, instance);
         }
         if (offer.getRunning()) {
             try {

@@ -7,6 +7,7 @@ import dev.covey.agent.volume.DiskFiles;
 import dev.covey.agent.volume.VolumeStore;
 import dev.covey.model.MachineSettings;
 import dev.covey.model.ProblemException;
+import dev.covey.model.VolumeMount;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.MachineCapacity;
@@ -243,6 +244,7 @@ public final class QemuEngine implements InstanceEngine {
             }
             try (VolumeStore.Locks _ = host.volumes().lock(instance.getVolumesList())) {
                 CloudInitSeed.write(instance, machine.seed(), host.programs());
+                restoreUefiVariables(machine, instance);
                 assemble(
                         machine,
                         instance,
@@ -257,6 +259,38 @@ public final class QemuEngine implements InstanceEngine {
             machine.needsRecovery(false);
         } catch (IOException | ProblemException e) {
             throw new InstanceException(e);
+        }
+    }
+
+    private static Optional<VolumeItem> uefiRoot(InstanceItem instance) {
+        return instance.getVolumesList().stream()
+                .filter(
+                        volume ->
+                                instance.getMachine().getUefi()
+                                        && volume.getPath().equals(VolumeMount.ROOT))
+                .findFirst();
+    }
+
+    /** After a failover, a restore or a clone, only the root volume has the variables. */
+    void restoreUefiVariables(QemuMachine machine, InstanceItem instance) throws IOException {
+        Optional<VolumeItem> root = uefiRoot(instance);
+        if (root.isPresent() && machine.uefiVariables().length == 0) {
+            machine.uefiVariables(host.volumes().firmwareVariables(root.get()));
+        }
+    }
+
+    /** A failure is no reason to disturb the guest, and the next step tries again. */
+    static void saveUefiVariables(QemuMachine machine, InstanceItem instance) {
+        Optional<VolumeItem> root = uefiRoot(instance);
+        try {
+            if (root.isPresent()) {
+                machine.saveUefiVariables(root.get());
+            }
+        } catch (IOException e) {
+            LOG.warn(
+                    "cannot save the UEFI variables of instance {}: {}",
+                    instance.getName(),
+                    e.getMessage());
         }
     }
 
@@ -303,6 +337,7 @@ public final class QemuEngine implements InstanceEngine {
         QemuMachine machine = machine(instance.getId());
         try {
             recoverIfNeeded(machine, instance);
+            saveUefiVariables(machine, instance);
             if (!machine.isMonitorBusy() && !keepRunning(machine, instance)) {
                 return Details.NONE;
             }

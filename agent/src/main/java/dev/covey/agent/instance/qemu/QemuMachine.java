@@ -9,6 +9,7 @@ import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
+import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -54,9 +55,14 @@ final class QemuMachine {
     /** QEMU serves one connection at a time. Holding it also makes a series of commands atomic. */
     private final ReentrantLock monitorLock = new ReentrantLock();
 
+    private final ReentrantLock snapshotLock = new ReentrantLock();
+
     private volatile Optional<ProcessHandle> process;
     private volatile Optional<VirtualHardware> hardware = Optional.empty();
     private volatile int exitCode = KILLED;
+
+    /** When QEMU had last written the UEFI variables that the root volume has, in milliseconds. */
+    private volatile long variablesSavedFrom;
 
     /** Whether a migration or an agent that died may have left it paused or half configured. */
     private volatile boolean needsRecovery = true;
@@ -88,6 +94,10 @@ final class QemuMachine {
 
     GuestAgent agent() {
         return agent;
+    }
+
+    ReentrantLock snapshotLock() {
+        return snapshotLock;
     }
 
     Path seed() {
@@ -347,6 +357,15 @@ final class QemuMachine {
     void uefiVariables(byte[] content) throws IOException {
         Files.deleteIfExists(ownFile(UEFI_VARIABLES));
         Files.write(ownFile(UEFI_VARIABLES), content, StandardOpenOption.CREATE_NEW);
+    }
+
+    /** Copies the UEFI variables to the root volume if the guest has changed them. */
+    void saveUefiVariables(VolumeItem root) throws IOException {
+        long written = ownFile(UEFI_VARIABLES).toFile().lastModified();
+        if (written != variablesSavedFrom) {
+            host.volumes().saveFirmwareVariables(root, uefiVariables());
+            variablesSavedFrom = written;
+        }
     }
 
     /** Returns up to {@code most} bytes from the end of a file that QEMU writes. */

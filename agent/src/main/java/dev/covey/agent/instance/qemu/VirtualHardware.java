@@ -71,9 +71,10 @@ record VirtualHardware(
      * A volume on the SCSI bus.
      *
      * @param volume its id
+     * @param serial by which the guest knows it
      * @param copy the name of its data on this worker
      */
-    record Disk(String volume, String name, String copy, int lun, long bytes) {
+    record Disk(String volume, String serial, String copy, int lun, long bytes) {
 
         /** Returns the name of its block node. */
         String id() {
@@ -189,7 +190,7 @@ record VirtualHardware(
                                 Stream.of(
                                         new Disk(
                                                 volume.getId(),
-                                                volume.getName(),
+                                                volume.getSerial(),
                                                 volume.getCopy(),
                                                 lun,
                                                 volume.getSize())))

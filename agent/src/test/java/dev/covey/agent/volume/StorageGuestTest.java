@@ -11,13 +11,34 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Runs {@link LvmThinConformance} in a guest, because this kernel may lack the device mapper. */
+/** Runs the suite of volume backends in a guest, because this kernel may lack what they need. */
 @Tag("long")
-final class LvmThinConformanceTest {
+@Timeout(3600)
+final class StorageGuestTest {
+
+    /** Skips a suite that erases /dev/vda, unless this class has started it. */
+    static void requireGuest() throws IOException {
+        Assumptions.assumeTrue(
+                Files.readString(Path.of("/proc/cmdline")).contains("covey_guest="),
+                "runs only inside tools/test/storage-guest");
+    }
 
     @Test
-    @Timeout(2400)
-    void lvmThinPassesTheSuiteOnDebiansKernel() throws IOException {
+    void lvmThin() throws IOException {
+        passes(LvmThinConformance.class);
+    }
+
+    @Test
+    void zfs() throws IOException {
+        passes(ZfsConformance.class);
+    }
+
+    @Test
+    void nfs() throws IOException {
+        passes(NfsConformance.class);
+    }
+
+    private static void passes(Class<? extends VolumeBackendConformance> suite) throws IOException {
         HostPrograms programs = VolumeBackendConformance.PROGRAMS;
         Assumptions.assumeTrue(
                 programs.output("id", "-u").equals("0")
@@ -28,7 +49,7 @@ final class LvmThinConformanceTest {
         String console =
                 programs.output(
                         "bash",
-                        System.getProperty("covey.root") + "/tools/test/lvm-guest",
+                        System.getProperty("covey.root") + "/tools/test/storage-guest",
                         System.getProperty("java.home") + "/bin/java",
                         "@" + System.getProperty("covey.root") + "/tools/test/jvm.options",
                         "-Xmx400m",
@@ -39,7 +60,7 @@ final class LvmThinConformanceTest {
                         "execute",
                         "--disable-ansi-colors",
                         "--details-theme=ascii",
-                        "--select-class=" + LvmThinConformance.class.getName());
+                        "--select-class=" + suite.getName());
 
         assertThat(console)
                 .containsPattern(" [1-9]\\d* tests successful")

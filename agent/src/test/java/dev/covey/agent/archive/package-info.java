@@ -1,0 +1,4 @@
+@NullMarked
+package dev.covey.agent.archive;
+
+import org.jspecify.annotations.NullMarked;
