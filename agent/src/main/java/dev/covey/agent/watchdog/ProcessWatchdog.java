@@ -1,6 +1,7 @@
 package dev.covey.agent.watchdog;
 
 import dev.covey.agent.watchdog.WatchdogFeed.Container;
+import dev.covey.runtime.process.DetachedCommand;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.SingletonTimeouts;
 import java.io.IOException;
@@ -88,8 +89,14 @@ public final class ProcessWatchdog implements SingletonWatchdog {
         // systemd kills a service's leftover processes, so the watchdog gets its own unit.
         List<String> launcher =
                 Files.isDirectory(Path.of("/run/systemd/system"))
-                        ? List.of(
-                                "systemd-run", "--quiet", "--collect", "--unit=covey-leash-" + node)
+                        ? Stream.concat(
+                                        Stream.of(
+                                                "systemd-run",
+                                                "--quiet",
+                                                "--collect",
+                                                "--unit=covey-leash-" + node),
+                                        DetachedCommand.shutdownOrder().stream())
+                                .toList()
                         : DETACHED;
         return new ProcessWatchdog(memory.resolve(node), home, clock, launcher);
     }

@@ -1,5 +1,6 @@
 package dev.covey.dist.command;
 
+import dev.covey.agent.instance.HostShutdown;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiTarget;
 import dev.covey.cli.client.LoginContexts;
@@ -54,7 +55,7 @@ final class NodeRunner {
                 OtherClusters _ =
                         witness ? OtherClusters.start(directory, InstallDirectory.find()) : null) {
             if (directory.deletionNotice().isEmpty()) {
-                runNode(directory, whenReady, restartable, exit.requested());
+                runNode(directory, whenReady, restartable, exit);
             }
             if (NodeRetirement.finishIfDue(directory)) {
                 endService(directory, exit.requested());
@@ -65,7 +66,7 @@ final class NodeRunner {
     }
 
     private static void runNode(
-            DataDirectory directory, Runnable whenReady, boolean restartable, CountDownLatch end) {
+            DataDirectory directory, Runnable whenReady, boolean restartable, ShutdownHook exit) {
         NodeFile file = requireNode(directory);
         if (file.mayVote()) {
             NodePlan.check(PreflightChecks.freeSpace(directory.root()));
@@ -75,7 +76,11 @@ final class NodeRunner {
             if (stopDaemons) {
                 node.stopCoreOnClose();
             }
-            node.serve(whenReady, end);
+            node.serve(whenReady, exit.requested());
+            if (HostShutdown.isInProgress()) {
+                exit.extend(HostShutdown.TIMEOUT);
+                node.shutDownMachines();
+            }
         } catch (ProblemException e) {
             if (e.problem().code().equals("removed")) {
                 stopDaemons = true;

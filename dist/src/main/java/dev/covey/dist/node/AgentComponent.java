@@ -268,6 +268,10 @@ final class AgentComponent implements AutoCloseable {
         return connector.status().live() || (serves() && connector.duplicate().isEmpty());
     }
 
+    void shutDownMachines() {
+        guests.shutDownMachines();
+    }
+
     void stopCoreOnClose() {
         coreOnClose = VpnDriver.StopMode.ENDS;
     }

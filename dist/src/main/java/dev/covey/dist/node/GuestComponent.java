@@ -6,6 +6,7 @@ import dev.covey.agent.host.ControlGroups;
 import dev.covey.agent.instance.AssignmentHistory;
 import dev.covey.agent.instance.BootSequence;
 import dev.covey.agent.instance.DiskQuotaEnforcer;
+import dev.covey.agent.instance.HostShutdown;
 import dev.covey.agent.instance.InstanceEngine;
 import dev.covey.agent.instance.InstanceLoadSampler;
 import dev.covey.agent.instance.InstanceMarks;
@@ -30,6 +31,7 @@ import dev.covey.agent.session.MasterAddressBook;
 import dev.covey.agent.time.ClusterTimeEstimate;
 import dev.covey.agent.transfer.TransferClient;
 import dev.covey.agent.transfer.TransferServer;
+import dev.covey.agent.volume.PoolMonitor;
 import dev.covey.agent.volume.RootDiskExporter;
 import dev.covey.agent.volume.VolumeReconciler;
 import dev.covey.agent.volume.VolumeReplicator;
@@ -219,8 +221,16 @@ final class GuestComponent implements AutoCloseable {
         Stream.of(
                         loop("gauge", sampler),
                         loop("disks", disks),
+                        loop("pools", new PoolMonitor(desired, engines.volumes(), report)),
                         loop("instance-logs", engines.logs()))
                 .forEach(StepLoop::start);
+    }
+
+    /** Stops reconciling and shuts the virtual machines down, because this machine does. */
+    void shutDownMachines() {
+        reconcilers.forEach(StepLoop::stop);
+        reconcilers.forEach(StepLoop::close);
+        new HostShutdown(desired, engines.qemu(), marks, context.tasks(), context.clock()).run();
     }
 
     /** Has all reconcilers take a step soon. */

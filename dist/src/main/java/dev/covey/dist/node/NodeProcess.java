@@ -73,6 +73,11 @@ final class NodeProcess implements RunningNode {
         agent.stopCoreOnClose();
     }
 
+    @Override
+    public void shutDownMachines() {
+        agent.shutDownMachines();
+    }
+
     /** Stops the node with a fatal error. */
     private void end(Problem why) {
         ended.compareAndSet(null, why);

@@ -27,6 +27,9 @@ public interface RunningNode extends AutoCloseable {
      */
     void stopCoreOnClose();
 
+    /** Shuts its virtual machines down, while it still renews the leases of singletons. Blocks. */
+    void shutDownMachines();
+
     @Override
     void close();
 }

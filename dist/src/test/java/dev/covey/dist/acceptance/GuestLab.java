@@ -34,6 +34,7 @@ final class GuestLab {
     final TestMachines machines;
     final LabHost master;
     private final Map<LabHost, Integer> numbers = new HashMap<>();
+    private final boolean systemd;
     private int starts;
 
     /**
@@ -42,16 +43,26 @@ final class GuestLab {
      * @param worker whether the master is a worker as well
      */
     GuestLab(TestMachines machines, boolean worker) {
+        this(machines, worker, false);
+    }
+
+    /** Starts a cluster of one whose nodes are systemd services, as they are in production. */
+    static GuestLab underSystemd(TestMachines machines) {
+        return new GuestLab(machines, true, true);
+    }
+
+    private GuestLab(TestMachines machines, boolean worker, boolean systemd) {
         String tiny = image("tiny.qcow2");
         TestMachines.needPodman();
         this.machines = machines;
+        this.systemd = systemd;
         master = host("master");
-        TestMachines.ready(
-                master,
-                machines.start(
-                        master,
-                        "create",
-                        "create lab --node-name master" + (worker ? "" : " --no-worker")));
+        String create = "create lab --node-name master" + (worker ? "" : " --no-worker");
+        if (systemd) {
+            covey(create + " --service");
+        } else {
+            TestMachines.ready(master, machines.start(master, "create", create));
+        }
         PodmanSetup.image(master, "/root/web.tar");
         covey("image import web /root/web.tar");
         covey("image import tiny " + tiny);
@@ -72,6 +83,9 @@ final class GuestLab {
     private LabHost host(String name) {
         LabHost host = machines.host(name, numbers.size() + 1);
         numbers.put(host, numbers.size() + 1);
+        if (systemd) {
+            host.startSystemd();
+        }
         prepare(host);
         return host;
     }
@@ -92,12 +106,14 @@ final class GuestLab {
     List<LabHost> workers(String... names) {
         List<LabHost> hosts = Stream.of(names).map(this::host).toList();
         String string = machines.value(master, "join-info --role worker --uses " + names.length);
-        hosts.forEach(
-                host ->
-                        machines.startOptimized(
-                                host,
-                                "join",
-                                "join --node-name %s %s".formatted(host.name(), string)));
+        for (LabHost host : hosts) {
+            String join = "join --node-name %s %s".formatted(host.name(), string);
+            if (systemd) {
+                machines.covey(host, join + " --service");
+            } else {
+                machines.startOptimized(host, "join", join);
+            }
+        }
         hosts.forEach(this::awaitCapacity);
         return hosts;
     }

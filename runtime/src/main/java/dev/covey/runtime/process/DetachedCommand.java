@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +23,9 @@ public final class DetachedCommand {
             "exec systemd-run --scope --quiet --collect --unit=\"$0-$$\" --description=\"$0\""
                     + " \"$@\"";
 
+    private static final Pattern OWN_SERVICE =
+            Pattern.compile("/([\\w-]+\\.service)$", Pattern.MULTILINE);
+
     private DetachedCommand() {}
 
     /**
@@ -33,6 +37,7 @@ public final class DetachedCommand {
     public static List<String> of(String name, List<String> command, String... properties) {
         List<String> scope = new ArrayList<>(List.of("/bin/sh", "-c", IN_SCOPE, "covey-" + name));
         Stream.of(properties).forEach(property -> scope.add("--property=" + property));
+        scope.addAll(shutdownOrder());
         boolean systemd =
                 Files.isDirectory(Path.of("/run/systemd/system"))
                         && "root".equals(System.getProperty("user.name"));
@@ -40,6 +45,24 @@ public final class DetachedCommand {
         wrapped.add("setsid");
         wrapped.addAll(command);
         return wrapped;
+    }
+
+    /**
+     * Returns the options of {@code systemd-run} for a unit that a shutdown stops only after the
+     * service of this process; none outside a service. systemd stops units in the reverse order of
+     * their start.
+     */
+    public static List<String> shutdownOrder() {
+        try {
+            return OWN_SERVICE
+                    .matcher(Files.readString(Path.of("/proc/self/cgroup")))
+                    .results()
+                    .limit(1)
+                    .map(service -> "--property=Before=" + service.group(1))
+                    .toList();
+        } catch (IOException e) {
+            return List.of();
+        }
     }
 
     /** Returns whether a wrapper, such as {@code unshare -m}, can run a command on this machine. */

@@ -12,6 +12,7 @@ public final class ShutdownHook {
 
     private final CountDownLatch requested = new CountDownLatch(1);
     private final CountDownLatch done = new CountDownLatch(1);
+    private volatile Duration extension = Duration.ZERO;
 
     /** Registers the shutdown hook, which waits for at most {@code bound}. */
     public ShutdownHook(Duration bound) {
@@ -21,7 +22,9 @@ public final class ShutdownHook {
     private void end(Duration bound) {
         requested.countDown();
         try {
-            boolean _ = done.await(bound.toMillis(), TimeUnit.MILLISECONDS);
+            if (!done.await(bound.toMillis(), TimeUnit.MILLISECONDS)) {
+                boolean _ = done.await(extension.toMillis(), TimeUnit.MILLISECONDS);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -30,6 +33,11 @@ public final class ShutdownHook {
     /** Returns a latch that opens when shutdown is requested. */
     public CountDownLatch requested() {
         return requested;
+    }
+
+    /** Lengthens the timeout, if it has not passed yet. */
+    public void extend(Duration more) {
+        extension = more;
     }
 
     /** Signals that cleanup has finished. */
