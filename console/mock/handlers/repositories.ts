@@ -5,6 +5,7 @@ import { finished } from "./volumes.ts";
 const DAY = 86_400_000;
 const SCHEDULE = {
   everyHours: 0,
+  verifyEveryHours: 0,
   instances: [],
   keepLast: 3,
   keepHourly: 0,
@@ -14,7 +15,14 @@ const SCHEDULE = {
 };
 
 interface Stored {
-  view: { name: string; to: unknown; nodeName: unknown; schedule: object; trouble: string };
+  view: {
+    name: string;
+    to: unknown;
+    nodeName: unknown;
+    schedule: object;
+    trouble: string;
+    verifyTrouble: string;
+  };
   backups: ReturnType<typeof backup>[];
 }
 
@@ -38,6 +46,7 @@ function nightly(world: World): Stored {
       nodeName: "",
       schedule,
       trouble: "",
+      verifyTrouble: "",
     },
     backups: [
       backup(world, "3f9a1c07b2e4", "database", 0.3),
@@ -80,6 +89,7 @@ export const add: Handler = ({ world, body }) => {
     nodeName: body["node"] ?? "",
     schedule: SCHEDULE,
     trouble: "",
+    verifyTrouble: "",
   };
   all(world).set(name, { view, backups: [] });
   return { status: 201, body: view };

@@ -1522,6 +1522,7 @@ export interface Repository {
   nodeName: string;
   schedule: {
     everyHours: number;
+    verifyEveryHours: number;
     instances: string[];
     keepLast: number;
     keepHourly: number;
@@ -1531,6 +1532,7 @@ export interface Repository {
   };
   nextAt?: string;
   trouble: string;
+  verifyTrouble: string;
 }
 
 export interface RepositoryList {
@@ -1587,6 +1589,7 @@ export interface SaveInstancesRequest {
 
 export interface ScheduleRepositoryRequest {
   everyHours?: number | null;
+  verifyEveryHours?: number | null;
   instances?: string[] | null;
   keepLast?: number | null;
   keepHourly?: number | null;

@@ -37,7 +37,7 @@ interface Props {
 
 /** One repository with its schedule and its backups. */
 export function RepositoryCard(props: Props) {
-  const { name, to, nodeName, trouble } = props.repository;
+  const { name, to, nodeName, trouble, verifyTrouble } = props.repository;
   const [dialog, setDialog] = useState<"schedule" | "remove">();
   const reason = useWriteReason();
   const onClose = () => setDialog(undefined);
@@ -71,6 +71,13 @@ export function RepositoryCard(props: Props) {
           </Notice>
         </div>
       ) : null}
+      {verifyTrouble ? (
+        <div className={styles["inside"]}>
+          <Notice tone="bad" title="The latest check failed.">
+            {verifyTrouble}
+          </Notice>
+        </div>
+      ) : null}
       <Backups repository={name} />
       {dialog === "schedule" ? <ScheduleRepository {...props} onClose={onClose} /> : null}
       {dialog === "remove" ? <Remove {...props} onClose={onClose} /> : null}
@@ -79,10 +86,11 @@ export function RepositoryCard(props: Props) {
 }
 
 function scheduleText({ schedule, nextAt }: Repository): string {
-  const { everyHours, instances } = schedule;
+  const { everyHours, verifyEveryHours, instances } = schedule;
   const who = instances.length === 0 ? "all instances" : instances.join(", ");
   const when = everyHours === 0 ? "on demand" : `every ${everyHours} h`;
-  return `Backs up ${who} ${when}${nextAt ? `, next at ${exact(nextAt)}` : ""}.`;
+  const checks = verifyEveryHours === 0 ? "" : ` Checks all data every ${verifyEveryHours} h.`;
+  return `Backs up ${who} ${when}${nextAt ? `, next at ${exact(nextAt)}` : ""}.${checks}`;
 }
 
 function Start(props: { label: string; path: string }) {

@@ -10,6 +10,7 @@ import { FieldRow, TextField } from "~/ui/Field";
 
 const NUMBERS = {
   everyHours: "Hours between backups",
+  verifyEveryHours: "Hours between checks",
   keepLast: "Keep the newest",
   keepHourly: "Keep hourly",
   keepDaily: "Keep daily",
@@ -56,7 +57,7 @@ export function ScheduleRepository(props: {
   return (
     <FormDialog
       title={`Schedule of ${name}`}
-      description="0 hours turns scheduled backups off. A backup stays if any rule keeps it."
+      description="0 hours means on demand only. A check reads all data. A backup stays if any rule keeps it."
       submit="Save"
       action={action}
       fields={NAMES}
@@ -71,8 +72,9 @@ export function ScheduleRepository(props: {
     >
       <FieldRow>
         {number("everyHours")}
-        {number("keepLast")}
+        {number("verifyEveryHours")}
       </FieldRow>
+      {number("keepLast")}
       <FieldRow>
         {number("keepHourly")}
         {number("keepDaily")}

@@ -70,16 +70,7 @@ public final class BackupCommands {
                         "passphrase",
                         passphrase.given().orElse(null));
         if (bucket.asked() || (to != null && to.startsWith(BUCKET))) {
-            body.setAll(
-                    ApiRequests.body(
-                            "endpoint",
-                            bucket.endpoint().orElse(null),
-                            "region",
-                            bucket.region().orElse(null),
-                            "accessKey",
-                            bucket.accessKey().orElse(null),
-                            "secretKey",
-                            bucket.secretKey().orElse(null)));
+            body.setAll(bucket.body());
         }
         JsonNode changed = options.client().patch(ApiRequests.of(ALL), body).json();
         options.output().done(changed, "Schedule saved. Run 'covey backup save' to back up now.");
@@ -89,7 +80,8 @@ public final class BackupCommands {
         Duration period = ApiRequests.parseDuration(every);
         if (period.toMinutesPart() != 0 || period.toSecondsPart() != 0) {
             throw new CliException(
-                    ExitCode.USAGE, "Expected whole hours or days such as 6h or 1d for --every.");
+                    ExitCode.USAGE,
+                    "Expected an interval of whole hours or days, such as 6h or 1d.");
         }
         return Math.clamp(period.toHours(), 0, Integer.MAX_VALUE);
     }

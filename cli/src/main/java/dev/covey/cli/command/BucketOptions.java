@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Command-line options for an S3 bucket. The variables are those of AWS's own tools. */
 public final class BucketOptions {
@@ -33,6 +34,19 @@ public final class BucketOptions {
     /** Returns whether a bucket option was passed explicitly, not just through the environment. */
     boolean asked() {
         return endpoint != null || region != null || secretKey != null;
+    }
+
+    /** Returns the options as fields of a request. */
+    ObjectNode body() {
+        return ApiRequests.body(
+                "endpoint",
+                endpoint,
+                "region",
+                region,
+                "accessKey",
+                accessKey,
+                "secretKey",
+                secretKey().orElse(null));
     }
 
     /** The service's URL, if it is given. */

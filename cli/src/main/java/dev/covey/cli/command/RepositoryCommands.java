@@ -67,17 +67,28 @@ public final class RepositoryCommands {
                                                         item.at("/schedule/instances"))),
                         new TableColumn(
                                 "EVERY",
-                                item ->
-                                        item.at("/schedule/everyHours").asInt(0) == 0
-                                                ? "on demand"
-                                                : item.at("/schedule/everyHours").asInt(0) + "h"),
+                                item -> interval(item.at("/schedule/everyHours").asInt(0))),
                         TableColumn.time("NEXT", "/nextAt"),
-                        TableColumn.at("LAST FAILURE", "/trouble"));
+                        new TableColumn(
+                                "VERIFY EVERY",
+                                item -> interval(item.at("/schedule/verifyEveryHours").asInt(0))),
+                        new TableColumn(
+                                "LAST FAILURE",
+                                item ->
+                                        CellFormatter.text(
+                                                item.path(
+                                                        item.path("trouble").asString("").isEmpty()
+                                                                ? "verifyTrouble"
+                                                                : "trouble"))));
         options.output()
                 .list(
                         options.client().list(ApiRequests.of(ALL)),
                         table,
                         "There are no repositories. Add one with 'covey backup repository add'.");
+    }
+
+    private static String interval(int hours) {
+        return hours == 0 ? "on demand" : hours + "h";
     }
 
     @Command(
@@ -121,16 +132,7 @@ public final class RepositoryCommands {
                         "passphrase",
                         passphrase.need());
         if (to.startsWith("s3://")) {
-            body.setAll(
-                    ApiRequests.body(
-                            "endpoint",
-                            bucket.endpoint().orElse(null),
-                            "region",
-                            bucket.region().orElse(null),
-                            "accessKey",
-                            bucket.accessKey().orElse(null),
-                            "secretKey",
-                            bucket.secretKey().orElse(null)));
+            body.setAll(bucket.body());
         }
         options.output()
                 .done(
@@ -156,6 +158,13 @@ public final class RepositoryCommands {
                                     "Interval, such as 6h or 1d; 0h disables scheduled backups.")
                     @Nullable String every,
             @Option(
+                            names = "--verify-every",
+                            paramLabel = "TIME",
+                            description =
+                                    "Interval of checks that read all data, such as 7d; 0h disables"
+                                            + " them.")
+                    @Nullable String verifyEvery,
+            @Option(
                             names = "--instance",
                             split = ",",
                             paramLabel = "INSTANCE",
@@ -167,6 +176,8 @@ public final class RepositoryCommands {
                 ApiRequests.body(
                         "everyHours",
                         every == null ? null : BackupCommands.hours(every),
+                        "verifyEveryHours",
+                        verifyEvery == null ? null : BackupCommands.hours(verifyEvery),
                         "instances",
                         instances == null
                                 ? null

@@ -15,7 +15,7 @@ final class GuestBackupTest {
     void guestsThatWereDeletedByMistakeAreBackWithTheSameContent() {
         TestMachines.play(
                 machines -> {
-                    GuestLab lab = new GuestLab(machines, true);
+                    GuestLab lab = GuestLab.underSystemd(machines);
                     createGuests(lab, "");
                     String content = lab.exec("vm", VM_CONTENT);
                     assertThat(lab.refused("backup instance save")).contains("no repository");
@@ -23,7 +23,10 @@ final class GuestBackupTest {
                             "backup repository add local --to /root/backups --passphrase-file"
                                     + " /root/pass");
                     assertThat(lab.covey("backup instance save")).contains("Backed up 2 instances");
+                    lab.covey("backup repository schedule local --instance vm");
                     lab.covey("instance delete vm --yes");
+                    assertThat(lab.refused("backup instance save"))
+                            .contains("There is no instance 'vm'");
                     lab.covey("instance delete box --yes");
                     lab.covey("volume delete data --yes");
 
@@ -36,7 +39,12 @@ final class GuestBackupTest {
                     assertThat(lab.awaitExec("box", BOX_CONTENT)).isEqualTo("own\nvolume\nsesame");
                     lab.awaitBoot("vm");
                     assertThat(lab.exec("vm", VM_CONTENT)).isEqualTo(content);
-                    assertThat(lab.covey("backup instance save vm"))
+                    assertThat(lab.api("volumes/data").path("instanceName").asString())
+                            .isEqualTo("box");
+
+                    assertThat(lab.covey("backup instance save"))
+                            .as("the schedule has taken the restored instance")
+                            .contains("Saved 'vm'")
                             .as("8 MB of random data were saved before")
                             .containsPattern("with [0-6]?[0-9]{1,3} KiB of new data");
                     assertThat(machines.outputs() + lab.api("operations"))

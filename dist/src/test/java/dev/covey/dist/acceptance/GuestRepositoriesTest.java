@@ -3,6 +3,7 @@ package dev.covey.dist.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.dist.lab.LabHost;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -60,13 +61,17 @@ final class GuestRepositoriesTest {
                 .contains("--on");
         assertThat(lab.refused("backup repository add far --to /usr --on other" + PASS))
                 .contains("other files");
+        assertThat(lab.refused("backup repository add far --to /root/local --shared" + PASS))
+                .contains("Expected every worker to have mounted /root/local");
         lab.covey("backup repository add far --to /root/backups --on other" + PASS);
         lab.covey(
-                "backup repository schedule far --every 1h --keep-last 1 --keep-daily 0"
-                        + " --keep-weekly 0 --keep-monthly 0");
+                "backup repository schedule far --every 1h --verify-every 7d --keep-last 1"
+                        + " --keep-daily 0 --keep-weekly 0 --keep-monthly 0");
         VpnTestCluster.until(
-                "the first scheduled backup has ended",
-                () -> lab.api("events").toString().contains("(instance-backup) has ended"));
+                "the first scheduled backup and check have ended",
+                () ->
+                        Stream.of("(instance-backup) has ended", "(backup-verify) has ended")
+                                .allMatch(lab.api("events").toString()::contains));
         assertThat(lab.api("backup-repositories").at("/items/0/trouble").asString()).isEmpty();
         lab.exec("box", "echo newer >/data/note");
         lab.covey("backup instance save box");
@@ -97,6 +102,7 @@ final class GuestRepositoriesTest {
                 "for pack in /root/backups/data/*/*; do echo damage | dd of=$pack bs=1 seek=50"
                         + " conv=notrunc; done");
         assertThat(lab.refused("backup instance verify")).contains("did not pass the check");
+        assertThat(lab.covey("backup repository list")).contains("did not pass the check");
         lab.refused("backup instance restore vm bad");
         assertThat(lab.covey("volume list")).doesNotContain("bad");
 

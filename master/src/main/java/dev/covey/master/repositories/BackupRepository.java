@@ -7,12 +7,14 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.OperationHistory;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.InstanceStatus;
+import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.StoreView;
@@ -25,16 +27,20 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A place for backups of instances, in the row {@code backup-repository/NAME}.
  *
  * @param to a directory or {@code s3://BUCKET/PREFIX}
  * @param node id of the only worker that uses it; empty if every worker can
+ * @param instanceIds by the names in the schedule, so that it follows a renamed instance
  * @param since when the schedule was last changed
  */
 record BackupRepository(
@@ -44,6 +50,7 @@ record BackupRepository(
         SealedSecret passphrase,
         Optional<BackupSchedule.BucketAccess> bucket,
         RepositorySchedule schedule,
+        Map<String, String> instanceIds,
         Instant since) {
     static final String PREFIX = "backup-repository/";
 
@@ -69,8 +76,32 @@ record BackupRepository(
                                         "There is no backup repository '%s'.".formatted(name)));
     }
 
-    BackupRepository with(RepositorySchedule other, Instant now) {
-        return new BackupRepository(name, to, node, passphrase, bucket, other, now);
+    /** Returns a copy with another schedule, whose names mean the instances that have them now. */
+    BackupRepository with(RepositorySchedule other, Resources resources, Instant now) {
+        Map<String, String> ids = new TreeMap<>();
+        other.instances()
+                .forEach(
+                        each ->
+                                resources
+                                        .named(Type.INSTANCE, each)
+                                        .ifPresent(found -> ids.put(each, found.id())));
+        return new BackupRepository(name, to, node, passphrase, bucket, other, ids, now);
+    }
+
+    /**
+     * Returns the instance that a name in the schedule means: the same as before, or after its
+     * deletion one that was restored or created under that name.
+     */
+    Optional<Resource<WorkerInstanceSpec, InstanceStatus>> instance(
+            Resources resources, String scheduledName) {
+        return resources
+                .get(Type.WORKER_INSTANCE, instanceIds.getOrDefault(scheduledName, ""))
+                .or(() -> resources.named(Type.WORKER_INSTANCE, scheduledName));
+    }
+
+    /** Returns the schedule with the names that its instances have now. */
+    RepositorySchedule currentSchedule(Resources resources) {
+        return schedule.naming(each -> instance(resources, each).map(Resource::name).orElse(each));
     }
 
     /** Returns what a worker needs to open it, with the secrets. */
@@ -107,13 +138,7 @@ record BackupRepository(
                         .flatMap(instance -> instance.status().stream())
                         .map(InstanceStatus::node)
                         .collect(Collectors.toSet());
-        return resources.list(Type.NODE).stream()
-                .filter(each -> each.spec().worker() && (node.isEmpty() || each.id().equals(node)))
-                .filter(
-                        each ->
-                                each.status()
-                                        .filter(status -> status.state() == NodeStatus.State.READY)
-                                        .isPresent())
+        return workers(resources)
                 .map(Resource::id)
                 .max(Comparator.comparing(busy::contains))
                 .orElseThrow(
@@ -121,6 +146,17 @@ record BackupRepository(
                                 CommandPreconditions.conflict(
                                         "no_worker",
                                         "No worker that can open '%s' is ready.".formatted(name)));
+    }
+
+    /** Returns the ready workers that should be able to open it. */
+    Stream<Resource<NodeSpec, NodeStatus>> workers(Resources resources) {
+        return resources.list(Type.NODE).stream()
+                .filter(each -> each.spec().worker() && (node.isEmpty() || each.id().equals(node)))
+                .filter(
+                        each ->
+                                each.status()
+                                        .filter(status -> status.state() == NodeStatus.State.READY)
+                                        .isPresent());
     }
 
     /** Asks a worker for the backups, newest first. */
@@ -171,33 +207,46 @@ record BackupRepository(
                 .newest();
     }
 
-    /** Returns the history of its scheduled backups. */
-    OperationHistory scheduled(Resources resources) {
+    /** Returns the history of its scheduled backups or checks. */
+    OperationHistory scheduled(Resources resources, RepositoryJob.Action action) {
         return history(
                 resources,
-                each -> each.spec().parameters().containsKey(RepositoryController.SCHEDULED));
+                each ->
+                        each.spec().type().equals(action.type)
+                                && each.spec()
+                                        .parameters()
+                                        .containsKey(RepositoryController.SCHEDULED));
     }
 
-    /** Returns when the next scheduled backup starts. A failed one is repeated after an hour. */
-    Optional<Instant> next(Resources resources) {
-        OperationHistory history = scheduled(resources);
+    /** Returns why the latest backup or check failed; empty if it did not. */
+    String trouble(Resources resources, RepositoryJob.Action action) {
+        return history(resources, each -> each.spec().type().equals(action.type))
+                .failure()
+                .orElse("");
+    }
+
+    /**
+     * Returns when the next scheduled backup or check starts. A failed backup is repeated after an
+     * hour, and a failed check, which reads all data, after a day.
+     */
+    Optional<Instant> next(Resources resources, RepositoryJob.Action action) {
+        boolean check = action == RepositoryJob.Action.VERIFY;
+        Duration interval =
+                Duration.ofHours(check ? schedule.verifyEveryHours() : schedule.everyHours());
+        OperationHistory history = scheduled(resources, action);
         Instant due =
                 history.newest()
-                        .filter(
-                                last ->
-                                        last.status()
-                                                .filter(
-                                                        status ->
-                                                                status.state()
-                                                                        == OperationStatus.State
-                                                                                .SUCCEEDED)
-                                                .isPresent())
-                        .map(
-                                last ->
-                                        last.meta()
-                                                .createdAt()
-                                                .plus(Duration.ofHours(schedule.everyHours())))
+                        .filter(BackupRepository::succeeded)
+                        .map(last -> last.meta().createdAt().plus(interval))
                         .orElse(since);
-        return history.next(since, due, Duration.ofHours(1)).filter(_ -> schedule.everyHours() > 0);
+        return history.next(since, due, Duration.ofHours(check ? 24 : 1))
+                .filter(_ -> interval.isPositive());
+    }
+
+    private static boolean succeeded(Resource<OperationSpec, OperationStatus> operation) {
+        return operation
+                .status()
+                .filter(status -> status.state() == OperationStatus.State.SUCCEEDED)
+                .isPresent();
     }
 }

@@ -14,11 +14,16 @@ import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** Starts the scheduled backups of instances. Keyed by the repository's name. */
+/**
+ * Starts the scheduled backups of instances, and the checks of their repositories. Keyed by the
+ * repository's name.
+ */
 public final class RepositoryController implements Controller {
     /** The parameter that marks an operation as scheduled. */
     static final String SCHEDULED = "scheduled";
@@ -54,25 +59,41 @@ public final class RepositoryController implements Controller {
         Optional<BackupRepository> repository =
                 BackupRepository.of(context.view(), name)
                         .filter(found -> found.unfinished(resources, _ -> true).isEmpty());
-        Optional<Instant> next = repository.flatMap(found -> found.next(resources));
+        Optional<NextRun> next = repository.flatMap(found -> nextRun(found, resources));
         if (next.isEmpty()) {
             return ReconcilePlan.NOTHING;
         }
-        if (next.get().isAfter(context.time())) {
-            return ReconcilePlan.later(Duration.between(context.time(), next.get()).plusMillis(1));
+        Instant at = next.get().at();
+        if (at.isAfter(context.time())) {
+            return ReconcilePlan.later(Duration.between(context.time(), at).plusMillis(1));
         }
+        RepositoryJob.Action action = next.get().action();
         String cause =
                 "%s %s %s"
                         .formatted(
                                 name,
-                                next.get(),
-                                repository.orElseThrow().scheduled(resources).before());
+                                at,
+                                repository.orElseThrow().scheduled(resources, action).before());
         return ReconcilePlan.of(
                 new DueOperation(
-                                RepositoryJob.Action.SAVE.type,
+                                action.type,
                                 name,
                                 Map.of(BackupRepository.PARAMETER, name, SCHEDULED, "true"))
                         .begin(context, cause),
-                "a backup of instances is due");
+                action.type + " is due");
+    }
+
+    private record NextRun(RepositoryJob.Action action, Instant at) {}
+
+    /** If both are due at the same time, the backup goes first. */
+    private static Optional<NextRun> nextRun(BackupRepository repository, Resources resources) {
+        return Stream.of(RepositoryJob.Action.SAVE, RepositoryJob.Action.VERIFY)
+                .flatMap(
+                        action ->
+                                repository
+                                        .next(resources, action)
+                                        .map(at -> new NextRun(action, at))
+                                        .stream())
+                .min(Comparator.comparing(NextRun::at).thenComparing(NextRun::action));
     }
 }

@@ -22,6 +22,7 @@ import dev.covey.model.BackupSchedule;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Kind;
+import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
@@ -31,6 +32,7 @@ import dev.covey.runtime.store.StoreView;
 import dev.covey.wire.v1.RepositoryRequest;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -73,10 +75,12 @@ public record RepositoryEndpoints(
      * The request to change a schedule. Absent fields keep their value.
      *
      * @param everyHours 0 for on demand only.
+     * @param verifyEveryHours Between checks, which read all data; 0 for on demand only.
      * @param instances Names or ids; empty for all.
      */
     record ScheduleRepositoryRequest(
             Optional<Integer> everyHours,
+            Optional<Integer> verifyEveryHours,
             Optional<List<String>> instances,
             Optional<Integer> keepLast,
             Optional<Integer> keepHourly,
@@ -89,6 +93,7 @@ public record RepositoryEndpoints(
      *
      * @param nodeName The only worker that uses it; empty if every worker does.
      * @param trouble Why the latest backup failed; empty if it did not.
+     * @param verifyTrouble Why the latest check failed; empty if it did not.
      */
     record RepositoryView(
             String name,
@@ -96,7 +101,8 @@ public record RepositoryEndpoints(
             String nodeName,
             RepositorySchedule schedule,
             @OmittedIfEmpty Optional<Instant> nextAt,
-            String trouble) {}
+            String trouble,
+            String verifyTrouble) {}
 
     /** Writes or deletes a repository's row, unless it changes first. */
     private record WriteRepository(
@@ -183,21 +189,10 @@ public record RepositoryEndpoints(
                         .get(Type.NODE, repository.node())
                         .map(Resource::name)
                         .orElse(repository.node()),
-                repository
-                        .schedule()
-                        .naming(
-                                id ->
-                                        resources
-                                                .get(Type.INSTANCE, id)
-                                                .map(Resource::name)
-                                                .orElse(id)),
-                repository.next(resources),
-                repository
-                        .history(
-                                resources,
-                                each -> each.spec().type().equals(RepositoryJob.Action.SAVE.type))
-                        .failure()
-                        .orElse(""));
+                repository.currentSchedule(resources),
+                repository.next(resources, RepositoryJob.Action.SAVE),
+                repository.trouble(resources, RepositoryJob.Action.SAVE),
+                repository.trouble(resources, RepositoryJob.Action.VERIFY));
     }
 
     private ApiResponse respond(int status, ApiCall call, WriteRepository command) {
@@ -220,6 +215,9 @@ public record RepositoryEndpoints(
                             repository.worker(resources),
                             repository.request(RepositoryRequest.newBuilder().setOpen(true), seals))
                     .close();
+            if (body.shared().orElse(false) && repository.bucket().isEmpty()) {
+                requireShared(resources, repository);
+            }
         }
         return respond(
                 201,
@@ -230,8 +228,35 @@ public record RepositoryEndpoints(
                         context -> {
                             requireNew(context.resources(), repository);
                             return Optional.of(
-                                    repository.with(RepositorySchedule.DEFAULT, context.now()));
+                                    repository.with(
+                                            RepositorySchedule.DEFAULT,
+                                            context.resources(),
+                                            context.now()));
                         }));
+    }
+
+    /** One more worker is enough to notice a directory that is only local. */
+    private void requireShared(Resources resources, BackupRepository repository) {
+        String first = repository.worker(resources);
+        for (var other :
+                repository
+                        .workers(resources)
+                        .filter(node -> !node.id().equals(first))
+                        .limit(1)
+                        .toList()) {
+            try {
+                broker.ask(
+                                other.id(),
+                                repository.request(
+                                        RepositoryRequest.newBuilder().setList(true), seals))
+                        .close();
+            } catch (ProblemException e) {
+                throw CommandPreconditions.conflict(
+                        "not_shared",
+                        "Expected every worker to have mounted %s, but '%s' cannot open the repository. %s"
+                                .formatted(repository.to(), other.name(), e.problem().message()));
+            }
+        }
     }
 
     private static void requireNew(Resources resources, BackupRepository repository) {
@@ -293,6 +318,7 @@ public record RepositoryEndpoints(
                 seals.seal(row, body.passphrase()),
                 bucket,
                 RepositorySchedule.DEFAULT,
+                Map.of(),
                 Instant.EPOCH);
     }
 
@@ -332,24 +358,26 @@ public record RepositoryEndpoints(
     private static BackupRepository scheduled(
             CommandContext context, String name, ScheduleRepositoryRequest body) {
         BackupRepository repository = BackupRepository.find(context.resources(), name);
-        RepositorySchedule old = repository.schedule();
-        // A deleted instance is shown by its id, and may be sent back that way.
-        UnaryOperator<String> id =
+        RepositorySchedule old = repository.currentSchedule(context.resources());
+        // A deleted instance may stay in the schedule, to be restored later.
+        UnaryOperator<String> checked =
                 each ->
                         old.instances().contains(each)
                                 ? each
-                                : InstanceManifest.find(context.resources(), each).id();
+                                : InstanceManifest.find(context.resources(), each).name();
         return repository.with(
                 new RepositorySchedule(
                         body.everyHours().orElse(old.everyHours()),
+                        body.verifyEveryHours().orElse(old.verifyEveryHours()),
                         body.instances()
-                                .map(names -> names.stream().map(id).toList())
+                                .map(names -> names.stream().map(checked).toList())
                                 .orElse(old.instances()),
                         body.keepLast().orElse(old.keepLast()),
                         body.keepHourly().orElse(old.keepHourly()),
                         body.keepDaily().orElse(old.keepDaily()),
                         body.keepWeekly().orElse(old.keepWeekly()),
                         body.keepMonthly().orElse(old.keepMonthly())),
+                context.resources(),
                 context.now());
     }
 

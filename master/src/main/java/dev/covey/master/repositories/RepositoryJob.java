@@ -150,7 +150,7 @@ public final class RepositoryJob implements OperationJob {
         ask(job, repository, RepositoryRequest.newBuilder().setUnlock(true));
         List<String> saved = new ArrayList<>();
         List<String> failures = new ArrayList<>();
-        for (var instance : chosen(job, repository.schedule())) {
+        for (var instance : chosen(job, repository, failures)) {
             job.step();
             try {
                 save(job, repository, instance);
@@ -192,21 +192,35 @@ public final class RepositoryJob implements OperationJob {
         return saved.size() == 1 ? "1 instance" : saved.size() + " instances";
     }
 
+    /**
+     * Returns the instances to save, and adds a failure for each that the schedule names in vain.
+     */
     private static List<Resource<WorkerInstanceSpec, InstanceStatus>> chosen(
-            JobContext job, RepositorySchedule schedule) {
+            JobContext job, BackupRepository repository, List<String> failures) {
         Resources resources = job.resources();
-        List<String> wanted =
-                job.parameter(INSTANCES).isEmpty()
-                        ? schedule.instances()
-                        : List.of(job.parameter(INSTANCES).split(",", -1));
-        return resources.list(Type.WORKER_INSTANCE).stream()
-                .filter(
-                        instance ->
-                                wanted.isEmpty()
-                                        ? InstanceManifest.obstacle(resources, instance).isEmpty()
-                                        : wanted.contains(instance.id()))
-                .sorted(Comparator.comparing(Resource::name))
-                .toList();
+        Stream<Resource<WorkerInstanceSpec, InstanceStatus>> all =
+                resources.list(Type.WORKER_INSTANCE).stream()
+                        .sorted(Comparator.comparing(Resource::name));
+        if (!job.parameter(INSTANCES).isEmpty()) {
+            List<String> ids = List.of(job.parameter(INSTANCES).split(",", -1));
+            return all.filter(instance -> ids.contains(instance.id())).toList();
+        }
+        if (repository.schedule().instances().isEmpty()) {
+            return all.filter(instance -> InstanceManifest.obstacle(resources, instance).isEmpty())
+                    .toList();
+        }
+        List<Resource<WorkerInstanceSpec, InstanceStatus>> named = new ArrayList<>();
+        for (String name : repository.currentSchedule(resources).instances()) {
+            resources
+                    .named(Type.WORKER_INSTANCE, name)
+                    .ifPresentOrElse(
+                            named::add,
+                            () ->
+                                    failures.add(
+                                            "There is no instance '%s'. Restore it, or take it out of the schedule."
+                                                    .formatted(name)));
+        }
+        return named;
     }
 
     private void save(
