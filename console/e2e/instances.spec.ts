@@ -15,7 +15,7 @@ test("an instance is made, stopped and deleted", async ({ page, enter }) => {
   await expect(blog).toContainText("8080 → 80");
   await page.getByRole("button", { name: "Actions for blog" }).click();
   await page.getByRole("menuitem", { name: "Restart" }).click();
-  await expectToast(page, "blog is restarted");
+  await expectToast(page, "blog is restarting");
   await page.getByRole("button", { name: "Actions for blog" }).click();
   await page.getByRole("menuitem", { name: "Log" }).click();
   await expect(dialogOf(page)).toContainText("blog listens on port 80");

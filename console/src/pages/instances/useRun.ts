@@ -31,10 +31,10 @@ export function useRun(): (instance: Instance, running: boolean) => void {
 /** Has an instance started again, and says what came of it. */
 export function useRestart(): (instance: Instance) => void {
   return useCallback((instance) => {
-    const verb = instance.status.state === "Stopped" ? "started" : "restarted";
+    const verb = instance.status.state === "Stopped" ? "start" : "restart";
     call(paths.restartInstance(instance.id), { method: "POST", requestId: newRequestId() }).then(
-      () => tell(`${instance.name} is ${verb}`),
-      (refusal: unknown) => warn(`${instance.name} was not ${verb}`, asProblem(refusal).detail),
+      () => tell(`${instance.name} is ${verb}ing`),
+      (refusal: unknown) => warn(`${instance.name} was not ${verb}ed`, asProblem(refusal).detail),
     );
   }, []);
 }

@@ -18,7 +18,7 @@ export default function DetachVolume(props: { item: Volume; onClose(): void }) {
         The volume keeps its data.{" "}
         {item.path === ""
           ? `Unmount it in ${item.instanceName} first, or recent writes may be lost.`
-          : `A running ${item.instanceName} uses it until its next start.`}
+          : `Stop ${item.instanceName} first, if it runs.`}
       </p>
     </FormDialog>
   );

@@ -89,6 +89,9 @@ final class ApiRequests {
 
     /** Reads a size of memory or disk. As in QEMU and Docker, {@code 2G} means 2 GiB. */
     static long capacity(String text) {
+        if (text.matches("[1-9][0-9]{0,5}")) { // Proxmox VE counts in MiB and GiB
+            throw usage("a size with a unit, such as %1$sM or %1$sG".formatted(text), text);
+        }
         return size(text.matches("(?i)[0-9.]+[KMGTP]") ? text + "i" : text);
     }
 

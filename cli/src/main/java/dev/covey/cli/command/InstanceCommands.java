@@ -256,11 +256,12 @@ public final class InstanceCommands {
         if (update.restart == InstanceUpdateOptions.RestartTime.NOW
                 && !InstanceWaiter.afterRestart(waiter.await(changed, _ -> true)).isEmpty()) {
             var _ = globalOptions.client().post(path + ":restart", Json.object());
-            waiter.print(
-                    waiter.await(changed, item -> InstanceWaiter.afterRestart(item).isEmpty()));
-        } else {
-            waiter.finish(changed);
         }
+        waiter.finish(
+                changed,
+                item ->
+                        update.restart == InstanceUpdateOptions.RestartTime.LATER
+                                || InstanceWaiter.afterRestart(item).isEmpty());
     }
 
     @Command(name = "rename", description = "Renames an instance.")
@@ -405,7 +406,7 @@ public final class InstanceCommands {
                                                 : "is protected from scale-in"));
     }
 
-    @Command(name = "restart", description = "Restarts an instance.")
+    @Command(name = "restart", description = "Restarts an instance, without waiting for it.")
     void restart(
             @Mixin GlobalOptions globalOptions,
             @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.")
@@ -413,7 +414,9 @@ public final class InstanceCommands {
         var _ = globalOptions.client().post(ApiRequests.of(ALL, name) + ":restart", Json.object());
         globalOptions
                 .output()
-                .done(ApiRequests.body("name", name), "Instance '" + name + "' is restarted.");
+                .done(
+                        ApiRequests.body("name", name),
+                        "Instance '" + name + "' is restarting. See 'covey instance list'.");
     }
 
     @Command(name = "snapshot", description = "Creates an image from an instance's disk.")
@@ -486,7 +489,7 @@ public final class InstanceCommands {
         String text =
                 worker.isEmpty()
                         ? why
-                        : "The instance is on '%s', which had the most free capacity when it was scheduled%s %s"
+                        : "The instance is on '%s'%s %s"
                                 .formatted(worker, stays(instance), why)
                                 .strip();
         globalOptions.output().done(instance, text);
@@ -494,12 +497,10 @@ public final class InstanceCommands {
 
     private static String stays(JsonNode instance) {
         String before = CellFormatter.text(instance.at("/status/beforeName"));
-        if (instance.path("class").asString("").equals("keep")) {
-            return ". It stays where its disk is, unless it is migrated.";
-        }
-        return before.isEmpty()
-                ? ". It moves if that worker is lost."
-                : ", after '%s' was lost or left.".formatted(before);
+        return (before.isEmpty() ? "" : ", and was on '%s' before".formatted(before))
+                + (instance.path("class").asString("").equals("keep")
+                        ? ". It stays where its disk is, unless it is migrated."
+                        : ". It moves if that worker is lost and another has its data.");
     }
 
     @Command(

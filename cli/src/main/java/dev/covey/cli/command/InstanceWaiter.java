@@ -11,12 +11,20 @@ import tools.jackson.databind.JsonNode;
 /** Waits until a worker has applied a change to an instance, and prints the outcome. */
 record InstanceWaiter(GlobalOptions options, WaitOptions patience, InstantSource clock) {
 
+    /** Follows the reason why a worker has not applied a change. */
+    static final String SAVED = " The change is saved, and takes effect when the worker returns.";
+
     private static final String STATE = "/status/state";
 
     /** Waits until the instance is running or stopped, as its specification says, and prints it. */
     void finish(JsonNode changed) {
+        finish(changed, _ -> true);
+    }
+
+    /** Like {@link #finish(JsonNode)}, and also waits for a condition. */
+    void finish(JsonNode changed, Predicate<JsonNode> condition) {
         if (patience.wait) {
-            print(await(changed, _ -> true));
+            print(await(changed, condition));
         } else {
             options.output()
                     .done(
@@ -44,15 +52,18 @@ record InstanceWaiter(GlobalOptions options, WaitOptions patience, InstantSource
         if (isStuck(now, changed)) {
             throw new CliException(
                     ExitCode.FAILED,
-                    "Instance '%s' is %s. %s"
+                    "Instance '%s' is %s. %s%s"
                             .formatted(
-                                    name, state(now), CellFormatter.text(now.at("/status/why"))));
+                                    name,
+                                    state(now),
+                                    CellFormatter.text(now.at("/status/why")),
+                                    state(now).equals("unreachable") ? SAVED : ""));
         }
         return now;
     }
 
     /** Prints where and in which state the instance is, and what waits for a restart. */
-    void print(JsonNode instance) {
+    private void print(JsonNode instance) {
         String name = CellFormatter.text(instance.path("name"));
         String pending =
                 afterRestart(instance).isEmpty()

@@ -4,7 +4,9 @@ import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
 import dev.covey.model.json.Json;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,7 +28,7 @@ public final class OperationCommands {
         this.clock = clock;
     }
 
-    @Command(name = "list", description = "Lists operations.")
+    @Command(name = "list", description = "Lists operations, the newest last.")
     void list(@Mixin GlobalOptions options) {
         print(options);
     }
@@ -40,11 +42,20 @@ public final class OperationCommands {
                         TableColumn.at("STATE", "/status/state"),
                         TableColumn.at("BY", "/actor"),
                         TableColumn.time("STARTED", "/createdAt"));
-        options.output()
-                .list(
-                        options.client().list(ApiRequests.of(ALL)),
-                        table,
-                        "There are no operations.");
+        ObjectNode answer = options.client().list(ApiRequests.of(ALL)).deepCopy().asObject();
+        List<JsonNode> oldestFirst =
+                answer.path("items")
+                        .valueStream()
+                        .sorted(
+                                Comparator.comparing(
+                                        item ->
+                                                Instant.parse(
+                                                        item.path("createdAt")
+                                                                .asString(
+                                                                        Instant.EPOCH.toString()))))
+                        .toList();
+        answer.putArray("items").addAll(oldestFirst);
+        options.output().list(answer, table, "There are no operations.");
     }
 
     @Command(name = "show", description = "Shows one operation with its stages and log.")

@@ -52,7 +52,10 @@ final class OperationFollower {
             throw new CliException(
                     ExitCode.FAILED,
                     "%s: %s To try again, run 'covey operation retry %s'."
-                            .formatted(state, result, id));
+                            .formatted(
+                                    state,
+                                    result.matches("(?s).*[^.!?]") ? result + "." : result,
+                                    id));
         }
     }
 

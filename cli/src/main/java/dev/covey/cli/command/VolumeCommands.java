@@ -142,10 +142,11 @@ public final class VolumeCommands {
         if (!state(now).equals("Ready")) {
             throw new CliException(
                     ExitCode.FAILED,
-                    "Volume '%s' is not ready. %s"
+                    "Volume '%s' is not ready. %s%s"
                             .formatted(
                                     CellFormatter.text(now.path("name")),
-                                    CellFormatter.text(now.at("/status/why"))));
+                                    CellFormatter.text(now.at("/status/why")),
+                                    state(now).equals("Unreachable") ? InstanceWaiter.SAVED : ""));
         }
         return now;
     }
@@ -182,7 +183,7 @@ public final class VolumeCommands {
                         "replicateTo",
                         node,
                         "replicateEveryMinutes",
-                        every == null ? null : ApiRequests.parseDuration(every).toMinutes());
+                        every == null ? null : minutes(every));
         options.output()
                 .done(
                         applied(
@@ -190,6 +191,14 @@ public final class VolumeCommands {
                                 patience,
                                 options.client().patch(ApiRequests.of(ALL, name), body).json()),
                         "Volume '%s' updated.".formatted(name));
+    }
+
+    private static long minutes(String every) {
+        Duration interval = ApiRequests.parseDuration(every);
+        if (interval.toMinutes() == 0) {
+            throw new CliException(ExitCode.USAGE, "Expected --every to be at least 1m.");
+        }
+        return interval.toMinutes();
     }
 
     @Command(
@@ -233,8 +242,8 @@ public final class VolumeCommands {
             name = "detach",
             description = {
                 "Detaches a volume from its instance.",
-                "A virtual machine loses it at once, so unmount it there first. A container keeps"
-                        + " it until it stops."
+                "A virtual machine loses it at once, so unmount it there first. A container must be"
+                        + " stopped."
             })
     void detach(
             @Mixin GlobalOptions options,

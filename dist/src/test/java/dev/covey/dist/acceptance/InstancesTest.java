@@ -115,7 +115,7 @@ final class InstancesTest {
         }
 
         private LabHost placeOf(String instance) {
-            return machines.covey(master, "instance explain " + instance).contains("'one'")
+            return machines.covey(master, "instance explain " + instance).contains("is on 'one'")
                     ? one
                     : two;
         }

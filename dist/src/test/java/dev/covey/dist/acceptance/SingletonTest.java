@@ -63,7 +63,8 @@ final class SingletonTest {
 
             agent.signal("KILL");
             moves("agent killed", one, two);
-            assertThat(machines.covey(master, "instance explain db")).contains("after 'one' was");
+            assertThat(machines.covey(master, "instance explain db"))
+                    .contains("was on 'one' before");
         }
 
         private RunningProcess joined(LabHost host) {

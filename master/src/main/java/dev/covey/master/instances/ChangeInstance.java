@@ -112,6 +112,7 @@ public record ChangeInstance(
                         old,
                         new InstanceEditor(resources, old.key(), request.settings(), seals)
                                 .apply(old.spec(), builder));
+        changeRootVolume(resources, old.name(), next, builder);
         if (next.running(true).equals(old.spec().running(true))) {
             return next;
         }
@@ -132,7 +133,6 @@ public record ChangeInstance(
                     "Expected instance '%s' to be stopped, because its class decides how it is fenced. Stop it first."
                             .formatted(old.name()));
         }
-        growRootVolume(resources, next, builder);
         requireRoom(resources, old, next);
         return next;
     }
@@ -163,21 +163,33 @@ public record ChangeInstance(
         return next.with(placement);
     }
 
-    private void growRootVolume(
-            Resources resources, WorkerInstanceSpec next, TransactionBuilder builder) {
-        next.options()
-                .rootVolume()
-                .map(id -> PlacedVolume.find(resources, id))
-                .ifPresent(
-                        root -> {
-                            long bytes = InstanceShape.size(resources, next).diskBytes();
-                            if (request.settings().diskBytes().isPresent()
-                                    || (request.settings().flavor().isPresent()
-                                            && bytes > root.spec().bytes())) {
-                                builder.update(
-                                        root.resource(), VolumeRoom.grown(resources, root, bytes));
-                            }
-                        });
+    /** It is renamed with its instance, so that nobody takes it for that of a later namesake. */
+    private void changeRootVolume(
+            Resources resources,
+            String oldName,
+            WorkerInstanceSpec next,
+            TransactionBuilder builder) {
+        if (next.options().rootVolume().isEmpty()) {
+            return;
+        }
+        PlacedVolume root = PlacedVolume.find(resources, next.options().rootVolume().get());
+        long bytes = InstanceShape.size(resources, next).diskBytes();
+        boolean grows =
+                request.settings().diskBytes().isPresent()
+                        || (request.settings().flavor().isPresent() && bytes > root.spec().bytes());
+        Optional<String> name =
+                request.name()
+                        .map("%.45s-root"::formatted)
+                        .filter(
+                                other ->
+                                        root.name().startsWith("%.45s".formatted(oldName))
+                                                && resources.named(Type.VOLUME, other).isEmpty());
+        if (grows || name.isPresent()) {
+            builder.update(
+                    root.resource(),
+                    root.resource().meta().named(name.orElse(root.name())).next(),
+                    grows ? VolumeRoom.grown(resources, root, bytes) : root.spec());
+        }
     }
 
     /** Refuses a change that the instance's worker cannot honour. */
@@ -203,7 +215,7 @@ public record ChangeInstance(
                                             why -> {
                                                 throw CommandPreconditions.conflict(
                                                         "no_room",
-                                                        "Expected the change to fit the instance's worker, but that is one %s. Migrate the instance first."
+                                                        "Expected the change to fit, but the instance is on a worker %s. Choose another value, or migrate the instance first."
                                                                 .formatted(why));
                                             });
                         });

@@ -30,6 +30,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class NodeRequestBroker implements NodeReplyListener {
 
+    /** The message of a request whose outcome is unknown, because its node has disconnected. */
+    public static final String DISCONNECTED = "Its worker disconnected. Try again when it is back.";
+
     /** Longer than an instance may take to stop during a restart. */
     private static final Duration BEGUN_WITHIN = Duration.ofSeconds(18);
 
@@ -71,9 +74,7 @@ public final class NodeRequestBroker implements NodeReplyListener {
                 job.step();
                 reply = stream.next(JOB_CHECK_INTERVAL);
             }
-            String why =
-                    reply.map(NodeReply::getFailure)
-                            .orElse("Its worker disconnected. Try again when it is back.");
+            String why = reply.map(NodeReply::getFailure).orElse(DISCONNECTED);
             if (!why.isEmpty()) {
                 throw new ProblemException(new Problem.Failed("errand_failed", why));
             }

@@ -7,15 +7,19 @@ import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.volumes.state.PlacedVolume;
 import dev.covey.model.InstanceOptions;
+import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
+import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.VolumeMount;
+import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Detaches a volume from its instance. A running container keeps it until its next start.
+ * Detaches a volume from its instance. A container must be stopped, because it could not let go of
+ * it.
  *
  * @param volume id or name
  */
@@ -47,6 +51,7 @@ public record DetachVolume(String volume) implements Command {
                                                 .formatted(instance.name(), found.name()));
                             }
                             InstanceMigration.requireNone(context.resources(), instance, builder);
+                            requireStoppedIfContainer(instance);
                             List<VolumeMount> others =
                                     options.volumes().stream()
                                             .filter(mount -> !mount.volume().equals(found.id()))
@@ -57,5 +62,25 @@ public record DetachVolume(String volume) implements Command {
                                     .update(found.resource(), found.spec().attachedTo(""));
                         });
         return CommandPlan.of(builder, found.resource().key(), "name " + found.name());
+    }
+
+    /** Otherwise the volume could be deleted while the container still writes to it. */
+    private static void requireStoppedIfContainer(
+            Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+        boolean mayRun =
+                instance.status()
+                        .filter(
+                                status ->
+                                        !status.node().isEmpty()
+                                                && (instance.spec().running()
+                                                        || status.state()
+                                                                != InstanceStatus.State.STOPPED))
+                        .isPresent();
+        if (mayRun && instance.spec().options().machine().isEmpty()) {
+            throw CommandPreconditions.conflict(
+                    "not_stopped",
+                    "Expected container '%1$s' to be stopped, because it has the volume mounted. Run 'covey instance stop %1$s'."
+                            .formatted(instance.name()));
+        }
     }
 }

@@ -105,7 +105,8 @@ public record PoolJob(NodeRequestBroker broker, JobCommandRunner commands) imple
                         id,
                         context.spec().subject(),
                         new PoolSpec(wanted.driver(), wanted.source(), usable)));
-        return "pool %s on %d workers".formatted(context.spec().subject(), usable.size());
+        return "pool %s on %d worker%s"
+                .formatted(context.spec().subject(), usable.size(), usable.size() == 1 ? "" : "s");
     }
 
     private static List<Resource<NodeSpec, NodeStatus>> candidates(

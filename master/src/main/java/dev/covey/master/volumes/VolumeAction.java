@@ -4,9 +4,6 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.volumes.state.PlacedVolume;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.InstanceStatus;
-import dev.covey.model.Kind;
-import dev.covey.model.Problem;
-import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
 import dev.covey.model.VolumeSpec;
 import dev.covey.runtime.resource.Resources;
@@ -96,9 +93,9 @@ public enum VolumeAction {
                 .findFirst()
                 .orElseThrow(
                         () ->
-                                new ProblemException(
-                                        new Problem.NotFound(
-                                                Kind.VOLUME,
-                                                "%s@%.63s".formatted(volume.name(), name))));
+                                CommandPreconditions.conflict(
+                                        "no_snapshot",
+                                        "Volume '%1$s' has no snapshot '%2$.63s'. See 'covey volume snapshots %1$s'."
+                                                .formatted(volume.name(), name)));
     }
 }

@@ -10,6 +10,8 @@ import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.volumes.state.PlacedVolume;
 import dev.covey.model.Kind;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
 import dev.covey.model.VolumeSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -59,7 +61,10 @@ public record VolumeJob(VolumeAction action, NodeRequestBroker broker, JobComman
                 commands.run(context, "record", new RecordSnapshot(volume, id, Optional.of(name)));
             }
             case ROLL_BACK ->
-                    ask(context, volume, request.setRollBack(VolumeAction.find(volume, name).id()));
+                    rollBack(
+                            context,
+                            volume,
+                            request.setRollBack(VolumeAction.find(volume, name).id()));
             case DELETE_SNAPSHOT -> {
                 String old = VolumeAction.find(volume, name).id();
                 ask(context, volume, request.setDeleteSnapshot(old));
@@ -68,6 +73,22 @@ public record VolumeJob(VolumeAction action, NodeRequestBroker broker, JobComman
             case REPLICATE -> ask(context, volume, request.setReplicate(true));
         }
         return name.isEmpty() ? "volume " + volume.name() : "snapshot " + name;
+    }
+
+    private void rollBack(JobContext context, PlacedVolume volume, VolumeRequest.Builder request)
+            throws InterruptedException {
+        try {
+            ask(context, volume, request);
+        } catch (ProblemException e) {
+            if (!e.problem().message().equals(NodeRequestBroker.DISCONNECTED)) {
+                throw e;
+            }
+            throw new ProblemException(
+                    new Problem.Failed(
+                            "outcome_unknown",
+                            "Its worker disconnected. If it had begun the rollback, it finishes it"
+                                    + " when it returns, and the newer data is gone."));
+        }
     }
 
     private void ask(JobContext context, PlacedVolume volume, VolumeRequest.Builder request)

@@ -176,7 +176,7 @@ public final class Scheduler {
             case TOGETHER ->
                     "without the others of '%s'".formatted(requirements.placement().together());
             case APART -> "with another '%s'".formatted(requirements.placement().apart());
-            case PORTS -> "where another instance has its port";
+            case PORTS -> "where its port is taken";
             case MEMORY ->
                     "without %d MiB of free memory (the most is %d)"
                             .formatted(requirements.memoryBytes() / MEBIBYTE, freest(hosts));

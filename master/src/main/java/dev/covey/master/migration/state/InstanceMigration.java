@@ -93,7 +93,7 @@ public record InstanceMigration(
                                             .orElse(migration.operation);
                             throw CommandPreconditions.conflict(
                                     "migrating",
-                                    "Expected instance '%s' to stay where it is, but it is migrating. Wait, or run 'covey operation cancel %s'."
+                                    "Cannot change instance '%s' while it is migrating. Wait, or run 'covey operation cancel %s'."
                                             .formatted(instance.name(), operation));
                         });
         expectUnchanged(resources.view(), instance.id(), builder);

@@ -1,6 +1,7 @@
 package dev.covey.master.volumes.state;
 
 import dev.covey.model.EventSpec;
+import dev.covey.model.InstanceClass;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
@@ -268,13 +269,36 @@ public final class VolumeStatusPlanner {
         };
     }
 
-    private static String why(
+    private String why(
             PlacedVolume volume, VolumeStatus.State state, Optional<ObservedVolume> report) {
         if (volume.location().node().isEmpty()) {
             return "It is created on the worker of the first instance that uses it.";
         }
         return state == VolumeStatus.State.UNREACHABLE
                 ? "Its worker is not responding."
-                : report.map(ObservedVolume::why).orElse("");
+                : report.map(ObservedVolume::why)
+                        .filter(why -> !why.isEmpty())
+                        .orElseGet(
+                                () ->
+                                        blocksFailover(volume)
+                                                ? "Its instance cannot fail over, because this"
+                                                      + " volume has no replica beside the others."
+                                                : "");
+    }
+
+    /** An instance needs all its volumes on one worker. */
+    private boolean blocksFailover(PlacedVolume volume) {
+        return !volume.isShared()
+                && resources.get(Type.WORKER_INSTANCE, volume.spec().instance()).stream()
+                        .filter(instance -> instance.spec().kind() == InstanceClass.SINGLETON)
+                        .flatMap(
+                                instance ->
+                                        PlacedVolume.attachedTo(resources, instance.spec())
+                                                .stream())
+                        .anyMatch(
+                                other ->
+                                        other.replicaNode().isPresent()
+                                                && !other.replicaNode()
+                                                        .equals(volume.replicaNode()));
     }
 }
