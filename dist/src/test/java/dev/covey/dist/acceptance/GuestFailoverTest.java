@@ -46,8 +46,19 @@ final class GuestFailoverTest {
         VpnTestCluster.until(
                 "the replica has data",
                 () -> lab.api("volumes/db-root").at("/replication/dataFrom").isString());
+        lab.covey("volume create extra --size 4M --on one");
+        lab.covey("volume attach extra db");
+        VpnTestCluster.until(
+                "a volume without a replica is pointed out",
+                () -> lab.covey("volume list").contains("cannot fail over"));
+        lab.covey("volume update extra --replicate-to master --every 1h");
         lab.exec("db", "echo replicated >/data/file");
+        // Snapshots of one virtual machine overlap.
+        lab.covey("volume replicate extra --no-wait");
         lab.covey("volume replicate db-root");
+        lab.covey("volume replicate extra");
+        lab.covey("volume detach extra");
+        lab.covey("volume delete extra --yes");
         lab.exec("db", "echo newest >/data/file; sync");
         assertThat(lab.covey("volume list")).containsPattern("master, [0-9]+ s old");
     }

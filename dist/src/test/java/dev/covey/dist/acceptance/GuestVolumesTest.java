@@ -39,14 +39,28 @@ final class GuestVolumesTest {
                 machines -> {
                     GuestLab lab = new GuestLab(machines, true);
                     LabHost two = lab.workers("two").getFirst();
+                    fillAPool(lab);
                     isLimitedAndGrows(lab);
                     rollsBack(lab);
                     changesAndKeepsItsFiles(lab);
                     moves(lab, two);
+                    VpnTestCluster.until(
+                            "the full pool is a warning",
+                            () ->
+                                    lab.api("nodes/master")
+                                            .toString()
+                                            .contains("/srv/small is over 90% full"));
                     outlivesItsInstance(lab);
 
                     isShared(lab, two, shared);
                 });
+    }
+
+    private static void fillAPool(GuestLab lab) {
+        lab.master.run("mkdir /srv/small && mount -t tmpfs -o size=10M small /srv/small");
+        lab.covey("pool create small --driver directory --source /srv/small --on master");
+        lab.covey("volume create sparse --size 1G --pool small --on master");
+        lab.master.run("fallocate -l 9500K /srv/small/other");
     }
 
     private static void isLimitedAndGrows(GuestLab lab) {
@@ -70,6 +84,7 @@ final class GuestVolumesTest {
                 .contains("instance 'app' uses it");
         assertThat(lab.exec("app", "busybox fallocate -l 400M /data/big 2>&1 || :"))
                 .contains("No space left");
+        assertThat(lab.refused("volume detach data")).contains("covey instance stop app");
         lab.covey("volume update data --size 600M");
         lab.awaitExec("app", "busybox fallocate -l 400M /data/big && busybox rm /data/big");
     }

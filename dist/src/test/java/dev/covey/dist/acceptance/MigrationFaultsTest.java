@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.RunningProcess;
 import dev.covey.model.json.Json;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +19,10 @@ final class MigrationFaultsTest {
     private static final String IDENTITY =
             "cat /proc/sys/kernel/random/boot_id; dd if=/dev/sda bs=1M iflag=direct 2>/dev/null |"
                     + " md5sum";
+
+    private static final String DAMAGE =
+            "bash -c 'for _ in {1..2400}; do for disk in /var/lib/covey/guests/volumes/data/*; do"
+                    + " echo damage | dd of=$disk conv=notrunc,nocreat; done; sleep 0.05; done'";
 
     /** The stages, each with a rate at which a migration stays in it. */
     private enum MigrationStage {
@@ -59,6 +64,7 @@ final class MigrationFaultsTest {
                     story.interrupt(MigrationStage.DISKS, MigrationFault.CANCEL);
                     story.interrupt(MigrationStage.MEMORY, MigrationFault.CANCEL);
                     story.interrupt(MigrationStage.MEMORY, MigrationFault.MASTER);
+                    story.damageTheCopy();
                     story.finish();
                 });
     }
@@ -185,6 +191,19 @@ final class MigrationFaultsTest {
 
         private JsonNode status(String operation) {
             return lab.api("operations/" + operation).path("status");
+        }
+
+        /** The target's disk keeps returning other data than it was given. */
+        void damageTheCopy() {
+            String source = lab.workerOf("vm");
+            LabHost target = workers.get(source.equals("one") ? 1 : 0);
+            try (RunningProcess _ = target.start("damage", DAMAGE)) {
+                assertThat(lab.refused("instance migrate vm --max-rate 3M " + target.name()))
+                        .contains("checksum of the copy of volume 'vm-root' differs");
+            }
+            assertThat(lab.workerOf("vm")).isEqualTo(source);
+            client.awaitAnswers();
+            assertThat(lab.awaitExec("vm", IDENTITY)).isEqualTo(identity);
         }
 
         void finish() {

@@ -92,6 +92,9 @@ final class VirtualMachineTest {
         assertThat(lab.master.exitOf(Duration.ofSeconds(20), "curl -sm 5 http://10.77.0.1:8080/"))
                 .isNotZero();
 
+        lab.master.run("printf '[OPTIONS]\\nenable: 1\\n' >/root/cluster.fw");
+        assertThat(lab.machines.tried(lab.master, "firewall apply /root/cluster.fw --plan"))
+                .contains("bridged cards of instance 'vm'");
         lab.covey("instance update vm --bridge=");
         lab.awaitExec("vm", "! ip link show eth1");
         assertThat(lab.covey("instance update vm --cpu 1 --memory 128M"))
@@ -139,7 +142,19 @@ final class VirtualMachineTest {
     private static void rollsBackToASnapshot(GuestLab lab) {
         // Without a sync, the line is on the disk only if the guest agent froze the file system.
         lab.exec("vm", "echo before >/data/file");
+        lab.covey("volume update vm-root --size 1G");
+        lab.awaitExec(
+                "vm", "echo 1 >/sys/block/sda/device/rescan; grep -x 2097152 /sys/block/sda/size");
         lab.covey("volume snapshot vm-root good");
+        assertThat(
+                        Integer.parseInt(
+                                lab.master
+                                        .run(
+                                                "du -m /var/lib/covey/guests/volumes/data/*@* | cut"
+                                                        + " -f1")
+                                        .strip()))
+                .as("MiB that the snapshot takes")
+                .isLessThan(100);
         lab.exec("vm", "echo after >/data/file");
         assertThat(lab.refused("volume rollback vm-root good --yes"))
                 .contains("covey instance stop vm");
@@ -176,7 +191,10 @@ final class VirtualMachineTest {
         lab.covey("image import thief /root/thief.qcow2");
         assertThat(lab.refused("volume create loot --size 4M --on master --image thief"))
                 .contains("refers to another file");
-        lab.covey("instance delete small --yes");
+        lab.covey("volume update small-root --size 64M");
+        lab.covey("instance rename small big");
+        assertThat(lab.api("volumes/big-root").path("instanceName").asString()).isEqualTo("big");
+        lab.covey("instance delete big --yes");
         lab.covey("volume delete loot --yes");
     }
 
