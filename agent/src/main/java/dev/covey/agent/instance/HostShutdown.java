@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,14 +68,18 @@ public record HostShutdown(
                                         TreeMap::new,
                                         Collectors.toList()));
         for (List<InstanceItem> group : groups.descendingMap().values()) {
-            List<CompletableFuture<Void>> stops =
-                    group.stream()
-                            .map(
-                                    one ->
-                                            CompletableFuture.runAsync(
-                                                    () -> stop(one, start), tasks::executeHeavy))
-                            .toList();
-            while (!stops.stream().allMatch(CompletableFuture::isDone) && hasTime(start)) {
+            CountDownLatch stopping = new CountDownLatch(group.size());
+            for (InstanceItem one : group) {
+                tasks.executeHeavy(
+                        () -> {
+                            try {
+                                stop(one, start);
+                            } finally {
+                                stopping.countDown();
+                            }
+                        });
+            }
+            while (stopping.getCount() > 0 && hasTime(start)) {
                 TaskRunner.pause(POLL_INTERVAL);
             }
         }

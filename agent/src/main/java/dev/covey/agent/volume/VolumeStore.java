@@ -286,7 +286,6 @@ public final class VolumeStore {
             }
             failures.remove(copy);
         } catch (IOException | InstanceException | ProblemException e) {
-
             failures.put(copy, new Failure(volume.getGeneration(), InstanceException.reason(e)));
         }
     }
