@@ -37,7 +37,7 @@ final class GuestVolumesTest {
     void dataFollowsItsInstance(@TempDir(factory = SharedMemory.class) Path shared) {
         TestMachines.play(
                 machines -> {
-                    GuestLab lab = new GuestLab(machines, true);
+                    GuestLab lab = GuestLab.underSystemd(machines);
                     LabHost two = lab.workers("two").getFirst();
                     fillAPool(lab);
                     isLimitedAndGrows(lab);
