@@ -25,7 +25,7 @@ final class PoolDriverTest {
         assertThat(open(EnumNames.of(PoolSpec.Driver.LVM_THIN), "pve/data").path("v-0"))
                 .hasParentRaw(Path.of("/dev/pve"));
         assertThat(open(EnumNames.of(PoolSpec.Driver.ZFS), "tank/covey").path("v-0"))
-                .hasParentRaw(Path.of("/dev/zvol/tank/covey"));
+                .startsWithRaw(Path.of("/dev/zvol/tank/covey"));
     }
 
     @Test

@@ -199,7 +199,7 @@ final class InstancesTest {
                     .isEqualTo("kept\n");
             machines.covey(master, "instance delete from-a --yes");
             machines.covey(master, "image delete web-2 --yes");
-            assertThat(machines.covey(master, "instance restart a")).contains("restarted");
+            assertThat(machines.covey(master, "instance restart a")).contains("is restarting");
             until(
                     "it has begun twice",
                     () -> machines.covey(master, "instance logs a").equals("one\ntwo\none\ntwo\n"));

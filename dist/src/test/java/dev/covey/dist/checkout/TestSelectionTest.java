@@ -13,8 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Which classes of this checkout ./dev test runs, and in which order. */
 final class TestSelectionTest {
 
-    /** LvmThinConformanceTest starts this class. */
-    private static final String RUN_IN_A_GUEST = "dev.covey.agent.volume.LvmThinConformance";
+    /** StorageGuestTest starts these classes. */
+    private static final String RUN_IN_A_GUEST =
+            "dev.covey.agent.volume.(LvmThin|Zfs|Nfs)Conformance";
 
     @Test
     void everyConcreteClassWithTestsIsInExactlyOneJob() {
@@ -29,7 +30,7 @@ final class TestSelectionTest {
         assertThat(lines("test_classes none | as_jobs | cut -d' ' -f3- | tr ' ' '\\n'"))
                 .hasSizeGreaterThan(100)
                 .containsExactlyInAnyOrderElementsOf(
-                        withTests.stream().filter(name -> !name.equals(RUN_IN_A_GUEST)).toList());
+                        withTests.stream().filter(name -> !name.matches(RUN_IN_A_GUEST)).toList());
     }
 
     @Test
