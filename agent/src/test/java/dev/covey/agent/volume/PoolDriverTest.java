@@ -25,7 +25,8 @@ final class PoolDriverTest {
         assertThat(open(EnumNames.of(PoolSpec.Driver.LVM_THIN), "pve/data").path("v-0"))
                 .hasParentRaw(Path.of("/dev/pve"));
         assertThat(open(EnumNames.of(PoolSpec.Driver.ZFS), "tank/covey").path("v-0"))
-                .startsWithRaw(Path.of("/dev/zvol/tank/covey"));
+                .hasParentRaw(
+                        Path.of("/dev/zvol/tank/covey", BlockDevices.prefix("node") + "disks"));
     }
 
     @Test

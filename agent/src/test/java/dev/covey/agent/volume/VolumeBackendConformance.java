@@ -251,6 +251,7 @@ abstract class VolumeBackendConformance {
     @Test
     void aDeletionSparesOtherCopies() throws IOException {
         backend().create(copy + "0", SIZE, disk -> write(disk, "longer name"));
+        assertThat(backend().exists(copy)).isFalse();
         backend().create(copy, SIZE, _ -> {});
 
         backend().delete(copy);
@@ -271,6 +272,12 @@ abstract class VolumeBackendConformance {
 
         assertThat(neighbour.backend(pool).exists(copy)).isEqualTo(shared);
         assertThat(neighbour.firmwareVariables(volume)).hasSize(shared ? 1 : 0);
+        if (!shared) {
+            write(store.path(volume), "own");
+            neighbour.backend(pool).create(copy, SIZE, disk -> write(disk, "neighbour"));
+            assertThat(read(neighbour.path(volume))).isEqualTo("neighbour");
+            assertThat(read(store.path(volume))).isEqualTo("own");
+        }
         neighbour.backend(pool).delete(copy);
 
         assertThat(backend().exists(copy)).isEqualTo(!shared);
