@@ -7,6 +7,7 @@ all_layers=(static unit conformance scenarios store acceptance console)
 # Checks the scripts that people start, and all that those source.
 shellcheck_all=(shellcheck -a -x covey dev .ci/run tools/gates "$root"/dist/src/main/package/bin/*
     dist/src/main/resources/dev/covey/dist/{bundle/install,upgrade/unpack}.sh
+    dist/src/test/resources/dev/covey/dist/acceptance/block-storage.sh
     tools/test/{release-data,storage-guest,guest/build} "$root"/tools/test/guest/tiny/*.sh)
 
 # Maven's arguments to compile the program and its tests and to write down their class paths.

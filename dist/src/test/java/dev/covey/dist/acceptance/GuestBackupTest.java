@@ -47,6 +47,13 @@ final class GuestBackupTest {
                             .contains("Saved 'vm'")
                             .as("8 MB of random data were saved before")
                             .containsPattern("with [0-6]?[0-9]{1,3} KiB of new data");
+                    lab.covey("backup repository schedule local --instance box");
+                    lab.covey("instance rename box crate");
+                    assertThat(
+                                    lab.api("backup-repositories")
+                                            .at("/items/0/schedule/instances/0")
+                                            .asString())
+                            .isEqualTo("crate");
                     assertThat(machines.outputs() + lab.api("operations"))
                             .doesNotContain("sesame", "correct horse");
                 });

@@ -53,7 +53,7 @@ final class GuestFailoverTest {
                 () -> lab.covey("volume list").contains("cannot fail over"));
         lab.covey("volume update extra --replicate-to master --every 1h");
         lab.exec("db", "echo replicated >/data/file");
-        // Snapshots of one virtual machine overlap.
+        // Two replications at once must not cancel each other's snapshots.
         lab.covey("volume replicate extra --no-wait");
         lab.covey("volume replicate db-root");
         lab.covey("volume replicate extra");

@@ -29,6 +29,10 @@ final class GuestsUnderSystemdTest {
                     lab.awaitBoot("app");
                     outliveARestart(lab);
                     shutDownInReverseOrder(lab);
+                    lab.master.powerOff();
+                    lab.powerOn(lab.master);
+                    lab.awaitBoot("db");
+                    lab.awaitBoot("app");
                 });
     }
 

@@ -196,6 +196,11 @@ final class VirtualMachineTest {
         assertThat(lab.api("volumes/big-root").path("instanceName").asString()).isEqualTo("big");
         lab.covey("instance delete big --yes");
         lab.covey("volume delete loot --yes");
+        // It has booted from the larger disk, and a worker deletes an instance after a grace
+        // period.
+        VpnTestCluster.until(
+                "the deleted machine is gone",
+                () -> lab.master.run("ls /var/lib/covey/guests/machines").lines().count() == 1);
     }
 
     private static void bootsFromAnIsoAndWithUefiInOrder(GuestLab lab) {
@@ -213,6 +218,7 @@ final class VirtualMachineTest {
                                 .contains("Waiting for instance 'first'"));
         lab.awaitExec("first", "! grep /data /proc/mounts && ip route | grep default");
         assertThat(GuestLab.qemuCount(lab.master)).isOne();
+        assertThat(lab.covey("instance update first --image=")).doesNotContain("After restart");
         lab.covey("instance delete first --yes");
         lab.awaitExec("second", "ls /sys/firmware/efi");
     }
