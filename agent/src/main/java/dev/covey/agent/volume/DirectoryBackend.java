@@ -1,5 +1,6 @@
 package dev.covey.agent.volume;
 
+import dev.covey.agent.health.DiskSpace;
 import dev.covey.agent.network.HostPrograms;
 import dev.covey.wire.v1.Content;
 import java.io.IOException;
@@ -76,11 +77,11 @@ final class DirectoryBackend implements VolumeBackend {
     }
 
     @Override
-    public int usedPercent() throws IOException {
-        var store = Files.getFileStore(directory);
-        return store.getTotalSpace() == 0
+    public int usedPercent() {
+        DiskSpace space = DiskSpace.of(directory);
+        return space.totalBytes() == 0
                 ? 0
-                : (int) (100 - 100.0 * store.getUsableSpace() / store.getTotalSpace());
+                : (int) (100 - 100.0 * space.freeBytes() / space.totalBytes());
     }
 
     @Override

@@ -30,8 +30,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class NodeRequestBroker implements NodeReplyListener {
 
-    /** The message of a request whose outcome is unknown, because its node has disconnected. */
-    public static final String DISCONNECTED = "Its worker disconnected. Try again when it is back.";
+    /**
+     * The problem code of a request whose outcome is unknown, because its node has disconnected.
+     */
+    public static final String DISCONNECTED = "node_disconnected";
 
     /** Longer than an instance may take to stop during a restart. */
     private static final Duration BEGUN_WITHIN = Duration.ofSeconds(18);
@@ -74,7 +76,13 @@ public final class NodeRequestBroker implements NodeReplyListener {
                 job.step();
                 reply = stream.next(JOB_CHECK_INTERVAL);
             }
-            String why = reply.map(NodeReply::getFailure).orElse(DISCONNECTED);
+            if (reply.isEmpty()) {
+                throw new ProblemException(
+                        new Problem.Failed(
+                                DISCONNECTED,
+                                "Its worker disconnected. Try again when it is back."));
+            }
+            String why = reply.get().getFailure();
             if (!why.isEmpty()) {
                 throw new ProblemException(new Problem.Failed("errand_failed", why));
             }

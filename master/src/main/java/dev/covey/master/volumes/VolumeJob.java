@@ -80,7 +80,7 @@ public record VolumeJob(VolumeAction action, NodeRequestBroker broker, JobComman
         try {
             ask(context, volume, request);
         } catch (ProblemException e) {
-            if (!e.problem().message().equals(NodeRequestBroker.DISCONNECTED)) {
+            if (!e.problem().code().equals(NodeRequestBroker.DISCONNECTED)) {
                 throw e;
             }
             throw new ProblemException(
