@@ -19,9 +19,9 @@ test("a repository is scheduled, removed and added", async ({ page, enter }) => 
   await enter(PAGE);
   await page.getByRole("button", { name: "Schedule…" }).click();
   await page.getByLabel("Hours between backups").fill("6");
-  await page.getByLabel("Hours between checks").fill("168");
+  await page.getByLabel("Hours between verifications").fill("168");
   await page.getByRole("button", { name: "Save" }).click();
-  await expect(page.getByText(/every 6 h.* Checks all data every 168 h/)).toBeVisible();
+  await expect(page.getByText(/every 6 h.* Verifies all data every 168 h/)).toBeVisible();
   await page.getByRole("button", { name: "Remove…" }).click();
   await page.getByRole("button", { name: "Remove repository" }).click();
   await expect(page.getByText("No repository yet")).toBeVisible();

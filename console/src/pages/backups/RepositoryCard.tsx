@@ -73,7 +73,7 @@ export function RepositoryCard(props: Props) {
       ) : null}
       {verifyTrouble ? (
         <div className={styles["inside"]}>
-          <Notice tone="bad" title="The latest check failed.">
+          <Notice tone="bad" title="The latest verification failed.">
             {verifyTrouble}
           </Notice>
         </div>
@@ -89,7 +89,7 @@ function scheduleText({ schedule, nextAt }: Repository): string {
   const { everyHours, verifyEveryHours, instances } = schedule;
   const who = instances.length === 0 ? "all instances" : instances.join(", ");
   const when = everyHours === 0 ? "on demand" : `every ${everyHours} h`;
-  const checks = verifyEveryHours === 0 ? "" : ` Checks all data every ${verifyEveryHours} h.`;
+  const checks = verifyEveryHours === 0 ? "" : ` Verifies all data every ${verifyEveryHours} h.`;
   return `Backs up ${who} ${when}${nextAt ? `, next at ${exact(nextAt)}` : ""}.${checks}`;
 }
 

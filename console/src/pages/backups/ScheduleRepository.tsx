@@ -10,7 +10,7 @@ import { FieldRow, TextField } from "~/ui/Field";
 
 const NUMBERS = {
   everyHours: "Hours between backups",
-  verifyEveryHours: "Hours between checks",
+  verifyEveryHours: "Hours between verifications",
   keepLast: "Keep the newest",
   keepHourly: "Keep hourly",
   keepDaily: "Keep daily",
@@ -57,7 +57,7 @@ export function ScheduleRepository(props: {
   return (
     <FormDialog
       title={`Schedule of ${name}`}
-      description="0 hours means on demand only. A check reads all data. A backup stays if any rule keeps it."
+      description="0 hours means on demand only. A verification reads all data. A backup stays if any rule keeps it."
       submit="Save"
       action={action}
       fields={NAMES}

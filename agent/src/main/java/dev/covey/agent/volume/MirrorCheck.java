@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  * Compares a disk that a guest is writing to with its mirror on another worker, by the SHA-256
  * hashes of its blocks.
  *
- * <p>A block may differ only because a write is on its way, so it stays in doubt and is compared
+ * <p>A block may differ only because a write is on its way, so it stays unverified and is compared
  * again. Once the guest is paused and the mirror is complete, none may differ. Not thread-safe.
  */
 public final class MirrorCheck {
@@ -28,33 +28,33 @@ public final class MirrorCheck {
     private final Path disk;
     private final long bytes;
     private final TransferChannel channel;
-    private final BitSet inDoubt = new BitSet();
+    private final BitSet unverified = new BitSet();
 
     /** Creates a check against the worker that calls {@link #serve} on this channel. */
     public MirrorCheck(Path disk, long bytes, TransferChannel channel) {
         this.disk = disk;
         this.bytes = bytes;
         this.channel = channel;
-        inDoubt.set(0, Math.toIntExact(Math.ceilDiv(bytes, DiskFiles.BLOCK_BYTES)));
+        unverified.set(0, Math.toIntExact(Math.ceilDiv(bytes, DiskFiles.BLOCK_BYTES)));
     }
 
     /** Reads the whole disk while the guest runs, and leaves few blocks for {@link #finish}. */
     public void begin(BlockSync.Progress progress) throws IOException {
         compare(progress);
-        for (int round = 1; round < ROUNDS && !inDoubt.isEmpty(); round++) {
+        for (int round = 1; round < ROUNDS && !unverified.isEmpty(); round++) {
             TaskRunner.pause(ROUND_INTERVAL);
             compare(progress);
         }
     }
 
-    /** Returns whether the blocks in doubt match. Nothing may write to either disk any more. */
+    /** Returns whether the unverified blocks match. Nothing may write to either disk any more. */
     public boolean finish() throws IOException {
         try (FileChannel file = FileChannel.open(disk)) {
             // It gives up at the first difference, because the guest is waiting.
-            while (!inDoubt.isEmpty()) {
+            while (!unverified.isEmpty()) {
                 int[] window = windowFrom(0);
                 compare(file, window);
-                if (IntStream.of(window).anyMatch(inDoubt::get)) {
+                if (IntStream.of(window).anyMatch(unverified::get)) {
                     return false;
                 }
             }
@@ -76,9 +76,9 @@ public final class MirrorCheck {
 
     private int[] windowFrom(int first) {
         return IntStream.iterate(
-                        inDoubt.nextSetBit(first),
+                        unverified.nextSetBit(first),
                         index -> index >= 0,
-                        index -> inDoubt.nextSetBit(index + 1))
+                        index -> unverified.nextSetBit(index + 1))
                 .limit(WINDOW_BLOCKS)
                 .toArray();
     }
@@ -94,7 +94,7 @@ public final class MirrorCheck {
         for (int slot = 0; slot < window.length; slot++) {
             byte[] theirs = new byte[ours.get(slot).length];
             channel.in().readFully(theirs);
-            inDoubt.set(window[slot], !Arrays.equals(ours.get(slot), theirs));
+            unverified.set(window[slot], !Arrays.equals(ours.get(slot), theirs));
         }
     }
 

@@ -66,9 +66,8 @@ final class ZfsBackend implements VolumeBackend {
                             + " /etc/lvm/lvm.conf.");
         }
         if (create && !children("filesystem", dataset).contains(parent)) {
-            // volmode=dev hides a guest's partitions from the host. The zvols inherit it, because
-            // setting it
-            // on a new one makes its device appear, vanish and appear again.
+            // volmode=dev hides a guest's partitions from the host. The zvols inherit it: setting
+            // it on a new zvol makes ZFS remove the device and add it again.
             programs.output(
                     "zfs",
                     "create",

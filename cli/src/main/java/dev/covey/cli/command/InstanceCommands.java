@@ -500,7 +500,7 @@ public final class InstanceCommands {
         return (before.isEmpty() ? "" : ", and was on '%s' before".formatted(before))
                 + (instance.path("class").asString("").equals("keep")
                         ? ". It stays where its disk is, unless it is migrated."
-                        : ". It moves if that worker is lost and another has its data.");
+                        : ". It moves if its worker is lost and another has its data.");
     }
 
     @Command(

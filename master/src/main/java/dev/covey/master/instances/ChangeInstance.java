@@ -163,7 +163,9 @@ public record ChangeInstance(
         return next.with(placement);
     }
 
-    /** It is renamed with its instance, so that nobody takes it for that of a later namesake. */
+    /**
+     * Grows the root volume, and renames it so that it cannot be confused with a new instance's.
+     */
     private void changeRootVolume(
             Resources resources,
             String oldName,

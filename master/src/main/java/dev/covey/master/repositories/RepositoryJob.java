@@ -192,9 +192,7 @@ public final class RepositoryJob implements OperationJob {
         return saved.size() == 1 ? "1 instance" : saved.size() + " instances";
     }
 
-    /**
-     * Returns the instances to save, and adds a failure for each that the schedule names in vain.
-     */
+    /** Returns the instances to save, and adds a failure for each scheduled one that is missing. */
     private static List<Resource<WorkerInstanceSpec, InstanceStatus>> chosen(
             JobContext job, BackupRepository repository, List<String> failures) {
         Resources resources = job.resources();

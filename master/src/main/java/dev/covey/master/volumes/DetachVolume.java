@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Detaches a volume from its instance. A container must be stopped, because it could not let go of
- * it.
+ * Detaches a volume from its instance. A container must be stopped, because a running one keeps its
+ * mounts.
  *
  * @param volume id or name
  */

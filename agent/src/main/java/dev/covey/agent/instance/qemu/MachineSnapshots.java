@@ -56,7 +56,7 @@ public record MachineSnapshots(QemuEngine engine) implements VolumeUser {
             }
             machine.agent().freeze();
             try (QmpSession monitor = machine.monitor()) {
-                cut(machine, monitor, volumes, id);
+                snapshotWhilePaused(machine, monitor, volumes, id);
             } finally {
                 machine.agent().thaw();
             }
@@ -101,8 +101,9 @@ public record MachineSnapshots(QemuEngine engine) implements VolumeUser {
         }
     }
 
-    /** Pauses the guest for a moment, which is that of the snapshot. */
-    private void cut(QemuMachine machine, QmpSession monitor, List<VolumeItem> volumes, String id)
+    /** Pauses the guest, takes the instant snapshots, completes the mirrors, and resumes it. */
+    private void snapshotWhilePaused(
+            QemuMachine machine, QmpSession monitor, List<VolumeItem> volumes, String id)
             throws IOException {
         VolumeStore store = engine.host().volumes();
         requireRunning(machine, monitor);
