@@ -2,11 +2,11 @@ package dev.covey.dist.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.FakeWallClock;
 import dev.covey.dist.lab.LabHost;
 import dev.covey.dist.lab.NamespaceLab;
 import dev.covey.dist.lab.RunningProcess;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.awaitility.Awaitility;
@@ -37,9 +37,8 @@ final class ExpiredCertificatesTest {
     }
 
     private static void tell(Consumer<Story> chapters) {
-        FakeWallClock then = FakeWallClock.shifted("-40d");
         try (NamespaceLab lab = NamespaceLab.open()) {
-            Story story = new Story(lab, then);
+            Story story = new Story(lab);
             try {
                 chapters.accept(story);
             } catch (RuntimeException | AssertionError e) {
@@ -50,13 +49,11 @@ final class ExpiredCertificatesTest {
 
     private static final class Story {
         private final TestMachines machines;
-        private final FakeWallClock then;
         private final LabHost one;
         private final LabHost two;
         private final LabHost three;
 
-        Story(NamespaceLab lab, FakeWallClock then) {
-            this.then = then;
+        Story(NamespaceLab lab) {
             machines = new TestMachines(lab);
             one = host("one", 1);
             two = host("two", 2);
@@ -70,7 +67,6 @@ final class ExpiredCertificatesTest {
             RunningProcess gone = joined(three, "worker");
             covey(
                     one,
-                    then,
                     "inbound create on-two --node two --port 443 --route default --force"
                             + " --masquerade "
                             + SITE);
@@ -80,6 +76,7 @@ final class ExpiredCertificatesTest {
                 assertThat(node.await(Duration.ofMinutes(1))).isLessThanOrEqualTo(143);
             }
             for (LabHost host : new LabHost[] {one, two, three}) {
+                host.setClock(Duration.ZERO);
                 assertThat(expired(host)).as("%s is out of date", host.name()).isTrue();
             }
             theClusterIsBack();
@@ -122,29 +119,31 @@ final class ExpiredCertificatesTest {
                 node.signal("KILL");
                 node.await(SHORT);
             }
+            one.setClock(Duration.ZERO);
+            two.setClock(Duration.ZERO);
             RunningProcess first = machines.start(one, "again", "server");
             RunningProcess second = machines.start(two, "again", "server");
-            FakeWallClock longAgo = FakeWallClock.shifted("@1970-01-02 00:00:00");
-            RunningProcess third = machines.start(three, "again", longAgo, "server");
+            three.setClock(Duration.between(Instant.now(), Instant.parse("1970-01-02T00:00:00Z")));
+            RunningProcess third = machines.start(three, "again", "server");
             for (RunningProcess node : new RunningProcess[] {first, second, third}) {
                 until("each is ready", () -> node.output().contains("ready"));
             }
             assertThat(voters()).isEqualTo(3);
             covey(one, "route create by-one");
             covey(two, "route create by-two");
-            covey(three, longAgo, "route create by-three");
+            covey(three, "route create by-three");
             assertThat(covey(two, "route list")).contains("by-one", "by-two", "by-three");
             until("the right clocks renew", () -> !expired(one) && !expired(two));
         }
 
         private RunningProcess started(LabHost host, String arguments) {
-            return TestMachines.ready(host, machines.start(host, "first", then, arguments));
+            return TestMachines.ready(host, machines.start(host, "first", arguments));
         }
 
         private RunningProcess joined(LabHost host, String role) {
-            String text = covey(one, then, "join-info --role " + role).strip();
+            String text = covey(one, "join-info --role " + role).strip();
             String string = text.substring(text.lastIndexOf('\n') + 1).strip();
-            return TestMachines.ready(host, machines.start(host, "first", then, "join " + string));
+            return TestMachines.ready(host, machines.start(host, "first", "join " + string));
         }
 
         private boolean expired(LabHost host) {
@@ -172,17 +171,13 @@ final class ExpiredCertificatesTest {
             return TestMachines.asked(one, "nodes/" + node).at("/status/state").asString();
         }
 
-        private String covey(LabHost host, String arguments) {
-            return covey(host, FakeWallClock.RIGHT, arguments);
-        }
-
         /** A machine with much to do may not answer the first time. */
-        private String covey(LabHost host, FakeWallClock wall, String arguments) {
+        private String covey(LabHost host, String arguments) {
             StringBuilder output = new StringBuilder();
             until(
                     "covey " + arguments,
                     () -> {
-                        output.append(machines.covey(host, wall, arguments));
+                        output.append(machines.covey(host, arguments));
                         return true;
                     });
             return output.toString();
@@ -190,7 +185,7 @@ final class ExpiredCertificatesTest {
 
         private LabHost host(String name, int number) {
             LabHost host = machines.host(name, number);
-            host.run("mount -t tmpfs shm /dev/shm"); // where libfaketime leaves what it shares
+            host.setClock(Duration.ofDays(-40));
             return host;
         }
 

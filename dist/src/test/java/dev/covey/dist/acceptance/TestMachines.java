@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.dist.bundle.PackageBuilder;
 import dev.covey.dist.lab.BuiltProgram;
-import dev.covey.dist.lab.FakeWallClock;
+import dev.covey.dist.lab.HostCondition;
 import dev.covey.dist.lab.LabHost;
 import dev.covey.dist.lab.NamespaceLab;
 import dev.covey.dist.lab.RunningProcess;
@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
@@ -93,8 +94,8 @@ final class TestMachines {
     }
 
     /** A host that can run Covey from the built program. */
-    LabHost host(String name, int number) {
-        return lab.host(name, number);
+    LabHost host(String name, int number, HostCondition... conditions) {
+        return lab.host(name, number, Set.of(conditions));
     }
 
     /**
@@ -173,7 +174,7 @@ final class TestMachines {
 
     /** Starts a command of Covey that goes on. */
     RunningProcess start(LabHost host, String label, String arguments) {
-        return start(host, label, FakeWallClock.RIGHT, arguments);
+        return begin(host, label, "env " + command(BuiltProgram.nodeEnvironment(), arguments));
     }
 
     /** Starts a node with the optimizing compiler, without which TLS and SHA-256 are slow. */
@@ -188,21 +189,10 @@ final class TestMachines {
                                 arguments));
     }
 
-    /** Starts a command of Covey that goes on, with a wall clock of its own. */
-    RunningProcess start(LabHost host, String label, FakeWallClock wall, String arguments) {
-        return begin(
-                host, label, wall.shown() + command(BuiltProgram.nodeEnvironment(), arguments));
-    }
-
     private RunningProcess begin(LabHost host, String label, String command) {
         RunningProcess running = host.start(label, command);
         started.put(host.name() + " " + label, running);
         return running;
-    }
-
-    /** Runs a command of Covey that must succeed, with a wall clock of its own. */
-    String covey(LabHost host, FakeWallClock wall, String arguments) {
-        return host.run(BOUND, wall.shown() + command(arguments));
     }
 
     /** What everything that was started has said last; for the report of a failure. */

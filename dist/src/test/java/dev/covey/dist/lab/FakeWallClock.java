@@ -2,48 +2,38 @@ package dev.covey.dist.lab;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * What a program takes for the time of day. The monotonic clock is left alone, as it is on a
- * machine whose wall clock is wrong.
- *
- * @param shift as libfaketime takes it: {@code -40d}, or {@code @1970-01-02 00:00:00}
+ * Shifts the time of day of programs that use the C library, with libfaketime. The monotonic clock
+ * is left alone, as it is on a machine whose wall clock is wrong.
  */
-public record FakeWallClock(Optional<String> shift) {
+final class FakeWallClock {
 
-    /** The machine's own. */
-    public static final FakeWallClock RIGHT = new FakeWallClock(Optional.empty());
+    private FakeWallClock() {}
 
-    /** Its mending of waits makes every wait of a JVM seconds long. */
-    private static final String MONOTONIC =
-            "FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0";
-
-    private static final List<Path> LIBRARIES =
-            List.of(
-                    Path.of("/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1"),
-                    Path.of("/usr/lib/aarch64-linux-gnu/faketime/libfaketime.so.1"));
-
-    /** A shifted one; skips the test where there is no library for it. */
-    public static FakeWallClock shifted(String shift) {
-        if (library().isEmpty()) {
-            Assumptions.abort("needs libfaketime (package faketime)");
+    /** Returns the environment variables for an offset; skips the test without the library. */
+    static List<String> environment(Duration offset) {
+        if (offset.isZero()) {
+            return List.of();
         }
-        return new FakeWallClock(Optional.of(shift));
-    }
-
-    private static Optional<Path> library() {
-        return LIBRARIES.stream().filter(Files::exists).findFirst();
-    }
-
-    /** What stands before a command that is to see it. */
-    public String shown() {
-        return shift.map(
-                        s ->
-                                "env LD_PRELOAD=%s %s FAKETIME='%s' "
-                                        .formatted(library().orElseThrow(), MONOTONIC, s))
-                .orElse("env ");
+        Path library =
+                Stream.of("x86_64", "aarch64")
+                        .map(cpu -> Path.of("/usr/lib", cpu + "-linux-gnu", "faketime"))
+                        .map(directory -> directory.resolve("libfaketime.so.1"))
+                        .filter(Files::exists)
+                        .findFirst()
+                        .orElseGet(() -> Assumptions.abort("needs the package faketime"));
+        return List.of(
+                "LD_PRELOAD=" + library,
+                "FAKETIME=%+d".formatted(offset.toSeconds()),
+                "FAKETIME_DONT_FAKE_MONOTONIC=1",
+                // Files keep the times at which they were written.
+                "NO_FAKE_STAT=1",
+                // This workaround makes every wait of a JVM seconds long.
+                "FAKETIME_FORCE_MONOTONIC_FIX=0");
     }
 }

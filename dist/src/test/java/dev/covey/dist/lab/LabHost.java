@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -22,19 +24,34 @@ public final class LabHost {
 
     private final String name;
     private final VirtualLink link;
-    private final String address;
+    private final Set<HostCondition> conditions;
+    private final Optional<VolatileDisk> disk;
     private final Path lab;
     private final List<String> hidden;
     private @Nullable Process holder;
+    private @Nullable ProcessorLimit processor;
+    private List<String> clock = List.of();
     private long init;
     private long systemd;
 
-    LabHost(String name, VirtualLink link, String address, Path lab, List<String> hidden) {
+    LabHost(
+            String name,
+            VirtualLink link,
+            Set<HostCondition> conditions,
+            Path lab,
+            List<String> hidden) {
         this.name = name;
         this.link = link;
-        this.address = address;
+        this.conditions = conditions;
         this.lab = lab;
         this.hidden = hidden;
+        this.disk =
+                conditions.contains(HostCondition.VOLATILE_DISK)
+                        ? Optional.of(new VolatileDisk(lab.resolve(name)))
+                        : Optional.empty();
+        if (conditions.contains(HostCondition.TENTH_OF_A_CORE)) {
+            limitProcessor(0.1);
+        }
     }
 
     /** The host's name. */
@@ -42,9 +59,48 @@ public final class LabHost {
         return name;
     }
 
-    /** Its address on the switch. */
+    /** The address that hosts on the switch dial. An IPv6 address has no brackets. */
     public String address() {
-        return address;
+        return link.publicAddress();
+    }
+
+    /** The address of its interface, which differs from {@link #address()} behind NAT. */
+    public String privateAddress() {
+        return link.privateAddress();
+    }
+
+    /** The IPv6 address of a host that has one, without brackets. */
+    public String ipv6Address() {
+        return link.ipv6Address();
+    }
+
+    /** Limits all of its processes together to so many cores, now and after each boot. */
+    public void limitProcessor(double cores) {
+        if (processor == null) {
+            processor = new ProcessorLimit(link.net());
+            if (holder != null) {
+                ShellRunner.must("ip", "netns", "pids", link.net()).lines().forEach(processor::add);
+            }
+        }
+        processor.set(cores);
+    }
+
+    /**
+     * Sets how far its clock is ahead, or behind if negative, for the commands that the test starts
+     * from now on. Go programs, such as etcd and Xray, still see the right time.
+     */
+    public void setClock(Duration offset) {
+        clock = FakeWallClock.environment(offset);
+    }
+
+    /** Blocks all writes to its files. Needs {@link HostCondition#VOLATILE_DISK}. */
+    public void freezeDisk() {
+        disk.orElseThrow().freeze();
+    }
+
+    /** Undoes {@link #freezeDisk()}. */
+    public void thawDisk() {
+        disk.orElseThrow().thaw();
     }
 
     /** Gives it another address, such as {@code 203.0.113.21/24}, now and at each boot. */
@@ -70,11 +126,14 @@ public final class LabHost {
     /** Starts the host, with what its boot starts; its files are as they were. */
     public void boot() {
         link.build();
-        List<String> command = new ArrayList<>(List.of("ip", "netns", "exec", link.net()));
+        disk.ifPresent(VolatileDisk::mount);
+        List<String> command = limited();
+        command.addAll(List.of("ip", "netns", "exec", link.net()));
         command.addAll(List.of("unshare", "-m", "-u", "-p", "-f", "bash"));
         command.add(lab.resolve("init.sh").toString());
         command.add(lab.resolve(name).toString());
         command.add(name);
+        command.add(conditions.contains(HostCondition.UNLISTED_HOST_NAME) ? "" : name);
         command.addAll(hidden);
         try {
             Path log = lab.resolve(name + ".boot.log");
@@ -134,6 +193,7 @@ public final class LabHost {
     /** The power fails: it is silent, and every process dies at once. */
     public void powerOff() {
         link.cut();
+        disk.ifPresent(VolatileDisk::fail);
         Process process = holder;
         if (process != null) {
             ShellRunner.may("kill", "-9", String.valueOf(init));
@@ -152,6 +212,17 @@ public final class LabHost {
         }
         holder = null;
         link.remove();
+        if (conditions.contains(HostCondition.WRONG_CLOCK)) {
+            setClock(Duration.ofDays(365));
+        }
+    }
+
+    /** Powers it off for good. */
+    void remove() {
+        powerOff();
+        if (processor != null) {
+            processor.remove();
+        }
     }
 
     private static void end(Process process) {
@@ -231,20 +302,17 @@ public final class LabHost {
     }
 
     private List<String> entering(String command) {
-        return List.of(
-                "nsenter",
-                "-t",
-                String.valueOf(firstProcess()),
-                "-m",
-                "-u",
-                "-p",
-                "-n",
-                "-r",
-                "-w",
-                "/usr/bin/env",
-                "COVEY_JAVA_OPTS=" + BuiltProgram.flags(),
-                "/bin/bash",
-                "-c",
-                command);
+        List<String> all = limited();
+        all.addAll(List.of("nsenter", "-t", String.valueOf(firstProcess())));
+        all.addAll(List.of("-m", "-u", "-p", "-n", "-r", "-w", "/usr/bin/env"));
+        all.add("COVEY_JAVA_OPTS=" + BuiltProgram.flags());
+        all.addAll(clock);
+        all.addAll(List.of("/bin/bash", "-c", command));
+        return all;
+    }
+
+    /** The start of a command line that is subject to the host's processor limit. */
+    private List<String> limited() {
+        return new ArrayList<>(processor == null ? List.of() : processor.prefix());
     }
 }

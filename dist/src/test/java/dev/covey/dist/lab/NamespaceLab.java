@@ -7,7 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
 
 /**
@@ -23,6 +25,7 @@ public final class NamespaceLab implements AutoCloseable {
     private final Path directory;
     private final Map<String, LabHost> hosts = new LinkedHashMap<>();
     private final Thread hook = new Thread(this::tearDown);
+    private @Nullable NatRouter router;
     private boolean down;
 
     private NamespaceLab(String id, Path directory) {
@@ -84,8 +87,19 @@ public final class NamespaceLab implements AutoCloseable {
      * @param hidden directories that are empty on this host, such as where a JDK lies
      */
     public LabHost host(String name, int number, String... hidden) {
-        VirtualLink link = new VirtualLink(id, number);
-        LabHost host = new LabHost(name, link, "10.77.0." + number, directory, List.of(hidden));
+        return host(name, number, Set.of(), hidden);
+    }
+
+    /** Adds a host that differs from an ideal server in the given ways. */
+    public LabHost host(String name, int number, Set<HostCondition> conditions, String... hidden) {
+        VirtualLink link = new VirtualLink(id, number, conditions);
+        if (conditions.contains(HostCondition.NAT)) {
+            if (router == null) {
+                router = new NatRouter(id);
+            }
+            router.map(link.publicAddress(), link.privateAddress());
+        }
+        LabHost host = new LabHost(name, link, conditions, directory, List.of(hidden));
         hosts.put(name, host);
         host.boot();
         return host;
@@ -102,7 +116,10 @@ public final class NamespaceLab implements AutoCloseable {
             return;
         }
         down = true;
-        hosts.values().forEach(LabHost::powerOff);
+        hosts.values().forEach(LabHost::remove);
+        if (router != null) {
+            router.remove();
+        }
         ShellRunner.may("ip", "netns", "del", VirtualLink.switchOf(id));
         ShellRunner.may("umount", "-l", directory.toString());
         ShellRunner.may("rmdir", directory.toString());

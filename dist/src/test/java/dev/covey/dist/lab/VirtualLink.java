@@ -1,27 +1,68 @@
 package dev.covey.dist.lab;
 
+import static dev.covey.dist.lab.HostCondition.DUAL_STACK;
+import static dev.covey.dist.lab.HostCondition.IPV6_ONLY;
+import static dev.covey.dist.lab.HostCondition.NAT;
+import static dev.covey.dist.lab.HostCondition.SMALL_MTU;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** What joins a host to the switch, with the network that the host sets up when it boots. */
 final class VirtualLink {
+
+    private static final int GATEWAY = 254;
 
     private final String net;
     private final String sw;
     private final int number;
     private final List<String> addresses = new ArrayList<>();
     private Optional<Process> line = Optional.empty();
-    private final List<String> routes = new ArrayList<>(List.of("default via 10.77.0.254"));
+    private final List<String> routes = new ArrayList<>();
+    private final Set<HostCondition> conditions;
+    private final String bridge;
 
-    VirtualLink(String lab, int number) {
+    VirtualLink(String lab, int number, Set<HostCondition> conditions) {
         this.net = lab + "-" + number;
         this.sw = switchOf(lab);
         this.number = number;
-        addresses.add("10.77.0." + number + "/24");
+        this.conditions = conditions;
+        this.bridge = conditions.contains(NAT) ? "br1" : "br0";
+        if (!conditions.contains(IPV6_ONLY)) {
+            addresses.add(ipv4(number) + "/24");
+            routes.add("default via " + ipv4(GATEWAY));
+        }
+        if (conditions.contains(IPV6_ONLY) || conditions.contains(DUAL_STACK)) {
+            addresses.add(ipv6(number) + "/64 nodad");
+            routes.add("default via " + ipv6(GATEWAY));
+        }
+    }
+
+    /** The address that hosts on the switch dial. */
+    String publicAddress() {
+        return conditions.contains(IPV6_ONLY) ? ipv6(number) : "10.77.0." + number;
+    }
+
+    /** The first address of the host's interface. */
+    String privateAddress() {
+        return conditions.contains(IPV6_ONLY) ? ipv6(number) : ipv4(number);
+    }
+
+    String ipv6Address() {
+        return ipv6(number);
+    }
+
+    private String ipv4(int host) {
+        return (conditions.contains(NAT) ? "192.168.77." : "10.77.0.") + host;
+    }
+
+    private String ipv6(int host) {
+        return (conditions.contains(NAT) ? "2001:db8:78::" : "2001:db8:77::") + host;
     }
 
     static String switchOf(String lab) {
@@ -36,8 +77,9 @@ final class VirtualLink {
     void build() {
         String port = "p" + number;
         ShellRunner.must("ip", "netns", "add", net);
-        ip(net, "link add eth0 type veth peer name " + port + " netns " + sw);
-        ip(sw, "link set " + port + " master br0 up");
+        int mtu = conditions.contains(SMALL_MTU) ? 1280 : 1500;
+        ip(net, "link add eth0 mtu %d type veth peer name %s netns %s".formatted(mtu, port, sw));
+        ip(sw, "link set %s mtu %d master %s up".formatted(port, mtu, bridge));
         addresses.forEach(address -> ip(net, "addr add " + address + " dev eth0"));
         plug();
     }
@@ -65,7 +107,7 @@ final class VirtualLink {
         ip(sw, "link set b%d up".formatted(number));
         ip(sw, "link set p%1$d master b%1$d".formatted(number));
         ip(sw, "link set h%1$d master b%1$d up".formatted(number));
-        ip(sw, "link set s" + number + " master br0 up");
+        ip(sw, "link set s" + number + " master " + bridge + " up");
         List<String> command = new ArrayList<>(List.of("ip", "netns", "exec", sw));
         command.addAll(List.of(System.getProperty("java.home") + "/bin/java", "-Xmx64m"));
         command.addAll(
@@ -89,7 +131,7 @@ final class VirtualLink {
         line.ifPresent(
                 process -> {
                     process.destroyForcibly();
-                    ip(sw, "link set p" + number + " master br0");
+                    ip(sw, "link set p" + number + " master " + bridge);
                     for (String device : List.of("h", "s", "b")) {
                         ip(sw, "link del " + device + number);
                     }
@@ -111,7 +153,7 @@ final class VirtualLink {
         ShellRunner.may("ip", "netns", "del", net);
     }
 
-    private static void ip(String net, String command) {
+    static void ip(String net, String command) {
         List<String> all = new ArrayList<>(List.of("ip", "-n", net));
         all.addAll(List.of(command.split(" ")));
         ShellRunner.must(all.toArray(String[]::new));

@@ -1,16 +1,18 @@
 #!/usr/bin/env bash
 # The first process of a host: lays the host's own files over the machine's, starts what cron would
 # start at boot, of the host's own files only, then reaps and waits.
-# usage: init.sh DIRECTORY HOSTNAME [HIDDEN_DIRECTORY…]
+# usage: init.sh DIRECTORY HOSTNAME NAME_IN_ETC_HOSTS [HIDDEN_DIRECTORY…]
 set -eu
-dir=$1 name=$2
-shift 2
+dir=$1 name=$2 listed=$3
+shift 3
 mount --make-rprivate /
 mkdir -p "$dir/upper" "$dir/work" "$dir/merged"
 mount -t overlay overlay -o "lowerdir=/,upperdir=$dir/upper,workdir=$dir/work" "$dir/merged"
 cd "$dir/merged"
 mount -t proc proc proc
 mount --rbind /dev dev
+# Programs name shared memory after their process ids, which repeat from host to host.
+mount -t tmpfs tmpfs dev/shm
 mount --rbind /sys sys
 mount -t tmpfs tmpfs run
 mkdir -p run/sshd etc/cron.d
@@ -18,7 +20,7 @@ for hidden in "$@"; do
     [ -d ".$hidden" ] && mount -t tmpfs tmpfs ".$hidden"
 done
 hostname "$name"
-printf '127.0.0.1 localhost %s\n' "$name" > etc/hosts
+printf '127.0.0.1 localhost %s\n' "$listed" > etc/hosts
 ip link set lo up
 boot=$(cat "$dir"/upper/etc/cron.d/* 2>/dev/null | sed -n 's/^@reboot root //p') || true
 # What enters a container's mounts comes out at the root of the host's: that must be the host's own.
