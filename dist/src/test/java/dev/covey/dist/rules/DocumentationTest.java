@@ -8,7 +8,7 @@ import javax.lang.model.element.Modifier;
 import org.junit.jupiter.api.Test;
 
 final class DocumentationTest {
-    private static final ParsedSources MAIN = new ParsedSources(RepositoryFiles.java("main"));
+    private static final ParsedSources MAIN = ParsedSources.MAIN;
 
     @Test
     void aPackageSaysWhatItIsForAndThatNullIsMarked() {

@@ -1,9 +1,14 @@
 package dev.covey.dist.rules;
 
+import com.sun.source.tree.BinaryTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.LineMap;
+import com.sun.source.tree.LiteralTree;
+import com.sun.source.tree.MemberSelectTree;
+import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.ParenthesizedTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.DocTrees;
 import com.sun.source.util.JavacTask;
@@ -19,8 +24,11 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
-/** The types and methods of Java sources, as the compiler's own parser sees them. */
+/** The types, methods and strings of Java sources, as the compiler's own parser sees them. */
 final class ParsedSources {
+    /** The program without its tests, parsed once for all rules. */
+    static final ParsedSources MAIN = new ParsedSources(RepositoryFiles.java("main"));
+
     /**
      * A method or constructor.
      *
@@ -42,6 +50,10 @@ final class ParsedSources {
      */
     record Type(Path file, String name, ClassTree tree, @Nullable String comment) {}
 
+    /** A string literal or concatenation, with {@code %s} for each part that is no literal. */
+    record Text(Path file, String value) {}
+
+    final List<Text> texts = new ArrayList<>();
     final List<Type> types = new ArrayList<>();
     final List<Method> methods = new ArrayList<>();
 
@@ -100,6 +112,38 @@ final class ParsedSources {
                 methods.add(new Method(file, owner, tree, lines(tree), docs.getDocComment(path())));
             }
             return super.visitMethod(tree, owner);
+        }
+
+        @Override
+        public @Nullable Void visitLiteral(LiteralTree tree, @Nullable Type owner) {
+            addText(tree);
+            return null;
+        }
+
+        @Override
+        public @Nullable Void visitBinary(BinaryTree tree, @Nullable Type owner) {
+            addText(tree);
+            return super.visitBinary(tree, owner);
+        }
+
+        private void addText(Tree tree) {
+            if (path().getParentPath().getLeaf().getKind() != Tree.Kind.PLUS) {
+                texts.add(new Text(file, text(tree)));
+            }
+        }
+
+        private static String text(Tree tree) {
+            return switch (tree) {
+                case LiteralTree literal -> String.valueOf(literal.getValue());
+                case BinaryTree sum when sum.getKind() == Tree.Kind.PLUS ->
+                        text(sum.getLeftOperand()) + text(sum.getRightOperand());
+                case MethodInvocationTree call
+                        when call.getMethodSelect() instanceof MemberSelectTree method
+                                && method.getIdentifier().contentEquals("formatted") ->
+                        text(method.getExpression());
+                case ParenthesizedTree inner -> text(inner.getExpression());
+                default -> "%s";
+            };
         }
 
         private TreePath path() {

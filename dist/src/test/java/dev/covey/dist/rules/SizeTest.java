@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class SizeTest {
-    private static final ParsedSources MAIN = new ParsedSources(RepositoryFiles.java("main"));
+    private static final ParsedSources MAIN = ParsedSources.MAIN;
     private static final ParsedSources TESTS = new ParsedSources(RepositoryFiles.java("test"));
 
     @Test
