@@ -36,7 +36,7 @@ final class RecommendedCommandsTest {
                             "\\$\\(covey ([^)]+)\\)",
                             "(?m)(?:[$|] |sudo |&& )(?:\\./)?covey ([a-z-].*)$",
                             "(?i:run|with|use|see|try|is|:) +covey ([a-z].*?)(?:[.,;]\\B|[\"`\\n"
-                                + "]|$)")
+                                    + "]|$)")
                     .map(Pattern::compile)
                     .toList();
 

@@ -109,11 +109,13 @@ public final class FleetEndpoints {
                         ONE,
                         AccessLevel.ADMIN,
                         EndpointDoc.noContent(
-                                TAG,
-                                "Deletes an elastic cluster, or asks a linked cluster to delete"
-                                    + " itself (202 and its operation). With ?unlink=true, a linked"
-                                    + " cluster keeps running and is archived here; ?forget=true"
-                                    + " also removes its entry."),
+                                        TAG,
+                                        "Deletes an elastic cluster, or asks a linked cluster to"
+                                            + " delete itself (202 and its operation). With"
+                                            + " ?unlink=true, a linked cluster keeps running and is"
+                                            + " archived here; ?forget=true also removes its"
+                                            + " entry.")
+                                .withPlan(),
                         this::delete));
     }
 

@@ -32,13 +32,15 @@ public record ClusterDeletionEndpoints(
                         ApiEndpoint.SELF,
                         AccessLevel.ADMIN,
                         new EndpointDoc(
-                                "clusters",
-                                "Starts an operation that deletes this cluster after a confirmation"
-                                    + " code and a final backup. ?plan=true only returns the plan;"
-                                    + " ?force=true ignores unreachable nodes and clouds.",
-                                EndpointDoc.Payload.NONE,
-                                202,
-                                EndpointDoc.Payload.of(OperationView.class)),
+                                        "clusters",
+                                        "Starts an operation that deletes this cluster after a"
+                                            + " confirmation code and a final backup. ?plan=true"
+                                            + " only returns the plan; ?force=true ignores"
+                                            + " unreachable nodes and clouds.",
+                                        EndpointDoc.Payload.NONE,
+                                        202,
+                                        EndpointDoc.Payload.of(OperationView.class))
+                                .withPlan(),
                         this::delete));
     }
 

@@ -49,7 +49,7 @@ public final class MasterRoleEndpoints {
                         RequestMethod.DELETE,
                         ALL + "/{node}",
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Demotes a master to worker."),
+                        EndpointDoc.noContent(TAG, "Demotes a master to worker.").withPlan(),
                         this::remove));
     }
 

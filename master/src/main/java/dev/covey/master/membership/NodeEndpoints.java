@@ -85,7 +85,8 @@ public final class NodeEndpoints {
                         RequestMethod.DELETE,
                         ONE,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Permanently removes a node and its inbounds."),
+                        EndpointDoc.noContent(TAG, "Permanently removes a node and its inbounds.")
+                                .withPlan(),
                         this::delete),
                 verb(
                         ":drain",

@@ -90,7 +90,7 @@ public final class InboundEndpoints {
                         RequestMethod.DELETE,
                         ONE,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Deletes an inbound."),
+                        EndpointDoc.noContent(TAG, "Deletes an inbound.").withPlan(),
                         this::delete));
     }
 

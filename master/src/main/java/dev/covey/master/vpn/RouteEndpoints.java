@@ -68,7 +68,9 @@ public final class RouteEndpoints {
                         ONE,
                         AccessLevel.ADMIN,
                         EndpointDoc.noContent(
-                                TAG, "Deletes a route. Its inbounds are kept, without a route."),
+                                        TAG,
+                                        "Deletes a route. Its inbounds are kept, without a route.")
+                                .withPlan(),
                         this::delete));
     }
 

@@ -2,6 +2,7 @@ package dev.covey.master.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.vpn.SiteProbe;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeRole;
@@ -10,6 +11,7 @@ import dev.covey.model.Type;
 import dev.covey.runtime.resource.ResourceSeeder;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -134,6 +136,24 @@ final class ResourcesTest {
         assertThat(plan.path("effects").size()).isEqualTo(1);
         assertThat(root.delete(SELF + "/routes/west").status()).isEqualTo(204);
         assertThat(root.get(SELF + "/inbounds/in-1").json().path("route").asString()).isEmpty();
+    }
+
+    @Test
+    void aRequestForAPlanIsRefusedByEveryWriteThatOffersNone() {
+        root.post(SELF + "/users", "{\"name\":\"anna\"}");
+        List<ApiEndpoint> writes =
+                MasterApi.endpoints(fixture.ports()).stream()
+                        .filter(each -> !each.route().method().safe() && !each.doc().offersPlan())
+                        .filter(each -> each.route().template().startsWith(SELF))
+                        .toList();
+        assertThat(writes).hasSizeGreaterThan(50);
+        for (ApiEndpoint write : writes) {
+            String path = write.route().template().replaceAll("\\{\\w+}", "anna") + "?plan=true";
+            assertThat(root.send(write.route().method().name(), path, Optional.of("{}")).code())
+                    .as(path)
+                    .isEqualTo("plan_not_supported");
+        }
+        assertThat(root.get(SELF + "/users/anna").status()).isEqualTo(200);
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.auth.RequestAuthenticator;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.ProblemResponses;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.http.RouteTable;
@@ -96,6 +97,10 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
         }
         ApiEndpoint endpoint = match.get().value();
         ApiCall call = call(request, match.get().variables(), endpoint.access());
+        if (!endpoint.doc().offersPlan() && request.target().flag("plan")) {
+            throw HttpErrors.malformed(
+                    "plan_not_supported", "This request has no dry run. Nothing was changed.");
+        }
         return endpoint.reach() == ForwardingPolicy.LOCAL
                 ? endpoint.handler().handle(call)
                 : onActiveMaster(endpoint, call);

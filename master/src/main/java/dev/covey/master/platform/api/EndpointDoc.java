@@ -6,9 +6,26 @@ import java.util.Optional;
  * Describes an endpoint for the OpenAPI document.
  *
  * @param status the HTTP status of a success
+ * @param offersPlan whether the handler honours {@code ?plan=true}; otherwise the router refuses it
  */
 public record EndpointDoc(
-        String tag, String summary, Payload request, int status, Payload response) {
+        String tag,
+        String summary,
+        Payload request,
+        int status,
+        Payload response,
+        boolean offersPlan) {
+
+    /** Describes an endpoint that offers no plan. */
+    public EndpointDoc(String tag, String summary, Payload request, int status, Payload response) {
+        this(tag, summary, request, status, response, false);
+    }
+
+    /** Declares that with {@code ?plan=true} the handler only describes what it would change. */
+    public EndpointDoc withPlan() {
+        return new EndpointDoc(tag, summary, request, status, response, true);
+    }
+
     /**
      * The body of a request or response.
      *

@@ -127,7 +127,7 @@ public final class OpenApiDocument {
             parameter(parameters, "Request-Id", "header", "string");
             parameter(parameters, "If-Match", "header", "string");
         }
-        if (method == RequestMethod.DELETE) {
+        if (endpoint.doc().offersPlan()) {
             parameter(parameters, "plan", "query", "boolean");
         }
     }
