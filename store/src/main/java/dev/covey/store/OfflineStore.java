@@ -1,5 +1,6 @@
 package dev.covey.store;
 
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeySpace;
 import dev.covey.kv.KeyValue;
@@ -108,7 +109,9 @@ public record OfflineStore(Path program, String node) {
                     "restore");
             etcd.lead(token);
             etcd.fill(keys);
-        } catch (UncheckedIOException | CompletionException e) {
+            etcd.process.stop();
+            DurableFiles.syncTree(directory);
+        } catch (IOException | UncheckedIOException | CompletionException e) {
             throw new ProblemException(
                     new Problem.Failed(
                             "store_unusable",

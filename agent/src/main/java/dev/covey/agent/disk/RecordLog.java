@@ -1,13 +1,12 @@
 package dev.covey.agent.disk;
 
+import dev.covey.model.disk.DurableFiles;
 import com.google.protobuf.ByteString;
 import dev.covey.pki.secretfile.SecretFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -48,7 +47,8 @@ public final class RecordLog implements AppendOnlyLog {
      */
     public static RecordLog open(Path file, Consumer<Entry> replay) throws IOException {
         SecretFile.ensurePrivateDirectory(parent(file));
-        Files.deleteIfExists(next(file));
+        DurableFiles.discardUnfinished(file);
+
         FileChannel channel =
                 FileChannel.open(
                         file,
@@ -61,12 +61,12 @@ public final class RecordLog implements AppendOnlyLog {
             RecordLogReader reader = new RecordLogReader(channel, MAGIC);
             reader.replay(replay);
             if (reader.damaged()) {
-                Files.copy(file, beside(file, ".damaged"), StandardCopyOption.REPLACE_EXISTING);
+                DurableFiles.copy(file, file.resolveSibling(file.getFileName() + ".damaged"));
             }
             channel.truncate(reader.goodBytes());
             if (reader.goodBytes() == 0) {
                 write(channel.position(0), ByteBuffer.wrap(MAGIC));
-                syncDirectoryOf(file);
+                DurableFiles.syncParent(file);
             }
             channel.position(channel.size());
             return new RecordLog(file, channel, reader.damaged());
@@ -105,21 +105,14 @@ public final class RecordLog implements AppendOnlyLog {
 
     @Override
     public RecordLog rewrite(Iterable<Entry> entries) throws IOException {
-        Path next = next(file);
-        Files.deleteIfExists(next);
-        try (FileChannel out =
-                FileChannel.open(
-                        next,
-                        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                        MODE_0600)) {
-            write(out, ByteBuffer.wrap(MAGIC));
-            for (Entry entry : entries) {
-                write(out, frame(entry.kind(), entry.body()));
-            }
-            out.force(true);
-        }
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        syncDirectoryOf(file);
+        DurableFiles.write(
+                file,
+                out -> {
+                    out.write(MAGIC);
+                    for (Entry entry : entries) {
+                        out.write(frame(entry.kind(), entry.body()).array());
+                    }
+                });
         channel.close();
         return open(file, _ -> {});
     }
@@ -159,21 +152,6 @@ public final class RecordLog implements AppendOnlyLog {
         while (rest.hasRemaining()) {
             channel.write(rest);
         }
-    }
-
-    /** A new file survives a power failure only if its directory is synced too. */
-    private static void syncDirectoryOf(Path file) throws IOException {
-        try (FileChannel directory = FileChannel.open(parent(file), StandardOpenOption.READ)) {
-            directory.force(true);
-        }
-    }
-
-    private static Path next(Path file) {
-        return beside(file, ".new");
-    }
-
-    private static Path beside(Path file, String ending) {
-        return file.resolveSibling(file.getFileName() + ending);
     }
 
     private static Path parent(Path file) {

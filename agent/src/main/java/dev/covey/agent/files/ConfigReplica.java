@@ -1,5 +1,6 @@
 package dev.covey.agent.files;
 
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.files.ConfigCommand;
@@ -179,7 +180,7 @@ public final class ConfigReplica {
             for (Path file :
                     files.filter(each -> !used.contains(String.valueOf(each.getFileName())))
                             .toList()) {
-                Files.delete(file);
+                DurableFiles.delete(file);
             }
         } catch (IOException e) {
             LOG.warn("Cannot delete old configuration files in {}", contents, e);

@@ -47,7 +47,9 @@ record FirewallBootUnit(String name, Consumer<String[]> runner) {
             Path draft = rules.resolveSibling(name);
             SecretFile.write(draft, text(nft, rules, stopMarker));
             unconfined("install", "-m", "644", draft.toString(), UNITS.toString());
+            unconfined("sync", UNITS.resolve(name).toString());
             unconfined("systemctl", "enable", name);
+            unconfined("sync", UNITS.toString(), UNITS.resolve("sysinit.target.wants").toString());
             SecretFile.delete(draft);
         }
     }
@@ -56,6 +58,7 @@ record FirewallBootUnit(String name, Consumer<String[]> runner) {
         if (hasSystemd() && Files.exists(UNITS.resolve(name))) {
             unconfined("systemctl", "disable", "--now", name);
             unconfined("rm", UNITS.resolve(name).toString());
+            unconfined("sync", UNITS.toString());
         }
     }
 

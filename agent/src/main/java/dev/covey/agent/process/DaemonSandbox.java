@@ -1,5 +1,6 @@
 package dev.covey.agent.process;
 
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.process.DetachedCommand;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Objects;
@@ -108,7 +108,7 @@ final class DaemonSandbox {
     private Path script() throws IOException {
         Path script = directory.resolve("sandbox.sh");
         try (InputStream in = DaemonSandbox.class.getResourceAsStream("sandbox.sh")) {
-            Files.copy(Objects.requireNonNull(in), script, StandardCopyOption.REPLACE_EXISTING);
+            DurableFiles.write(script, Objects.requireNonNull(in).readAllBytes());
         }
         return script;
     }

@@ -1,12 +1,12 @@
 package dev.covey.agent.volume;
 
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.agent.health.DiskSpace;
 import dev.covey.agent.network.HostPrograms;
 import dev.covey.wire.v1.Content;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -51,10 +51,7 @@ final class DirectoryBackend implements VolumeBackend {
             throw new IOException("%s is not on a Btrfs file system.".formatted(parent));
         }
         if (create && !Files.isDirectory(directory)) {
-            Files.createDirectory(
-                    directory,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rwx------")));
+            DurableFiles.createPrivateDirectories(directory);
         }
         requirePool();
         if (!Files.isWritable(directory)) {
@@ -96,9 +93,7 @@ final class DirectoryBackend implements VolumeBackend {
             Files.deleteIfExists(unfinished);
             DiskFiles.extend(unfinished, bytes);
             content.writeTo(unfinished);
-            DiskFiles.sync(unfinished);
-            Files.move(unfinished, path(copy));
-            DiskFiles.sync(directory);
+            DurableFiles.move(unfinished, path(copy));
         } finally {
             Files.deleteIfExists(unfinished);
         }
@@ -137,6 +132,7 @@ final class DirectoryBackend implements VolumeBackend {
     public void snapshot(String copy, String id) throws IOException {
         programs.output(
                 "cp", "--reflink=always", path(copy).toString(), snapshotPath(copy, id).toString());
+        DurableFiles.syncParent(snapshotPath(copy, id));
     }
 
     @Override
@@ -151,16 +147,16 @@ final class DirectoryBackend implements VolumeBackend {
 
     @Override
     public void deleteSnapshot(String copy, String id) throws IOException {
-        Files.deleteIfExists(snapshotPath(copy, id));
+        DurableFiles.delete(snapshotPath(copy, id));
     }
 
     @Override
     public void delete(String copy) throws IOException {
         for (String name :
                 Stream.concat(named(copy + "@").stream(), named(copy + ".").stream()).toList()) {
-            Files.deleteIfExists(directory.resolve(name));
+            DurableFiles.delete(directory.resolve(name));
         }
-        Files.deleteIfExists(path(copy));
+        DurableFiles.delete(path(copy));
     }
 
     private List<String> named(String prefix) throws IOException {

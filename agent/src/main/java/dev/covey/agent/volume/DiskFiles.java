@@ -1,5 +1,6 @@
 package dev.covey.agent.volume;
 
+import dev.covey.model.disk.DurableFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -31,6 +32,7 @@ public final class DiskFiles {
         try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
             if (open.length() < bytes) {
                 open.setLength(bytes);
+                open.getFD().sync();
             }
         }
     }
@@ -47,9 +49,7 @@ public final class DiskFiles {
         if (isReadOnlyDevice(path)) {
             return; // a snapshot of LVM or ZFS has nothing to write, and may refuse the request
         }
-        try (FileChannel channel = FileChannel.open(path)) {
-            channel.force(true);
-        }
+        DurableFiles.sync(path);
     }
 
     private static boolean isReadOnlyDevice(Path path) throws IOException {

@@ -1,5 +1,6 @@
 package dev.covey.agent.volume;
 
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.agent.network.HostPrograms;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.wire.v1.VolumeItem;
@@ -50,7 +51,7 @@ public final class VolumeMounts implements VolumeUser {
      */
     public Path mountPoint(VolumeItem volume) throws IOException {
         SecretFile.ensurePrivateDirectory(store.mountPoints());
-        return Files.createDirectories(store.mountPoint(volume.getId()));
+        return DurableFiles.createDirectories(store.mountPoint(volume.getId()));
     }
 
     /** Thaws and unmounts what an agent that died has left. */

@@ -1,5 +1,6 @@
 package dev.covey.agent.volume;
 
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.wire.v1.PoolItem;
 import java.io.DataInputStream;
@@ -7,7 +8,6 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
@@ -86,9 +86,7 @@ record VolumeRecords(Path directory) {
 
     /** Commits to the collected update, which {@link #finishPending} carries out. */
     void commitJournal() throws IOException {
-        DiskFiles.sync(incomingJournal());
-        Files.move(incomingJournal(), directory.resolve("journal"), StandardCopyOption.ATOMIC_MOVE);
-        DiskFiles.sync(directory);
+        DurableFiles.move(incomingJournal(), directory.resolve("journal"));
     }
 
     /**
@@ -128,19 +126,10 @@ record VolumeRecords(Path directory) {
     }
 
     void delete() throws IOException {
-        for (String name :
-                List.of(
-                        "journal.new",
-                        "journal",
-                        "rollback",
-                        "snapshot",
-                        "replicated",
-                        "promoted",
-                        "uefi",
-                        "uefi.new",
-                        "pool")) {
-            Files.deleteIfExists(directory.resolve(name));
+        // Pending work goes first, so that a crash cannot leave it without its pool.
+        for (String name : List.of("journal", "rollback", "snapshot")) {
+            DurableFiles.delete(directory.resolve(name));
         }
-        Files.deleteIfExists(directory);
+        DurableFiles.deleteTree(directory);
     }
 }

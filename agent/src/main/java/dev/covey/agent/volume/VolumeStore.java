@@ -1,5 +1,6 @@
 package dev.covey.agent.volume;
 
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.agent.instance.ImageFetcher;
 import dev.covey.agent.instance.InstanceException;
 import dev.covey.agent.network.HostPrograms;
@@ -10,9 +11,7 @@ import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.wire.v1.PoolItem;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -165,12 +164,7 @@ public final class VolumeStore {
             throw new IOException("The UEFI variables are too large.");
         }
         if (variables.length > 0 && !Arrays.equals(variables, firmwareVariables(volume))) {
-            // SecretFile has one lock for the process, which a shared file system could block.
-            Path file = firmwareFile(volume);
-            Path unfinished = Path.of(file + ".new");
-            DiskFiles.extend(unfinished, 0);
-            DiskFiles.sync(Files.write(unfinished, variables));
-            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.write(firmwareFile(volume), variables);
         }
     }
 

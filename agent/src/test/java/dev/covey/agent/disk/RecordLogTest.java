@@ -99,9 +99,9 @@ final class RecordLogTest {
     @Test
     void aCrashBeforeTheRewriteEndedLeavesTheOldLog() throws IOException {
         write("old");
-        Files.write(directory.resolve("log.new"), new byte[] {1, 2, 3});
+        Files.write(directory.resolve(".log.new"), new byte[] {1, 2, 3});
         assertThat(replay()).containsExactly("old");
-        assertThat(directory.resolve("log.new")).doesNotExist();
+        assertThat(directory.resolve(".log.new")).doesNotExist();
     }
 
     private void write(String... texts) throws IOException {

@@ -1,11 +1,10 @@
 package dev.covey.cli.client;
 
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 
 /** The server and token that {@code covey login} saves, in a file that only its owner can read. */
@@ -42,32 +41,15 @@ public final class LoginContexts {
 
     /** Saves a target and the CA certificates to trust for it. */
     public void save(String server, String token, String authorities) throws IOException {
-        var owner =
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
-        if (!Files.exists(directory)) {
-            Files.createDirectories(directory.getParent());
-            Files.createDirectory(directory, owner);
-        }
+        DurableFiles.createPrivateDirectories(directory);
         Path ca = directory.resolve("authorities.crt");
-        write(ca, Json.utf8(authorities));
+        DurableFiles.write(ca, Json.utf8(authorities));
         Saved saved = new Saved(server, token, authorities.isEmpty() ? "" : ca.toString());
-        write(directory.resolve("context.json"), Json.bytes(saved));
+        DurableFiles.write(directory.resolve("context.json"), Json.bytes(saved));
     }
 
     /** Deletes the saved target. */
     public void clear() throws IOException {
-        Files.deleteIfExists(directory.resolve("context.json"));
-    }
-
-    private void write(Path file, byte[] content) throws IOException {
-        Path fresh =
-                Files.createTempFile(
-                        directory,
-                        ".new",
-                        "",
-                        PosixFilePermissions.asFileAttribute(
-                                PosixFilePermissions.fromString("rw-------")));
-        Files.write(fresh, content);
-        Files.move(fresh, file, StandardCopyOption.REPLACE_EXISTING);
+        DurableFiles.delete(directory.resolve("context.json"));
     }
 }

@@ -1,5 +1,6 @@
 package dev.covey.cli.command;
 
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
@@ -32,9 +33,8 @@ final class FileDownload {
             partial.toFile().deleteOnExit();
             try (FileOutputStream to = new FileOutputStream(partial.toFile())) {
                 new InstanceOutputPrinter(to, System.err).copy(events.get(), _ -> {});
-                to.getFD().sync();
             }
-            long bytes = Files.size(Files.move(partial, file));
+            long bytes = Files.size(DurableFiles.move(partial, file));
             options.output()
                     .done(
                             ApiRequests.body("file", file.toString(), "bytes", bytes),

@@ -1,5 +1,6 @@
 package dev.covey.dist.bootstrap;
 
+import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.model.NodeRole;
@@ -38,8 +39,8 @@ public final class ClusterBootstrap {
             Set<NodeRole> roles,
             String adminPassword) {
         directory.checkEmpty();
-        try {
-            directory.prepare();
+        DirectoryLock lock = directory.beginCreation();
+        try (lock) {
             NodeFile node = node(clusterName, plan, roles);
             MasterKeys keys = MasterKeys.generate(node.clusterId(), clock.instant(), ids::secret);
             IdentityDirectory identities = new IdentityDirectory(directory.pki());

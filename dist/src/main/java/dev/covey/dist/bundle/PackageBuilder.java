@@ -3,6 +3,7 @@ package dev.covey.dist.bundle;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import java.io.IOException;
@@ -105,7 +106,7 @@ public final class PackageBuilder {
     /** Builds the package in advance if there is enough free disk space. */
     public void prepare() {
         try {
-            Files.createDirectories(cacheDirectory);
+            DurableFiles.createDirectories(cacheDirectory);
             if (cacheDirectory.toFile().getUsableSpace() >= ROOM_TO_PREPARE) {
                 packed();
             }
@@ -156,7 +157,7 @@ public final class PackageBuilder {
         Path file =
                 cacheDirectory.resolve(
                         "covey-linux-" + architecture + "-" + fingerprint() + ".tar.gz");
-        Files.createDirectories(cacheDirectory);
+        DurableFiles.createDirectories(cacheDirectory);
         try (FileChannel turn = FileChannel.open(cacheDirectory.resolve("packing"), CREATE, WRITE);
                 FileLock _ = turn.lock()) {
             if (!Files.isReadable(file)) {

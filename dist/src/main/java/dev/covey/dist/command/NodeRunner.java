@@ -173,6 +173,13 @@ final class NodeRunner {
     }
 
     private static ProblemException none(DataDirectory directory) {
+        if (directory.isIncomplete()) {
+            return new ProblemException(
+                    new Problem.Conflict(
+                            "no_node",
+                            "%s holds no node: creating, restoring or erasing one was interrupted. Run that command again; it clears what is left."
+                                    .formatted(directory.root())));
+        }
         String message =
                 directory.unfinished()
                         ? "Expected a node in %s, but it holds an unfinished join. Repeat 'covey"

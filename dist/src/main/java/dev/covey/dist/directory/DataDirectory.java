@@ -1,5 +1,7 @@
 package dev.covey.dist.directory;
 
+import java.util.Set;
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.agent.driver.xray.XrayDriver;
 import dev.covey.agent.firewall.HostFirewall;
 import dev.covey.agent.network.HostPrograms;
@@ -15,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
@@ -35,8 +36,9 @@ public final class DataDirectory {
     private static final String UNENDED =
             "of an unfinished join (repeat 'covey join' to finish it) in";
 
-    private static final FileAttribute<?> OWNER_ONLY =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+    /** What a new file system, or a process that only looked, leaves in an unused directory. */
+    private static final Set<String> IGNORED =
+            Set.of("lock", "lost+found", ".joining.new", ".incomplete.new");
 
     private final Path root;
 
@@ -231,7 +233,7 @@ public final class DataDirectory {
                     }
                     SecretFile.delete(adminPassword());
                     erase(configFiles());
-                    Path archive = Files.createDirectories(root.resolve("archive"), OWNER_ONLY);
+                    Path archive = DurableFiles.createPrivateDirectories(root.resolve("archive"));
                     // node.json goes last: until then, a restarted node repeats the retirement.
                     for (Path path :
                             List.of(
@@ -242,11 +244,20 @@ public final class DataDirectory {
                                     root.resolve("node.json"))) {
                         if (Files.exists(path)) {
                             erase(archive.resolve(path.getFileName()));
-                            Files.move(path, archive.resolve(path.getFileName()));
+                            DurableFiles.move(path, archive.resolve(path.getFileName()));
                         }
                     }
                     return root;
                 });
+    }
+
+    /** Returns whether a creation, restore or erasure was interrupted. Nothing here is of use. */
+    public boolean isIncomplete() {
+        return Files.exists(incomplete()) && !inUse();
+    }
+
+    private Path incomplete() {
+        return root.resolve("incomplete");
     }
 
     private Path joining() {
@@ -258,13 +269,31 @@ public final class DataDirectory {
      * until {@link #write}.
      */
     public DirectoryLock begin() {
-        io("create the data directory", () -> Files.createDirectories(root));
+        return begin(joining());
+    }
+
+    /**
+     * Locks an empty directory for a new cluster or a restore. If the process ends before {@link
+     * #write}, the next attempt clears what is left.
+     */
+    public DirectoryLock beginCreation() {
+        return begin(incomplete());
+    }
+
+    private DirectoryLock begin(Path marker) {
+        io("create the data directory", () -> DurableFiles.createDirectories(root));
         DirectoryLock lock = lock();
         try {
+            if (isIncomplete()) {
+                stopDatabase();
+                eraseContent();
+            }
             if (!unfinished()) {
                 checkEmpty();
             }
-            io("start the join", () -> Files.writeString(joining(), ""));
+            if (!isRetired() || marker.equals(joining())) {
+                SecretFile.write(marker, "");
+            }
             prepare();
             return lock;
         } catch (RuntimeException e) {
@@ -285,18 +314,7 @@ public final class DataDirectory {
                             "%s holds the files of a deleted cluster. Move the directory aside, or choose another --data-dir."
                                     .formatted(root)));
         }
-        boolean empty =
-                io(
-                        "list the data directory",
-                        () -> {
-                            if (!Files.exists(root)) {
-                                return true;
-                            }
-                            try (Stream<Path> files = Files.list(root)) {
-                                return files.allMatch(f -> f.endsWith("lock"));
-                            }
-                        });
-        if (!empty) {
+        if (!isIncomplete() && !content().isEmpty()) {
             throw new ProblemException(
                     new Problem.Conflict(
                             "data_directory_not_empty",
@@ -304,6 +322,24 @@ public final class DataDirectory {
                                             .formatted(root, unfinished() ? UNENDED : "in")
                                     + " --data-dir or clear it."));
         }
+    }
+
+    private List<Path> content() {
+        return io(
+                "list the data directory",
+                () -> {
+                    if (!Files.exists(root)) {
+                        return List.of();
+                    }
+                    try (Stream<Path> files = Files.list(root)) {
+                        return files.filter(
+                                        file ->
+                                                !IGNORED.contains(
+                                                        String.valueOf(file.getFileName())))
+                                .sorted()
+                                .toList();
+                    }
+                });
     }
 
     /** Moves the whole directory aside, to a name that says which cluster it belonged to. */
@@ -321,7 +357,7 @@ public final class DataDirectory {
                                 root.resolveSibling(
                                         root.getFileName() + ".left-" + cluster + "." + i);
                     }
-                    return Files.move(root, target);
+                    return DurableFiles.move(root, target);
                 });
     }
 
@@ -331,20 +367,26 @@ public final class DataDirectory {
                 "create the data directory",
                 () -> {
                     for (Path dir : new Path[] {root, pki(), store(), agent(), log()}) {
-                        Files.createDirectories(dir);
+                        DurableFiles.createDirectories(dir);
                         Files.setPosixFilePermissions(
                                 dir, PosixFilePermissions.fromString("rwx------"));
                     }
-                    Files.createDirectories(local().getParent());
-                    Files.writeString(root.resolve("format"), FORMAT + "\n");
+                    DurableFiles.createDirectories(root.resolve("run"));
+                    writeFormat();
                     return root;
                 });
     }
 
-    /** Refuses a directory that another version of Covey wrote. */
+    private void writeFormat() {
+        SecretFile.write(root.resolve("format"), FORMAT + "\n");
+    }
+
+    /** Refuses a directory that another version of Covey wrote. Repairs an empty format file. */
     public void checkFormat() {
         String found = io("read the format of the data directory", this::readFormat);
-        if (!found.equals(String.valueOf(FORMAT))) {
+        if (found.isEmpty()) {
+            writeFormat();
+        } else if (!found.equals(String.valueOf(FORMAT))) {
             throw new ProblemException(
                     new Problem.Conflict(
                             "data_directory_format",
@@ -362,7 +404,7 @@ public final class DataDirectory {
 
     private String readFormat() throws IOException {
         try {
-            String text = Files.readString(root.resolve("format")).strip();
+            String text = Files.readString(root.resolve("format")).replace("\0", "").strip();
             return text.length() > 20 ? text.substring(0, 20) : text;
         } catch (NoSuchFileException e) {
             return "unknown";
@@ -376,7 +418,15 @@ public final class DataDirectory {
         }
         checkFormat();
         byte[] json = io("read node.json", () -> Files.readAllBytes(root.resolve("node.json")));
-        return Optional.of(Json.read(json, NodeFile.class));
+        try {
+            return Optional.of(Json.read(json, NodeFile.class));
+        } catch (ProblemException e) {
+            throw new ProblemException(
+                    new Problem.Failed(
+                            "data_directory_damaged",
+                            "%s is damaged: %s Restore the file from a copy. Otherwise move %s aside and run 'covey join' again, or 'covey backup restore' on the only master."
+                                    .formatted(root.resolve("node.json"), e.getMessage(), root)));
+        }
     }
 
     /** Writes {@code node.json} and marks the join as finished. */
@@ -386,6 +436,7 @@ public final class DataDirectory {
         }
         SecretFile.write(root.resolve("node.json"), Json.text(node) + "\n");
         SecretFile.delete(joining());
+        SecretFile.delete(incomplete());
     }
 
     /** Locks the directory, or fails with the id of the process that holds it. */
@@ -445,29 +496,41 @@ public final class DataDirectory {
         erase(root.resolve("package"));
         SecretFile.delete(local());
         SecretFile.delete(adminPassword());
-        io("create the data directory", () -> Files.createDirectories(store(), OWNER_ONLY));
+        io("create the data directory", () -> DurableFiles.createPrivateDirectories(store()));
     }
 
-    /** Stops the daemons and deletes the whole directory. */
+    /** Stops the daemons and deletes the whole directory. A mount point stays, empty. */
     public void erase() {
         stopDaemons();
         firewall().remove();
-        erase(root);
+        if (inUse()) {
+            // One step that needs no space: an interrupted erasure leaves no half of a node.
+            io("erase node.json", () -> DurableFiles.move(root.resolve("node.json"), incomplete()));
+        }
+        eraseContent();
+        if (io("erase the data directory", this::isMountPoint)) {
+            erase(root.resolve("lock"));
+        } else {
+            erase(root);
+        }
+    }
+
+    private boolean isMountPoint() throws IOException {
+        return Files.isDirectory(root, LinkOption.NOFOLLOW_LINKS)
+                && !Files.getAttribute(root, "unix:dev")
+                        .equals(Files.getAttribute(root.resolve(".."), "unix:dev"));
+    }
+
+    private void eraseContent() {
+        content().stream().filter(file -> !file.equals(incomplete())).forEach(this::erase);
+        erase(incomplete());
     }
 
     private void erase(Path top) {
         io(
                 "erase " + top,
                 () -> {
-                    if (!Files.exists(top, LinkOption.NOFOLLOW_LINKS)) {
-                        return root;
-                    }
-                    try (Stream<Path> tree = Files.walk(top)) {
-                        for (Path path :
-                                tree.sorted(java.util.Comparator.reverseOrder()).toList()) {
-                            Files.deleteIfExists(path);
-                        }
-                    }
+                    DurableFiles.deleteTree(top);
                     return root;
                 });
     }

@@ -1,9 +1,9 @@
 package dev.covey.dist.program;
 
+import dev.covey.model.disk.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -50,7 +50,7 @@ public final class InstalledProgram {
             removeLink(Path.of(link));
         }
         removeLink(newest);
-        Files.deleteIfExists(folder.resolveSibling("covey.previous"));
+        DurableFiles.delete(folder.resolveSibling("covey.previous"));
         for (Path version : versions()) {
             if (version.equals(folder) || !runsFrom(version)) {
                 erase(version);
@@ -68,7 +68,7 @@ public final class InstalledProgram {
 
     private void removeLink(Path link) throws IOException {
         if (Files.isSymbolicLink(link) && link.toRealPath().startsWith(folder)) {
-            Files.delete(link);
+            DurableFiles.delete(link);
         }
     }
 
@@ -96,10 +96,8 @@ public final class InstalledProgram {
     }
 
     private static void erase(Path folder) throws IOException {
-        try (Stream<Path> tree = Files.walk(folder)) {
-            for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(path);
-            }
-        }
+        // The marker goes first, so that nobody takes the rest for a whole installation.
+        DurableFiles.delete(folder.resolve(MARK));
+        DurableFiles.deleteTree(folder);
     }
 }

@@ -1,5 +1,6 @@
 package dev.covey.dist.recovery;
 
+import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.bootstrap.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
@@ -44,8 +45,8 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
         if (!retired) {
             directory.checkEmpty();
         }
-        try {
-            directory.prepare();
+        DirectoryLock lock = directory.beginCreation();
+        try (lock) {
             Resource<NodeSpec, NodeStatus> old =
                     resources(archive.state()).require(Type.NODE, archive.origin().node());
             NodeFile node = node(archive, old, plan);

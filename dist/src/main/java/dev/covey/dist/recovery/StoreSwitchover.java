@@ -1,5 +1,6 @@
 package dev.covey.dist.recovery;
 
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.InstallDirectory;
@@ -14,7 +15,6 @@ import dev.covey.store.OfflineStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 
 /**
@@ -64,9 +64,9 @@ public record StoreSwitchover(DataDirectory directory) {
         Path kept = directory.root().resolve(Files.readString(marker()).strip());
         if (Files.exists(fresh())) {
             if (Files.exists(directory.store())) {
-                Files.move(directory.store(), kept, StandardCopyOption.ATOMIC_MOVE);
+                DurableFiles.move(directory.store(), kept);
             }
-            Files.move(fresh(), directory.store(), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.move(fresh(), directory.store());
         }
         SecretFile.delete(marker());
     }

@@ -1,5 +1,6 @@
 package dev.covey.dist.service;
 
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.secretfile.SecretFile;
@@ -7,7 +8,6 @@ import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -64,13 +64,12 @@ final class SupervisedService implements SystemService {
         remove();
         try {
             Path script = script();
-            Files.writeString(
+            DurableFiles.write(
                     script,
-                    SCRIPT.replace("@HOME@", quoted(home))
-                            .replace("@DATA@", quoted(dataDirectory)));
-            Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+                    SCRIPT.replace("@HOME@", quoted(home)).replace("@DATA@", quoted(dataDirectory)),
+                    "rwx------");
             if (hasCron()) {
-                Files.writeString(cron(), "@reboot root " + quoted(script) + "\n");
+                DurableFiles.write(cron(), "@reboot root " + quoted(script) + "\n", "rw-r--r--");
             }
         } catch (IOException e) {
             throw notStarted(e);
@@ -111,9 +110,9 @@ final class SupervisedService implements SystemService {
     public void remove() {
         pause();
         try {
-            Files.deleteIfExists(script());
-            Files.deleteIfExists(cron());
-            Files.deleteIfExists(pidFile());
+            DurableFiles.delete(script());
+            DurableFiles.delete(cron());
+            DurableFiles.delete(pidFile());
         } catch (IOException e) {
             throw SystemCommands.failed(new String[] {"rm", "supervise.sh"}, "" + e.getMessage());
         }

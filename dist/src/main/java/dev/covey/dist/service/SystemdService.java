@@ -1,5 +1,6 @@
 package dev.covey.dist.service;
 
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.Sha256Digests;
@@ -34,7 +35,7 @@ final class SystemdService implements SystemService {
     @Override
     public void install() {
         try {
-            Files.writeString(UNITS.resolve(unit), text(home, dataDirectory));
+            DurableFiles.write(UNITS.resolve(unit), text(home, dataDirectory), "rw-r--r--");
         } catch (IOException e) {
             throw new ProblemException(
                     new Problem.Failed(
@@ -44,7 +45,14 @@ final class SystemdService implements SystemService {
         }
         SystemCommands.runChecked("systemctl", "daemon-reload");
         SystemCommands.runChecked("systemctl", "enable", "--quiet", unit);
+        syncLinks();
         SystemCommands.runChecked("systemctl", "restart", unit);
+    }
+
+    /** systemctl does not sync the link that starts the unit at boot. */
+    private static void syncLinks() {
+        SystemCommands.run(
+                "sync", UNITS.toString(), UNITS.resolve("multi-user.target.wants").toString());
     }
 
     /** Returns the contents of a node's unit file. */
@@ -79,7 +87,7 @@ final class SystemdService implements SystemService {
         }
         SystemCommands.run("systemctl", "disable", "--now", "--quiet", unit);
         try {
-            Files.deleteIfExists(UNITS.resolve(unit));
+            DurableFiles.delete(UNITS.resolve(unit));
         } catch (IOException e) {
             throw SystemCommands.failed(new String[] {"rm", unit}, String.valueOf(e.getMessage()));
         }
@@ -105,6 +113,7 @@ final class SystemdService implements SystemService {
     public void disable() {
         if (installed()) {
             SystemCommands.run("systemctl", "disable", "--now", "--no-block", "--quiet", unit);
+            syncLinks();
         }
     }
 }

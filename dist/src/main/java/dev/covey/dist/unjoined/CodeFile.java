@@ -1,11 +1,11 @@
 package dev.covey.dist.unjoined;
 
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.secretfile.SecretFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -52,7 +52,7 @@ final class CodeFile implements AutoCloseable {
         }
         SecretFile.delete(file.get());
         try {
-            Files.deleteIfExists(folder);
+            DurableFiles.delete(folder);
         } catch (IOException e) {
             // The folder holds another file, so it stays.
         }

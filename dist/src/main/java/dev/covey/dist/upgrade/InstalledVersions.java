@@ -2,6 +2,7 @@ package dev.covey.dist.upgrade;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.service.SystemService;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -143,20 +143,13 @@ record InstalledVersions(Path running) {
 
     /** Points the link in use, and the command on the PATH, at an installation. */
     void activate(Path home) throws IOException {
-        link(current(), home);
+        DurableFiles.symlink(current(), home);
         Path command = Path.of("/usr/local/bin/covey");
         if (prefix().equals(DEFAULT_PREFIX)
                 && !Files.exists(command)
                 && Files.isWritable(command.getParent())) {
-            link(command, current().resolve("bin/covey"));
+            DurableFiles.symlink(command, current().resolve("bin/covey"));
         }
-    }
-
-    /** Replaces a symbolic link atomically. */
-    static void link(Path link, Path target) throws IOException {
-        Path next = Path.of(link + ".new");
-        Files.deleteIfExists(next);
-        Files.move(Files.createSymbolicLink(next, target), link, StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Deletes the other versions, except those that a process such as the VPN core runs from. */
@@ -172,8 +165,8 @@ record InstalledVersions(Path running) {
                         folder.equals(kept)
                                 || folder.equals(running)
                                 || inUse.stream().anyMatch(word -> word.startsWith(folder + "/"));
-                if (!needed && Files.deleteIfExists(folder.resolve(COMPLETE))) {
-                    UpgradePrograms.run("rm", "-rf", folder);
+                if (!needed && DurableFiles.delete(folder.resolve(COMPLETE))) {
+                    DurableFiles.deleteTree(folder);
                 }
             }
         }

@@ -2,6 +2,7 @@ package dev.covey.dist.upgrade;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.dist.bundle.PackageBuilder;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.master.platform.version.ReleaseVersion;
@@ -14,7 +15,6 @@ import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -121,14 +121,13 @@ public final class SignedReleases implements ReleaseRepository {
     }
 
     private Path fetch(Artifact artifact, Path file) throws IOException {
-        InstalledVersions.requireSpace(Files.createDirectories(directory));
+        InstalledVersions.requireSpace(DurableFiles.createDirectories(directory));
         URI location = URI.create(artifact.location());
         Path part = directory.resolve("download");
         try (OutputStream out = Files.newOutputStream(part)) {
             files.copy(location, out, MAX_PACKAGE_BYTES, DOWNLOAD_TIMEOUT);
             ReleaseFiles.requireDigest(location, artifact.digest(), PackageBuilder.sha256(part));
-            UpgradePrograms.run("sync", part);
-            return Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+            return DurableFiles.move(part, file);
         } finally {
             Files.deleteIfExists(part);
         }

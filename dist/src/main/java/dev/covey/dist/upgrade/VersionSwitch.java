@@ -1,5 +1,6 @@
 package dev.covey.dist.upgrade;
 
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.health.NodeHealth;
@@ -101,7 +102,7 @@ record VersionSwitch(DataDirectory directory, Clock clock) {
                 Files.exists(versions.previous())
                         ? Optional.of(versions.previous().toRealPath())
                         : Optional.empty();
-        InstalledVersions.link(versions.previous(), versions.running());
+        DurableFiles.symlink(versions.previous(), versions.running());
         Optional<String> failure =
                 tryVersion(versions, to, Duration.ofSeconds(record.timeoutSeconds()));
         if (failure.isEmpty()) {
@@ -112,7 +113,7 @@ record VersionSwitch(DataDirectory directory, Clock clock) {
         if (rollBack) {
             keepOutput();
             restart(versions, versions.running());
-            InstalledVersions.link(versions.previous(), previous.orElse(versions.running()));
+            DurableFiles.symlink(versions.previous(), previous.orElse(versions.running()));
             why += ", so the node returned to " + InstalledVersions.versionOf(versions.running());
         }
         return "%s. See %s or 'journalctl -u covey' there.".formatted(why, directory.log());

@@ -40,14 +40,18 @@ install_covey() {
         rm -rf "$home"
         mv "$work/covey" "$home"
         [ "${COVEY_WARM:-}" = no ] || "$home/bin/covey-warm" >/dev/null 2>&1 </dev/null || true
+        # The marker must not reach the disk before the program does.
+        sync -f "$home" 2>/dev/null || sync
         # Who removes the program finds its links here.
         echo "$bin/covey" >"$home/.complete"
+        sync "$home/.complete" "$home"
         rm -rf "$work"
         trap - EXIT INT TERM HUP
     fi
     # Links are replaced in one step: a program that runs keeps its own folder.
     ln -sfn "$home" "$prefix/covey.new" && mv -T "$prefix/covey.new" "$prefix/covey"
     ln -sfn "$prefix/covey/bin/covey" "$bin/covey.new" && mv -T "$bin/covey.new" "$bin/covey"
+    sync "$prefix" "$bin"
     remove_old
 }
 
@@ -88,7 +92,8 @@ remove_old() {
     for old in "$prefix"/covey-*; do
         [ "$old" = "$home" ] && continue
         [ -x "$old/bin/covey" ] || continue
-        grep -qsaF "$old/" /proc/[0-9]*/cmdline || rm -rf "$old"
+        grep -qsaF "$old/" /proc/[0-9]*/cmdline && continue
+        rm -f "$old/.complete" && sync "$old" && rm -rf "$old"
     done
 }
 

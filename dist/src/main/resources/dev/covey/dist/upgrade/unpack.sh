@@ -25,3 +25,4 @@ mv "$tree" "$home"
 sync -f "$home"
 # The marker lists the links that 'covey uninstall' removes.
 cp "$running/.complete" "$home/.complete" 2>/dev/null || touch "$home/.complete"
+sync "$home/.complete" "$home"

@@ -64,6 +64,35 @@ final class DataDirectoryTest {
     }
 
     @Test
+    void anEmptyFormatFileIsRepaired() throws IOException {
+        DataDirectory directory = new DataDirectory(temp);
+        directory.prepare();
+        directory.write(node());
+        Files.writeString(temp.resolve("format"), "");
+        assertThat(directory.node()).contains(node());
+        assertThat(temp.resolve("format")).hasContent("2");
+    }
+
+    @Test
+    void anInterruptedCreationIsClearedByTheNextAttempt() throws IOException {
+        DataDirectory directory = new DataDirectory(temp);
+        Files.createDirectory(temp.resolve("lost+found"));
+        try (DirectoryLock _ = directory.beginCreation()) {
+            Files.writeString(directory.pki().resolve("node.crt"), "half");
+            assertThatThrownBy(directory::beginCreation).hasMessageContaining("process");
+        }
+        assertThat(directory.isIncomplete()).isTrue();
+        directory.checkEmpty();
+        try (DirectoryLock _ = directory.begin()) {
+            assertThat(directory.pki()).isEmptyDirectory();
+            directory.write(node());
+        }
+        assertThat(directory.isIncomplete()).isFalse();
+        assertThatThrownBy(directory::beginCreation).hasMessageContaining("empty");
+        assertThat(directory.node()).contains(node());
+    }
+
+    @Test
     void aSecondHolderIsToldWhichProcessHasIt() {
         DataDirectory directory = new DataDirectory(temp);
         directory.prepare();

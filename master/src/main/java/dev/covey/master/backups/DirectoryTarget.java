@@ -1,31 +1,19 @@
 package dev.covey.master.backups;
 
+import dev.covey.model.disk.DurableFiles;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Stores backups in a local or mounted directory. Files are for their owner only. */
 public record DirectoryTarget(Path directory) implements BackupTarget {
 
     private static final int MOST = 10_000;
-    private static final FileAttribute<?> OWNER_FILE =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-    private static final FileAttribute<?> OWNER_DIRECTORY =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
     @Override
     public List<Stored> list() throws IOException {
@@ -42,22 +30,11 @@ public record DirectoryTarget(Path directory) implements BackupTarget {
 
     @Override
     public void put(String name, Path file) throws IOException {
-        Files.createDirectories(directory, OWNER_DIRECTORY);
+        DurableFiles.createPrivateDirectories(directory);
         requireLasting(
                 directory.toRealPath(),
                 Files.readAllLines(Path.of("/proc/self/mountinfo"), StandardCharsets.ISO_8859_1));
-        Path partial = directory.resolve("." + name + ".partial");
-        try {
-            copy(file, partial);
-            Files.move(partial, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-        } catch (IOException e) {
-            Files.deleteIfExists(partial);
-            throw e;
-        }
-        // A rename is durable only after the directory is synced.
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        DurableFiles.copy(file, directory.resolve(name));
     }
 
     /**
@@ -77,30 +54,14 @@ public record DirectoryTarget(Path directory) implements BackupTarget {
         }
     }
 
-    private static void copy(Path file, Path partial) throws IOException {
-        Files.deleteIfExists(partial);
-        try (InputStream in = Files.newInputStream(file);
-                FileChannel channel =
-                        FileChannel.open(
-                                partial,
-                                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                                OWNER_FILE)) {
-            long _ = in.transferTo(Channels.newOutputStream(channel));
-            channel.force(true);
-        }
-    }
-
     @Override
     public void get(String name, Path into) throws IOException {
-        try (InputStream in = Files.newInputStream(directory.resolve(name));
-                OutputStream out = Files.newOutputStream(into)) {
-            long _ = in.transferTo(out);
-        }
+        DurableFiles.copy(directory.resolve(name), into);
     }
 
     @Override
     public void delete(String name) throws IOException {
-        Files.deleteIfExists(directory.resolve(name));
+        DurableFiles.delete(directory.resolve(name));
     }
 
     @Override

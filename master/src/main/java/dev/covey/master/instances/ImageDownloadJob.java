@@ -105,7 +105,6 @@ public record ImageDownloadJob(
             OutputStream digested =
                     new DigestOutputStream(new DigestOutputStream(out, own), published);
             copy(context, download, digested, file);
-            out.getFD().sync();
         }
         context.stage(CHECK);
         Optional<String> mismatch = checksum.mismatch(published);

@@ -47,7 +47,7 @@ class DirectoryTargetTest {
         DirectoryTarget target = new DirectoryTarget(disk.resolve("place"));
         Path file = Files.writeString(disk.resolve("file"), "whole");
         target.put("first", file);
-        Files.writeString(target.directory().resolve(".second.partial"), "hal");
+        Files.writeString(target.directory().resolve(".second.new"), "hal");
         assertThat(target.list()).doesNotContain(new BackupTarget.Stored("second", 3));
         target.put("second", file);
         assertThat(target.list())

@@ -1,18 +1,13 @@
 package dev.covey.pki.secretfile;
 
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
@@ -20,9 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Atomically writes and reads small files with mode 0600. Readers see the old or the new content,
- * even after a power failure. Writes within a process are serialized; a directory lock must exclude
- * other processes. I/O errors are thrown as {@link Problem.Failed}.
+ * Reads and writes small files with mode 0600, through {@link DurableFiles}. I/O errors are thrown
+ * as {@link Problem.Failed}.
  */
 public final class SecretFile {
 
@@ -30,15 +24,13 @@ public final class SecretFile {
             PosixFilePermissions.fromString("rw-------");
     private static final Set<PosixFilePermission> OWNER_DIRECTORY =
             PosixFilePermissions.fromString("rwx------");
-    private static final FileAttribute<?> MODE_0600 =
-            PosixFilePermissions.asFileAttribute(OWNER_FILE);
 
     private SecretFile() {}
 
     /** Replaces the file's content and returns when it is on the disk. */
     public static void write(Path file, byte[] content) {
         try {
-            replace(file.toAbsolutePath(), content);
+            DurableFiles.write(file, content);
         } catch (IOException e) {
             throw failed("file_not_written", "write " + file, e);
         }
@@ -77,9 +69,7 @@ public final class SecretFile {
     /** Deletes the file if it is there. */
     public static void delete(Path file) {
         try {
-            if (Files.deleteIfExists(file)) {
-                sync(parent(file.toAbsolutePath()));
-            }
+            DurableFiles.delete(file);
         } catch (IOException e) {
             throw failed("file_not_deleted", "delete " + file, e);
         }
@@ -91,47 +81,12 @@ public final class SecretFile {
      */
     public static void ensurePrivateDirectory(Path directory) {
         try {
-            if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
-                Files.createDirectories(
-                        directory, PosixFilePermissions.asFileAttribute(OWNER_DIRECTORY));
-            }
+            DurableFiles.createPrivateDirectories(directory);
             if (!OWNER_DIRECTORY.containsAll(Files.getPosixFilePermissions(directory))) {
                 Files.setPosixFilePermissions(directory, OWNER_DIRECTORY);
             }
         } catch (IOException e) {
             throw failed("directory_not_made", "create the directory " + directory, e);
-        }
-    }
-
-    // Synchronized because writers share the temporary file name. The name is fixed so that a
-    // crash leaves at most one stale file, which the next write removes.
-    private static synchronized void replace(Path file, byte[] content) throws IOException {
-        Path next = file.resolveSibling("." + file.getFileName() + ".new");
-        Files.deleteIfExists(next);
-        try (FileChannel channel =
-                FileChannel.open(
-                        next,
-                        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                        MODE_0600)) {
-            ByteBuffer rest = ByteBuffer.wrap(content);
-            while (rest.hasRemaining()) {
-                channel.write(rest);
-            }
-            channel.force(true);
-        }
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        sync(parent(file));
-    }
-
-    private static Path parent(Path file) {
-        Path parent = file.getParent();
-        return parent == null ? file : parent;
-    }
-
-    // A rename is durable only after the directory is synced.
-    private static void sync(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
         }
     }
 

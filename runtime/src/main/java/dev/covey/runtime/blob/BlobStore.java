@@ -1,13 +1,12 @@
 package dev.covey.runtime.blob;
 
+import dev.covey.model.disk.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -84,7 +83,7 @@ public final class BlobStore {
     }
 
     private long write(String digest, Part part, ByteBuffer news) throws IOException {
-        Files.createDirectories(directory);
+        DurableFiles.createDirectories(directory);
         part.digest().update(news.duplicate());
         long length = part.length();
         try (FileChannel file =
@@ -108,10 +107,7 @@ public final class BlobStore {
             Files.deleteIfExists(path(digest));
             throw new IOException("the content does not match its digest");
         }
-        try (RandomAccessFile file = new RandomAccessFile(path(digest).toFile(), "rw")) {
-            file.getFD().sync();
-        }
-        Files.move(path(digest), directory.resolve(digest), StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.move(path(digest), directory.resolve(digest));
     }
 
     private Path path(String digest) {
@@ -153,18 +149,17 @@ public final class BlobStore {
      * @param name unique, and not a digest
      */
     public synchronized Path stage(String name) throws IOException {
-        Files.createDirectories(directory);
+        DurableFiles.createDirectories(directory);
         spared.add(name);
         return directory.resolve(name);
     }
 
     /**
-     * Turns a staged file, which the caller has synced, into the blob with this digest. It stays at
-     * least until {@link #keepOnly} has named it once.
+     * Turns a staged file into the blob with this digest. It stays at least until {@link #keepOnly}
+     * has named it once.
      */
     public synchronized void adopt(String name, String digest) throws IOException {
-        Files.move(
-                directory.resolve(name), directory.resolve(digest), StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.move(directory.resolve(name), directory.resolve(digest));
         spared.add(digest);
         parts.remove(digest);
         Files.deleteIfExists(path(digest));

@@ -1,11 +1,11 @@
 package dev.covey.store.etcd;
 
+import dev.covey.model.disk.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.stream.Stream;
 
 /**
@@ -47,7 +47,7 @@ public record StoreDirectory(Path root) {
         }
         deleteTree(previous());
         try {
-            Files.move(data(), previous());
+            DurableFiles.move(data(), previous());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -69,13 +69,8 @@ public record StoreDirectory(Path root) {
 
     /** Deletes a directory with its content, if it exists. */
     public static void deleteTree(Path top) {
-        if (!Files.exists(top)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(top)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
+        try {
+            DurableFiles.deleteTree(top);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

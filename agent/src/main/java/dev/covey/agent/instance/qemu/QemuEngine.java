@@ -1,9 +1,9 @@
 package dev.covey.agent.instance.qemu;
 
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.agent.instance.InstanceEngine;
 import dev.covey.agent.instance.InstanceException;
 import dev.covey.agent.instance.LogArchive;
-import dev.covey.agent.volume.DiskFiles;
 import dev.covey.agent.volume.VolumeStore;
 import dev.covey.model.MachineSettings;
 import dev.covey.model.ProblemException;
@@ -21,7 +21,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -184,7 +183,7 @@ public final class QemuEngine implements InstanceEngine {
     public synchronized void load(String digest, String layout, Path content)
             throws InstanceException {
         try {
-            Path iso = Files.createDirectories(host.isos()).resolve(digest);
+            Path iso = DurableFiles.createDirectories(host.isos()).resolve(digest);
             if (!Files.exists(iso)) {
                 linkOrCopy(content, iso);
             }
@@ -195,12 +194,10 @@ public final class QemuEngine implements InstanceEngine {
 
     private static void linkOrCopy(Path content, Path iso) throws IOException {
         try {
-            Files.createLink(iso, content);
+            DurableFiles.hardLink(iso, content);
         } catch (FileSystemException e) { // they are on different file systems
-            Path unfinished =
-                    Files.copy(content, Path.of(iso + ".new"), StandardCopyOption.REPLACE_EXISTING);
-            DiskFiles.sync(unfinished);
-            Files.move(unfinished, iso);
+            DurableFiles.copy(content, iso);
+            Files.setPosixFilePermissions(iso, Files.getPosixFilePermissions(content));
         }
     }
 

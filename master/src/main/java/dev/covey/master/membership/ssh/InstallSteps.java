@@ -147,9 +147,12 @@ final class InstallSteps {
             root.runChecked("run Covey", fresh + "/bin/covey --version", "", SHORT);
             root.runChecked(
                     "put the program in place",
-                    "mv %s %s && touch %s/.complete".formatted(fresh, folder(), folder()),
+                    // The marker must not reach the disk before the program does.
+                    ("mv %1$s %2$s && { sync -f %2$s || sync; } && touch %2$s/.complete"
+                                    + " && sync %2$s/.complete %2$s")
+                            .formatted(fresh, folder()),
                     "",
-                    SHORT);
+                    LONG);
         }
         link(root);
         progress.ended(InstallStage.INSTALL, "Covey " + target.version() + " is in " + folder());
@@ -168,7 +171,8 @@ final class InstallSteps {
                 "link the program",
                 "ln -sfn %1$s %2$s.new && mv -T %2$s.new %2$s && mkdir -p /usr/local/bin && ln -sfn"
                                 .formatted(folder(), HOME)
-                        + " %1$s/bin/covey %2$s.new && mv -T %2$s.new %2$s".formatted(HOME, LINK),
+                        + " %1$s/bin/covey %2$s.new && mv -T %2$s.new %2$s".formatted(HOME, LINK)
+                        + " && sync %s /usr/local/bin".formatted(directoryOf(HOME)),
                 "",
                 SHORT);
     }
