@@ -28,6 +28,7 @@ export function seed(name: string, now: () => Date): World {
       profileTitle: "Aurora",
       supportUrl: "https://help.example.net",
       electionTimeoutMillis: 2000,
+      nodeTimeoutMillis: 12_000,
       firewallPorts: [443, 8443, 8444, 8445, 8446],
       caDigest: "3f5a".repeat(16),
       status: { state: "Active", why: "", warnings: [] },

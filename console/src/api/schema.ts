@@ -199,6 +199,7 @@ export interface Cluster {
   profileTitle: string;
   supportUrl: string;
   electionTimeoutMillis?: number;
+  nodeTimeoutMillis?: number;
   firewallPorts: number[];
   caDigest: string;
   mail?: Mail;
@@ -1377,6 +1378,7 @@ export interface Node {
     version: string;
     warnings: string[];
   };
+  slow?: string;
   active: boolean;
   voter: boolean;
   live: null | Metrics;
@@ -1858,6 +1860,7 @@ export interface UpdateClusterRequest {
   profileTitle?: string | null;
   supportUrl?: string | null;
   electionTimeoutMillis?: number | null;
+  nodeTimeoutMillis?: number | null;
 }
 
 export interface UpdateInboundRequest {
@@ -1923,6 +1926,7 @@ export interface UpdateOwnClusterRequest {
   profileTitle?: string | null;
   supportUrl?: string | null;
   electionTimeoutMillis?: number | null;
+  nodeTimeoutMillis?: number | null;
   labels?: Record<string, string | null>;
 }
 

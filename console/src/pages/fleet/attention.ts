@@ -3,6 +3,7 @@ import type { Inbound, Route } from "~/api/types/vpn";
 import type { Operation } from "~/api/types/work";
 import { askedWith, rolesOf, titleOf } from "~/forms/joining";
 import { operationTitle } from "~/pages/operations/words";
+import { nodeWarnings } from "~/topology/view/nodeState";
 import type { Tone } from "~/ui/tone";
 
 /** Something that a person should look at, and where. */
@@ -55,7 +56,7 @@ function nodeConcerns(node: Node): Concern[] {
           },
         ]
       : [];
-  const warnings = (node.status.warnings ?? []).map((text, i): Concern => ({
+  const warnings = nodeWarnings(node).map((text, i): Concern => ({
     id: `${node.id}/${i}`,
     tone: "warn",
     title: node.name,

@@ -1,7 +1,7 @@
 import type { Node } from "~/api/types/cluster";
 import type { Inbound } from "~/api/types/vpn";
 import { useMap } from "~/topology/view/mapContext";
-import { masterState, nodeState } from "~/topology/view/nodeState";
+import { masterState, nodeState, nodeWarnings } from "~/topology/view/nodeState";
 import { CopyButton } from "~/ui/Copy";
 import { isEmulating } from "~/pages/instances/guest";
 import { Fact, Facts } from "~/ui/Facts";
@@ -43,7 +43,7 @@ export function NodePanel(props: { node: Node; inbounds: readonly Inbound[] }) {
 
 function Warnings(props: { node: Node }) {
   const { status, availability } = props.node;
-  const warnings = status.warnings ?? [];
+  const warnings = nodeWarnings(props.node);
   const unwell = status.state !== "Ready" && Boolean(status.why);
   if (!unwell && availability !== "drained" && warnings.length === 0) {
     return null;

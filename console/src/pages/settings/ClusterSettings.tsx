@@ -30,6 +30,7 @@ function Form(props: { self: Cluster }) {
     profileTitle: self.profileTitle ?? "",
     supportUrl: self.supportUrl ?? "",
     electionTimeout: String(self.electionTimeoutMillis ?? ""),
+    nodeTimeout: String(self.nodeTimeoutMillis ?? ""),
   }));
   const [fields, set] = useFields(before);
   const edit = useEdit("clusters", self, paths.cluster, nothing);
@@ -40,9 +41,12 @@ function Form(props: { self: Cluster }) {
 
   function submit(event: FormEvent) {
     event.preventDefault();
-    const { electionTimeout, ...rest } = patch;
-    const millis = Number(electionTimeout) || 0;
-    edit.save(electionTimeout === undefined ? rest : { ...rest, electionTimeoutMillis: millis });
+    const { electionTimeout, nodeTimeout, ...rest } = patch;
+    edit.save({
+      ...rest,
+      ...(electionTimeout !== undefined && { electionTimeoutMillis: Number(electionTimeout) || 0 }),
+      ...(nodeTimeout !== undefined && { nodeTimeoutMillis: Number(nodeTimeout) || 0 }),
+    });
   }
 
   return (
@@ -80,9 +84,22 @@ function Form(props: { self: Cluster }) {
           onChange={set("electionTimeout")}
           error={fieldError(problem, "electionTimeoutMillis")}
         />
+        <TextField
+          label="Node timeout (ms)"
+          hint="How long a node may be silent before it is lost. A slow node gets five times as long."
+          value={fields.nodeTimeout}
+          onChange={set("nodeTimeout")}
+          error={fieldError(problem, "nodeTimeoutMillis")}
+        />
         <FormProblem
           problem={problem}
-          fields={["name", "profileTitle", "supportUrl", "electionTimeoutMillis"]}
+          fields={[
+            "name",
+            "profileTitle",
+            "supportUrl",
+            "electionTimeoutMillis",
+            "nodeTimeoutMillis",
+          ]}
           onAgain={() => void edit.action.again()}
           onOverwrite={edit.overwrite}
         />

@@ -9,12 +9,20 @@ export function nodeState(node: Node): { word: string; tone: Tone } {
   if (node.availability !== "active") {
     return { word: node.availability, tone: "warn" };
   }
+  if (node.slow !== undefined) {
+    return { word: "Slow", tone: "warn" };
+  }
   return (node.status.warnings?.length ?? 0) > 0
     ? { word: "Ready, with a warning", tone: "warn" }
     : { word: "Ready", tone: "ok" };
 }
 
 export function masterState(node: Node): { word: string; tone: Tone } {
+  const state = masterRole(node);
+  return node.slow === undefined ? state : { word: `${state.word}, slow`, tone: "warn" };
+}
+
+function masterRole(node: Node): { word: string; tone: Tone } {
   if (node.status.state !== "Ready") {
     return { word: node.status.state, tone: node.status.state === "Joining" ? "busy" : "bad" };
   }
@@ -32,4 +40,10 @@ export function masterState(node: Node): { word: string; tone: Tone } {
   return node.voter
     ? { word: "Standby", tone: "idle" }
     : { word: "Standby, not voting", tone: "busy" };
+}
+
+/** The warnings about a server, beginning with why it is slow. */
+export function nodeWarnings(node: Node): string[] {
+  const warnings = node.status.warnings ?? [];
+  return node.slow === undefined ? warnings : [`It is slow. ${node.slow}`, ...warnings];
 }

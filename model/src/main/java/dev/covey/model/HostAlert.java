@@ -14,10 +14,16 @@ public record HostAlert(Cause cause, String text) {
     /** What was measured. */
     public enum Cause {
         MACHINE_PAUSED,
+        CPU_STARVED,
         DISK_SLOW,
         DISK_LOW,
         DISK_FULL,
         CORE_RESTARTED;
+
+        /** Returns whether a node with this alert is shown as slow. */
+        public boolean slowsNode() {
+            return this == CPU_STARVED || this == DISK_SLOW;
+        }
 
         /** The stable word in events and on the wire, such as {@code disk_full}. */
         public String code() {
@@ -39,6 +45,9 @@ public record HostAlert(Cause cause, String text) {
             case MACHINE_PAUSED ->
                     "If this repeats, reduce the machine's load ('vmstat 1' shows it) or move the"
                             + " node.";
+            case CPU_STARVED ->
+                    "Give the machine more processor time, or reduce its load ('vmstat 1' shows"
+                            + " it).";
             case CORE_RESTARTED -> "Apps reconnect automatically.";
             case DISK_SLOW ->
                     "Find what else uses the disk ('iostat -x 1'), or move to a faster one.";

@@ -1,5 +1,6 @@
 package dev.covey.model;
 
+import java.util.Optional;
 import java.time.Instant;
 import java.util.List;
 
@@ -8,7 +9,7 @@ import java.util.List;
  * are never stored.
  *
  * @param since cluster time of the last state change
- * @param why the reason for the state, in one sentence
+ * @param why the reason for the state; for a ready node, why it is slow
  * @param version the node's Covey version; empty until its first report
  * @param warnings such as "Xray is missing: …" or a stepped clock
  */
@@ -27,5 +28,10 @@ public record NodeStatus(
     public NodeStatus {
         warnings = List.copyOf(warnings);
         FieldChecks.maxCount("warnings", warnings.size(), 32);
+    }
+
+    /** Returns why a ready node is slow. It keeps its roles, its vote and its work. */
+    public Optional<String> slowness() {
+        return state == State.READY && !why.isEmpty() ? Optional.of(why) : Optional.empty();
     }
 }

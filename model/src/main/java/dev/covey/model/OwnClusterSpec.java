@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param address the address that follows the active master
  * @param acme the issuer of the masters' public certificate
  * @param electionTimeoutMillis 500 to 30,000, if it was changed; see {@link #electionTimeout}
+ * @param nodeTimeoutMillis 12,000 to 300,000, if it was changed; see {@link #nodeTimeout}
  */
 public record OwnClusterSpec(
         String profileTitle,
@@ -26,17 +27,26 @@ public record OwnClusterSpec(
         Optional<WebhookSettings> webhook,
         Optional<StableAddress> address,
         Optional<AcmeSettings> acme,
-        Optional<Long> electionTimeoutMillis)
+        Optional<Long> electionTimeoutMillis,
+        Optional<Long> nodeTimeoutMillis)
         implements ClusterSpec {
 
     /** Outlasts the pauses of a busy machine. A crashed leader is replaced without this wait. */
     public static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofSeconds(2);
+
+    /** Also the minimum: it equals the delay before a silent worker's instances are rescheduled. */
+    public static final Duration DEFAULT_NODE_TIMEOUT = Duration.ofSeconds(12);
+
+    /** A node that is known to be slow gets this many times as long as others. */
+    public static final int SLOW_NODE_FACTOR = 5;
 
     public OwnClusterSpec {
         FieldChecks.text("profileTitle", profileTitle, 0, 63);
         FieldChecks.text("supportUrl", supportUrl, 0, 255);
         electionTimeoutMillis.ifPresent(
                 millis -> FieldChecks.range("electionTimeoutMillis", millis, 500, 30_000));
+        nodeTimeoutMillis.ifPresent(
+                millis -> FieldChecks.range("nodeTimeoutMillis", millis, 12_000, 300_000));
         firewallPorts = List.copyOf(firewallPorts);
         FieldChecks.maxCount("firewallPorts", firewallPorts.size(), 64);
     }
@@ -52,18 +62,34 @@ public record OwnClusterSpec(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
     /** Returns a copy with the settings that {@code covey cluster update} changes. */
-    public OwnClusterSpec withSettings(String title, String url, Optional<Long> timeoutMillis) {
+    public OwnClusterSpec withSettings(
+            String title, String url, Optional<Long> electionMillis, Optional<Long> nodeMillis) {
         return new OwnClusterSpec(
-                title, url, firewallPorts, backups, mail, webhook, address, acme, timeoutMillis);
+                title,
+                url,
+                firewallPorts,
+                backups,
+                mail,
+                webhook,
+                address,
+                acme,
+                electionMillis,
+                nodeMillis);
     }
 
     /** Returns how long the leader may be silent before the other masters elect a new one. */
     public Duration electionTimeout() {
         return electionTimeoutMillis.map(Duration::ofMillis).orElse(DEFAULT_ELECTION_TIMEOUT);
+    }
+
+    /** Returns how long a node may be silent before it is lost. Session timeouts follow it. */
+    public Duration nodeTimeout() {
+        return nodeTimeoutMillis.map(Duration::ofMillis).orElse(DEFAULT_NODE_TIMEOUT);
     }
 
     /** Returns a copy with another backup schedule. */
@@ -111,7 +137,8 @@ public record OwnClusterSpec(
                 newWebhook,
                 newAddress,
                 newAcme,
-                electionTimeoutMillis);
+                electionTimeoutMillis,
+                nodeTimeoutMillis);
     }
 
     /** Returns the address that follows the active master. */

@@ -1,5 +1,6 @@
 package dev.covey.store;
 
+import dev.covey.runtime.quorum.MemberHealth;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.quorum.PeerSpec;
@@ -88,7 +89,25 @@ final class EtcdQuorum implements QuorumMembership {
                 node.equals(own.getLeader()),
                 OptionalLong.of(
                         self ? 0 : Math.max(0, own.getCommitted() - peer.status().getApplied())),
-                self ? Optional.of(Duration.ZERO) : peer.healthyAt().map(clock::since));
+                self ? Optional.of(Duration.ZERO) : peer.healthyAt().map(clock::since),
+                health(node, self ? own : peer.status()));
+    }
+
+    /** Followers repeat the leader's verdict, so that all members count the same votes. */
+    private MemberHealth health(String node, MemberStatus reported) {
+        boolean reachable =
+                peers.leader()
+                        .filter(_ -> !local.leads())
+                        .map(leader -> leader.getMembersMap().get(node))
+                        .map(entry -> !entry.getUnreachable())
+                        .orElseGet(() -> peers.isReachable(node));
+        if (reachable) {
+            return MemberHealth.REACHABLE;
+        }
+        boolean answers = node.equals(local.node()) || peers.state(node).isConnected();
+        return answers && reported.getDiskStalled()
+                ? MemberHealth.DISK_STALLED
+                : MemberHealth.UNREACHABLE;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.covey.store;
 
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.time.Clock;
@@ -66,12 +67,15 @@ final class ReplicaChecker {
         if (local.leads()) {
             others.forEach(this::replaceIfDamaged);
         }
-        // A peer remembers this node's previous process for up to one election timeout.
+        // A peer remembers this node's previous process for up to five election timeouts.
         duplicateSightings =
                 seen.stream().allMatch(as -> as.getProcess().equals(own.getProcess()))
                         ? 0
                         : duplicateSightings + 1;
-        return duplicateSightings > 2 * local.record.electionTimeout().toSeconds() + 2
+        return duplicateSightings
+                        > (OwnClusterSpec.SLOW_NODE_FACTOR + 1)
+                                        * local.record.electionTimeout().toSeconds()
+                                + 2
                 ? Optional.of(
                         new Problem.Conflict(
                                 "duplicate_member",

@@ -42,7 +42,7 @@ record CpuTimes(long busy, long idle, long ioWait, long steal, long gcMillis) {
     /** Names the most likely cause of a pause between an earlier reading and this one. */
     String explain(CpuTimes before, Duration pause) {
         long ticks = Math.max(1, total() - before.total());
-        long stolen = (steal - before.steal) * 100 / ticks;
+        long stolen = stealPercent(before);
         long waiting = (ioWait - before.ioWait) * 100 / ticks;
         long working = (busy - before.busy) * 100 / ticks;
         if (stolen >= 20) {
@@ -57,6 +57,11 @@ record CpuTimes(long busy, long idle, long ioWait, long steal, long gcMillis) {
         return working >= 90
                 ? "processor load " + working + " %"
                 : "the process was stopped, throttled or suspended";
+    }
+
+    /** Returns the share of the time since an earlier reading that went to other guests. */
+    long stealPercent(CpuTimes before) {
+        return (steal - before.steal) * 100 / Math.max(1, total() - before.total());
     }
 
     private long total() {

@@ -27,6 +27,7 @@ public final class HostMonitor implements AutoCloseable {
             Duration.ofMillis(Long.getLong("covey.pauseMillis", 1000));
 
     private final PauseDetector pauses = new PauseDetector(PAUSE, CpuTimes::read);
+    private final StarvationDetector starvation;
     private final DiskMonitor disk;
     private final StatusReporter report;
     private final List<StepLoop> loops;
@@ -35,6 +36,9 @@ public final class HostMonitor implements AutoCloseable {
     /** Starts monitoring. It keeps a one-block probe file in the directory. */
     public HostMonitor(Path directory, StatusReporter report, Clock clock) {
         this.report = report;
+        this.starvation =
+                new StarvationDetector(
+                        CpuTimes::read, () -> ResourceWaits.read(Path.of("/")), clock.nanos());
         this.disk =
                 new DiskMonitor(
                         () -> DiskSpace.of(directory),
@@ -60,13 +64,20 @@ public final class HostMonitor implements AutoCloseable {
 
     private Duration step(long now) {
         Duration sleep = pauses.step(now);
+        starvation.step(now);
         publish();
         return sleep;
     }
 
     private void publish() {
         List<HostAlert> before = alerts;
-        alerts = Stream.concat(pauses.alert().stream(), disk.alerts().stream()).toList();
+        alerts =
+                Stream.of(
+                                pauses.alert().stream(),
+                                starvation.alert().stream(),
+                                disk.alerts().stream())
+                        .flatMap(each -> each)
+                        .toList();
         if (!alerts.equals(before)) {
             report.alerts("host", alerts);
             alerts.stream()

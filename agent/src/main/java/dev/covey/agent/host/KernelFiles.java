@@ -22,7 +22,7 @@ public final class KernelFiles {
     }
 
     /** Returns the integer that follows the first occurrence of a label. */
-    static OptionalLong numberAfter(String text, String label) {
+    public static OptionalLong numberAfter(String text, String label) {
         Matcher number = Pattern.compile(Pattern.quote(label) + "([0-9]{1,18})").matcher(text);
         return number.find()
                 ? OptionalLong.of(Long.parseLong(number.group(1)))

@@ -81,6 +81,13 @@ public final class StatusReporter {
         listener.run();
     }
 
+    /** Returns whether any source has an alert with this cause. */
+    public synchronized boolean hasAlert(HostAlert.Cause cause) {
+        return alerts.values().stream()
+                .flatMap(List::stream)
+                .anyMatch(alert -> alert.cause() == cause);
+    }
+
     /** Returns the current report. */
     public synchronized StatusReport current() {
         StatusReport.Builder report = StatusReport.newBuilder().setSeq(seq);

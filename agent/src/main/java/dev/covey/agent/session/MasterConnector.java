@@ -1,5 +1,6 @@
 package dev.covey.agent.session;
 
+import dev.covey.model.HostAlert;
 import dev.covey.agent.session.MasterAddressBook.DialTarget;
 import dev.covey.runtime.task.ExponentialBackoff;
 import dev.covey.runtime.task.StepLoop;
@@ -45,6 +46,7 @@ public final class MasterConnector implements StepLoop.Step {
     private final MasterAddressBook book;
     private final MasterSessionHandler.Dependencies dependencies;
     private final RemovalListener removal;
+    private final SessionTimeouts timeouts;
     private final ConcurrentLinkedQueue<InboxEntry> inbox = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waiting = new AtomicInteger();
 
@@ -90,6 +92,9 @@ public final class MasterConnector implements StepLoop.Step {
         this.book = book;
         this.dependencies = dependencies;
         this.removal = removal;
+        this.timeouts =
+                new SessionTimeouts(
+                        () -> dependencies.report().hasAlert(HostAlert.Cause.CPU_STARVED));
     }
 
     /** Registers a listener that runs when work arrives before the next step is due. */
@@ -222,7 +227,9 @@ public final class MasterConnector implements StepLoop.Step {
                             }
                         });
         stream = opened;
-        handler = new MasterSessionHandler(dependencies, book, opened, now);
+        handler =
+                new MasterSessionHandler(
+                        dependencies, book, timeouts, target.master(), opened, now);
     }
 
     private void post(InboxEntry entry) {

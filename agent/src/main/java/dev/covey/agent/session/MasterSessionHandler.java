@@ -52,8 +52,10 @@ import org.slf4j.LoggerFactory;
 public final class MasterSessionHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(MasterSessionHandler.class);
-    private static final Duration WELCOME_WITHIN = Duration.ofMillis(2_500);
-    private static final Duration MIN_SILENCE = Duration.ofSeconds(2);
+
+    /** A step that is later than this means that the agent itself did not run. */
+    private static final Duration OWN_PAUSE = Duration.ofMillis(500);
+
     private static final Duration REPEAT_REPORT = Duration.ofSeconds(5);
     private static final Duration REPEAT_ASK = Duration.ofSeconds(2);
     private static final Duration REPEAT_RENEWAL = Duration.ofMinutes(1);
@@ -101,10 +103,15 @@ public final class MasterSessionHandler {
     private final MasterAddressBook book;
     private final MasterStream stream;
     private final AssignmentReceiver receiver;
-    private final long begunAt;
+    private final SessionTimeouts timeouts;
+    private final String master;
 
     private boolean live;
+
+    /** When the master last spoke or was dialled, moved forward by this agent's own pauses. */
     private long lastHeard;
+
+    private long stepDue;
     private Duration heartbeatEvery = Duration.ofSeconds(1);
     private long heartbeatAt;
     private long heartbeatSeq;
@@ -122,12 +129,20 @@ public final class MasterSessionHandler {
     private long usageSent;
 
     MasterSessionHandler(
-            Dependencies dependencies, MasterAddressBook book, MasterStream stream, long now) {
+            Dependencies dependencies,
+            MasterAddressBook book,
+            SessionTimeouts timeouts,
+            String master,
+            MasterStream stream,
+            long now) {
         this.dependencies = dependencies;
         this.book = book;
         this.stream = stream;
         this.receiver = new AssignmentReceiver(dependencies.desired());
-        this.begunAt = now;
+        this.timeouts = timeouts;
+        this.master = master;
+        this.lastHeard = now;
+        this.stepDue = now;
         stream.send(FromAgent.newBuilder().setRegister(register()).build());
     }
 
@@ -149,16 +164,14 @@ public final class MasterSessionHandler {
     }
 
     SessionOutcome step(long now) {
-        if (!live) {
-            Duration left = WELCOME_WITHIN.minusNanos(now - begunAt);
-            return left.isPositive()
-                    ? new SessionOutcome.Continue(left)
-                    : new SessionOutcome.Close(
-                            "it did not answer within " + WELCOME_WITHIN.toMillis() + " ms");
-        }
-        Duration left = idleTimeout().minusNanos(now - lastHeard);
+        discountOwnPause(now);
+        Duration limit = live ? idleTimeout(now) : timeouts.welcome(master, now);
+        Duration left = limit.minusNanos(now - lastHeard);
         if (!left.isPositive()) {
-            return new SessionOutcome.Close("it stopped responding");
+            return giveUp(limit);
+        }
+        if (!live) {
+            return sleep(left, now);
         }
         if (now - heartbeatAt >= 0 || dependencies.leases().hasUnrequested()) {
             sendHeartbeat(now);
@@ -169,11 +182,39 @@ public final class MasterSessionHandler {
         sendHeld();
         sendProbeReport();
         Duration untilBeat = Duration.ofNanos(heartbeatAt - now);
-        return new SessionOutcome.Continue(untilBeat.compareTo(left) < 0 ? untilBeat : left);
+        return sleep(untilBeat.compareTo(left) < 0 ? untilBeat : left, now);
+    }
+
+    private SessionOutcome sleep(Duration time, long now) {
+        stepDue = now + time.toNanos();
+        return new SessionOutcome.Continue(time);
+    }
+
+    /** The master's answer may be waiting in the socket, unread. */
+    private void discountOwnPause(long now) {
+        if (now - stepDue > OWN_PAUSE.toNanos()) {
+            lastHeard += now - stepDue;
+            stepDue = now;
+        }
+    }
+
+    private SessionOutcome giveUp(Duration limit) {
+        if (live) {
+            timeouts.abandoned(master, limit);
+            return new SessionOutcome.Close("it stopped responding");
+        }
+        timeouts.missedWelcome(master);
+        return new SessionOutcome.Close("it did not answer within " + limit.toMillis() + " ms");
     }
 
     SessionOutcome handle(FromMaster message, long now) {
+        discountOwnPause(now);
+        Duration waited = Duration.ofNanos(now - lastHeard);
         lastHeard = now;
+        stepDue = now;
+        if (live) {
+            timeouts.heard(waited, now);
+        }
         FromMaster.MessageCase kind = message.getMessageCase();
         boolean early =
                 !live
@@ -184,7 +225,7 @@ public final class MasterSessionHandler {
         }
         switch (kind) {
             case WELCOME -> {
-                return welcome(message.getWelcome(), now);
+                return welcome(message.getWelcome(), waited, now);
             }
             case REFUSED -> {
                 return refused(message.getRefused());
@@ -216,12 +257,13 @@ public final class MasterSessionHandler {
         return AT_ONCE;
     }
 
-    private SessionOutcome welcome(Welcome welcome, long now) {
+    private SessionOutcome welcome(Welcome welcome, Duration waited, long now) {
         book.learn(welcome.getMasters());
         if (!dependencies.desired().acceptEpoch(epoch(welcome.getEpoch()))) {
             return new SessionOutcome.Close(staleEpochReason(welcome.getEpoch()));
         }
         live = true;
+        timeouts.welcomed(master, waited, now);
         heartbeatEvery =
                 Duration.ofMillis(
                         Math.clamp(
@@ -289,6 +331,7 @@ public final class MasterSessionHandler {
     }
 
     private void seen(HeartbeatSeen answer) {
+        timeouts.follow(answer.getNodeTimeoutMillis());
         dependencies.time().synchronize(answer.getClusterMillis());
         dependencies.desired().announceConfigRevision(answer.getConfigRevision());
         Long sentAt = sent.get(answer.getSeq());
@@ -395,9 +438,10 @@ public final class MasterSessionHandler {
         }
     }
 
-    private Duration idleTimeout() {
+    private Duration idleTimeout(long now) {
         Duration beats = heartbeatEvery.multipliedBy(5).dividedBy(2);
-        return beats.compareTo(MIN_SILENCE) > 0 ? beats : MIN_SILENCE;
+        Duration silence = timeouts.silence(dependencies.leases().isNeeded(), now);
+        return beats.compareTo(silence) > 0 ? beats : silence;
     }
 
     private long wallMillis() {

@@ -62,6 +62,11 @@ public final class SingletonLeases {
         requestListener.run();
     }
 
+    /** Returns whether any singleton is assigned to this worker. */
+    public synchronized boolean isNeeded() {
+        return !wanted.isEmpty();
+    }
+
     /** Returns whether a new singleton's lease has not been requested yet. */
     public synchronized boolean hasUnrequested() {
         return urgent;

@@ -394,4 +394,15 @@ final class MasterConnectorTest {
     private static UsageBatch batch(String core, long seq) {
         return UsageBatch.newBuilder().setCoreEpoch(core).setSeq(seq).build();
     }
+
+    @Test
+    void anAgentThatWasPausedDoesNotBlameItsMaster() {
+        masters.script("m1", welcoming(1, 1));
+        pass(Duration.ofSeconds(3));
+
+        clock.advance(Duration.ofSeconds(10));
+        pass(Duration.ofSeconds(3));
+
+        assertThat(masters.dialled).containsExactly("m1");
+    }
 }

@@ -325,12 +325,22 @@ public final class ClusterCommands {
                             description =
                                     "How long the active master can be unresponsive before another"
                                             + " takes over, up to 30s. Defaults to 2s.")
-                    @Nullable String electionTimeout) {
+                    @Nullable String electionTimeout,
+            @Option(
+                            names = "--node-timeout",
+                            paramLabel = "TIME",
+                            description =
+                                    "How long a node can be silent before it is lost, up to 5m."
+                                            + " Defaults to 12s.")
+                    @Nullable String nodeTimeout) {
         ObjectNode body =
                 elastic.body("name", name, "profileTitle", profileTitle, "supportUrl", supportUrl);
         if (electionTimeout != null) {
             body.put(
                     "electionTimeoutMillis", ApiRequests.parseDuration(electionTimeout).toMillis());
+        }
+        if (nodeTimeout != null) {
+            body.put("nodeTimeoutMillis", ApiRequests.parseDuration(nodeTimeout).toMillis());
         }
         ObjectNode rollout = elastic.rollout(null, null);
         if (!rollout.isEmpty()) {

@@ -58,6 +58,9 @@ public final class NodeCommands {
 
     private static String state(JsonNode node) {
         String state = CellFormatter.text(node.at("/status/state"));
+        if (state.equals("Ready") && node.has("slow")) {
+            state += ", slow";
+        }
         if (node.at("/status/lastKnown").isString()) {
             state += " (was " + CellFormatter.text(node.at("/status/lastKnown")) + ")";
         }

@@ -23,7 +23,7 @@ import java.util.Set;
  */
 final class DialBackListener implements AutoCloseable {
 
-    private static final Duration LIFETIME = Duration.ofSeconds(4);
+    private static final Duration LIFETIME = Duration.ofSeconds(15);
     private static final int MAX_AT_ONCE = 128;
     private static final int MAX_PER_NETWORK = 32;
 

@@ -28,9 +28,9 @@ import tools.jackson.databind.JsonNode;
 final class JoinClient {
 
     private static final int LARGEST_REPLY = 1 << 20;
-    private static final Duration MAX_LOOK = Duration.ofSeconds(5);
+
     private static final Duration MAX_CONNECT = Duration.ofSeconds(20);
-    private static final Duration LONGEST = Duration.ofSeconds(30);
+    private static final Duration LONGEST = Duration.ofMinutes(1);
 
     private final JoinString string;
     private final InstantSource clock;
@@ -57,9 +57,9 @@ final class JoinClient {
         return Optional.empty();
     }
 
-    /** Returns why no master of this cluster responds at the endpoint; empty if one does. */
+    /** Returns why no master of this cluster responds at an open port; empty if one does. */
     Optional<String> fault(HostPort master) {
-        return fault(master, MAX_LOOK);
+        return fault(master, LONGEST);
     }
 
     private Optional<String> fault(HostPort master, Duration longest) {

@@ -23,14 +23,15 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Checks before a join that this machine reaches every master and, if it will vote, that they reach
- * it. Nobody dials a worker. Takes a few seconds at most.
+ * it. Nobody dials a worker. A closed port takes seconds; only a process that has accepted a
+ * connection gets longer, because it may be slow.
  */
 final class JoinConnectivityCheck {
 
     private static final String HTTPS = "https";
     private static final int CONNECT_MILLIS = 3000;
-    private static final Duration MAX_OUT = Duration.ofSeconds(8);
-    private static final Duration MAX_BACK = Duration.ofSeconds(12);
+    private static final Duration MAX_OUT = Duration.ofMinutes(1);
+    private static final Duration MAX_BACK = Duration.ofMinutes(1);
 
     private final JoinClient client;
     private final NodePlan plan;
@@ -126,7 +127,7 @@ final class JoinConnectivityCheck {
     }
 
     private Optional<String> https(AdvertisedMember master, HostPort at) {
-        Optional<String> fault = client.fault(at);
+        Optional<String> fault = answers(at).or(() -> client.fault(at));
         if (fault.isEmpty()) {
             open.putIfAbsent(master.name(), at);
         }

@@ -123,6 +123,7 @@ public final class DoctorChecks {
     private static List<CheckResult> stalls(NodeHealth health) {
         return List.of(
                 alert(health, HostAlert.Cause.MACHINE_PAUSED, "pauses", "none reported"),
+                alert(health, HostAlert.Cause.CPU_STARVED, "processor", "enough time"),
                 alert(health, HostAlert.Cause.DISK_SLOW, "disk sync", "fast enough"));
     }
 

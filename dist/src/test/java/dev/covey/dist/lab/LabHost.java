@@ -93,6 +93,11 @@ public final class LabHost {
         clock = FakeWallClock.environment(offset);
     }
 
+    /** Mounts the control groups that hold its processor limit, as a real host has them. */
+    public void showProcessorLimit() {
+        run(Objects.requireNonNull(processor).mountCommand());
+    }
+
     /** Blocks all writes to its files. Needs {@link HostCondition#VOLATILE_DISK}. */
     public void freezeDisk() {
         disk.orElseThrow().freeze();

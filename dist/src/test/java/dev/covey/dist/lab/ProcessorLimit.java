@@ -40,6 +40,14 @@ final class ProcessorLimit {
         ShellRunner.may("sh", "-c", "echo $1 >$0/cgroup.procs", group.toString(), pid);
     }
 
+    /** Returns the shell command that makes the group visible on a host. */
+    String mountCommand() {
+        return version1
+                ? "mount -t tmpfs cgroup %1$s && mkdir %1$s/cpu && mount -t cgroup -o cpu cgroup %1$s/cpu"
+                        .formatted(ROOT)
+                : "mount -t cgroup2 cgroup " + ROOT;
+    }
+
     /** Returns the prefix that runs a command in the group. */
     List<String> prefix() {
         return List.of("sh", "-c", "echo $$ >$0/cgroup.procs && exec \"$@\"", group.toString());

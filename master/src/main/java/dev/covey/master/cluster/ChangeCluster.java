@@ -31,6 +31,7 @@ public record ChangeCluster(
         Optional<String> profileTitle,
         Optional<String> supportUrl,
         Optional<Long> electionTimeoutMillis,
+        Optional<Long> nodeTimeoutMillis,
         LabelPatch labels)
         implements Command {
 
@@ -56,7 +57,8 @@ public record ChangeCluster(
                             own.withSettings(
                                     profileTitle.orElse(own.profileTitle()),
                                     supportUrl.orElse(own.supportUrl()),
-                                    electionTimeoutMillis.or(own::electionTimeoutMillis));
+                                    electionTimeoutMillis.or(own::electionTimeoutMillis),
+                                    nodeTimeoutMillis.or(own::nodeTimeoutMillis));
                     case LinkedClusterSpec _, ElasticClusterSpec _ -> was;
                 };
         ResourceMeta next = labels.of(old.meta().named(name.orElse(old.name())));

@@ -86,6 +86,7 @@ public final class ClusterEndpoints {
                         body.profileTitle(),
                         body.supportUrl(),
                         body.electionTimeoutMillis(),
+                        body.nodeTimeoutMillis(),
                         new LabelPatch(body.labels()));
         return executor.change(call, change);
     }
@@ -105,11 +106,14 @@ public final class ClusterEndpoints {
      *
      * @param electionTimeoutMillis How long the active master may be silent before the others elect
      *     a new one: 500 to 30000.
+     * @param nodeTimeoutMillis How long a node may be silent before it is lost: 12000 to 300000. A
+     *     slow node gets five times as long.
      */
     record UpdateOwnClusterRequest(
             Optional<String> name,
             Optional<String> profileTitle,
             Optional<String> supportUrl,
             Optional<Long> electionTimeoutMillis,
+            Optional<Long> nodeTimeoutMillis,
             Map<String, Optional<String>> labels) {}
 }

@@ -38,6 +38,8 @@ import java.util.Optional;
  *
  * @param electionTimeoutMillis How long the active master may be silent before the others elect a
  *     new one: 500 to 30000.
+ * @param nodeTimeoutMillis How long a node may be silent before it is lost: 12000 to 300000. A slow
+ *     node gets five times as long.
  */
 public record ClusterView(
         @JsonUnwrapped ResourceHeader header,
@@ -45,6 +47,7 @@ public record ClusterView(
         String profileTitle,
         String supportUrl,
         @OmittedIfEmpty Optional<Long> electionTimeoutMillis,
+        @OmittedIfEmpty Optional<Long> nodeTimeoutMillis,
         List<Integer> firewallPorts,
         String caDigest,
         @OmittedIfEmpty Optional<MailView> mail,
@@ -104,6 +107,7 @@ public record ClusterView(
                 settings.profileTitle(),
                 settings.supportUrl(),
                 Optional.of(settings.electionTimeout().toMillis()).filter(_ -> self),
+                Optional.of(settings.nodeTimeout().toMillis()).filter(_ -> self),
                 settings.firewallPorts(),
                 spec.remote().map(RemoteCluster::caDigest).orElseGet(context::caDigest),
                 settings.mail().map(MailView::of),

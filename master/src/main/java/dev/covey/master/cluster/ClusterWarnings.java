@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Collects the warnings in the cluster's status. */
@@ -39,9 +38,7 @@ final class ClusterWarnings {
                             .formatted(voters));
         }
         FaultTolerance tolerance = tolerance(nodes, quorum);
-        if (tolerance.reached() < voters) {
-            warnings.add(left(tolerance));
-        }
+        tolerance.warning().ifPresent(warnings::add);
         tolerance.fatalZones().forEach(zone -> warnings.add(zone(tolerance, zone)));
         return warnings;
     }
@@ -96,33 +93,11 @@ final class ClusterWarnings {
                                 + ": cluster time ignores it until it is corrected or confirmed.");
     }
 
-    /** Computes fault tolerance from node states, which flap less than Raft's own view. */
     private static FaultTolerance tolerance(
             List<Resource<NodeSpec, NodeStatus>> nodes, QuorumView quorum) {
-        Map<String, Resource<NodeSpec, NodeStatus>> byId =
-                nodes.stream().collect(Collectors.toMap(Resource::id, Function.identity()));
-        return new FaultTolerance(
-                quorum.voters().stream()
-                        .map(m -> vote(Optional.ofNullable(byId.get(m.node()))))
-                        .toList());
-    }
-
-    private static FaultTolerance.Vote vote(Optional<Resource<NodeSpec, NodeStatus>> node) {
-        boolean lost =
-                node.flatMap(Resource::status)
-                        .filter(s -> s.state() == NodeStatus.State.LOST)
-                        .isPresent();
-        return new FaultTolerance.Vote(node.map(n -> n.spec().zone()).orElse(""), !lost);
-    }
-
-    private static String left(FaultTolerance tolerance) {
-        return "%d of %d votes are available: the cluster survives %s."
-                .formatted(
-                        tolerance.reached(),
-                        tolerance.votes().size(),
-                        tolerance.mayLose() == 0
-                                ? "no further loss"
-                                : "the loss of %d more".formatted(tolerance.mayLose()));
+        Map<String, String> zones =
+                nodes.stream().collect(Collectors.toMap(Resource::id, node -> node.spec().zone()));
+        return quorum.tolerance(node -> zones.getOrDefault(node, ""));
     }
 
     private static String zone(FaultTolerance tolerance, String zone) {

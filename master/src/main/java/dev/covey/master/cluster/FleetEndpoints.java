@@ -156,6 +156,7 @@ public final class FleetEndpoints {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
+                        Optional.empty(),
                         new LabelPatch(body.labels()));
         return executor.change(call, change);
     }

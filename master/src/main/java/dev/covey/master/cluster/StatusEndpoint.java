@@ -142,6 +142,7 @@ public final class StatusEndpoint {
                             "publicAddress",
                             "availability",
                             "status",
+                            "slow",
                             "active",
                             "voter",
                             "live",

@@ -41,8 +41,7 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
     private static final Logger LOG = LoggerFactory.getLogger(AgentDispatcher.class);
 
     private static final Duration IDLE = Duration.ofSeconds(1);
-    private static final Duration MAX_SILENCE = Duration.ofSeconds(15);
-    private static final Duration MAX_GREETING = Duration.ofSeconds(10);
+
     private static final List<Kind> FOLLOWED =
             List.of(
                     Kind.USER,
@@ -120,7 +119,7 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
                         new ReportBatchWriter(epoch, store, ids, mailbox),
                         new LeadershipBarrier(epoch, store.leadership(), mailbox),
                         new WatchBarrier(),
-                        new HeartbeatTracker());
+                        new HeartbeatTracker(dependencies.time()::nanos));
         this.updates = new AssignmentUpdater(context);
         this.reportHandler = new UsageReportHandler(context);
         this.sender = new RoleAssignmentSender(context);
@@ -229,6 +228,9 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
     @Override
     public Duration step(long nanos) {
         now = nanos;
+        if (!context.barrier().isOverdue(nanos)) {
+            context.heartbeats().listening();
+        }
         if (!over) {
             load();
         }
@@ -319,19 +321,11 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
     private void closeIdleSessions() {
         if (now >= judgeAt) {
             judgeAt = now + IDLE.toNanos();
-            context.sessions().all().forEach(this::closeIdleSessions);
+            handler.closeIdleSessions();
             sender.sendChanges();
             trusts.sendChanges();
             DeletionRecord.committed(context.ports().store().view())
                     .ifPresent(this::dismissWorkers);
-        }
-    }
-
-    private void closeIdleSessions(AgentSession session) {
-        Duration most = session.isOpen() ? MAX_SILENCE : MAX_GREETING;
-        long since = session.isOpen() ? session.heard : session.opened;
-        if (session.state != AgentSession.State.CLOSED && now - since > most.toNanos()) {
-            session.end();
         }
     }
 

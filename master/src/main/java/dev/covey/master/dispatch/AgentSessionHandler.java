@@ -1,5 +1,7 @@
 package dev.covey.master.dispatch;
 
+import dev.covey.master.membership.MembershipController;
+import dev.covey.model.OwnClusterSpec;
 import com.google.protobuf.ByteString;
 import dev.covey.master.elastic.state.ObservedBalancer;
 import dev.covey.master.files.ConfigTree;
@@ -50,7 +52,8 @@ final class AgentSessionHandler {
     private static final Logger LOG = LoggerFactory.getLogger(AgentSessionHandler.class);
     private static final int HEARTBEAT_MILLIS = 1000;
     private static final int MAX_ITEMS_A_REPORT = 1_000;
-    private static final Duration SILENCE = Duration.ofSeconds(5);
+
+    private static final Duration CLOSE_AFTER_LOSS = Duration.ofSeconds(3);
     private static final Duration BETWEEN_FULL_SETS = Duration.ofSeconds(1);
     private static final Set<NodeRole> WORKER_ONLY = Set.of(NodeRole.WORKER);
 
@@ -62,6 +65,7 @@ final class AgentSessionHandler {
     private final ProbeCoordinator probes;
     private final Supplier<Masters> masters;
     private final Consumer<AgentSession> welcomed;
+    private Duration nodeTimeout = OwnClusterSpec.DEFAULT_NODE_TIMEOUT;
 
     /**
      * Creates the handler.
@@ -83,6 +87,30 @@ final class AgentSessionHandler {
         this.handler = handler;
         this.probes = probes;
         this.masters = masters;
+    }
+
+    /** Closes the sessions that have been silent for too long. Call it every second. */
+    void closeIdleSessions() {
+        nodeTimeout = MembershipController.nodeTimeout(context.resources());
+        context.sessions().all().forEach(this::closeIfIdle);
+    }
+
+    private void closeIfIdle(AgentSession session) {
+        boolean slow =
+                context.heartbeats().isLate(session.node())
+                        || session.alerts.stream().anyMatch(alert -> alert.cause().slowsNode());
+        Duration limit =
+                nodeTimeout
+                        .multipliedBy(slow ? OwnClusterSpec.SLOW_NODE_FACTOR : 1)
+                        .plus(session.isOpen() ? CLOSE_AFTER_LOSS : Duration.ZERO);
+        long since =
+                Math.max(
+                        session.isOpen() ? session.heard : session.opened,
+                        context.heartbeats().resumedAt());
+        if (session.state != AgentSession.State.CLOSED
+                && context.now().getAsLong() - since > limit.toNanos()) {
+            session.end();
+        }
     }
 
     /** Handles one message from an agent. */
@@ -180,7 +208,7 @@ final class AgentSessionHandler {
                                         before.capacity(),
                                         before.alerts())
                                 .put(session.node()));
-        beat(session, register.getClockMillis());
+        beat(session, false, register.getClockMillis());
     }
 
     /** Starts sending a node's assignments once the catalog has caught up with the store. */
@@ -232,8 +260,8 @@ final class AgentSessionHandler {
     }
 
     private void heartbeat(AgentSession session, Heartbeat heartbeat) {
-        beat(session, heartbeat.getClockMillis());
-        context.heartbeats().recordTwoWayContact(session.node(), context.ports().time().nanos());
+        beat(session, true, heartbeat.getClockMillis());
+        context.heartbeats().recordTwoWayContact(session.node());
         context.ports()
                 .metrics()
                 .update(
@@ -259,6 +287,7 @@ final class AgentSessionHandler {
     private HeartbeatSeen seen(AgentSession session, Heartbeat heartbeat) {
         return HeartbeatSeen.newBuilder()
                 .setSeq(heartbeat.getSeq())
+                .setNodeTimeoutMillis(nodeTimeout.toMillis())
                 .setConfigRevision(
                         new ConfigTree(context.ports().store().view()).revisionFor(session.node()))
                 .setClusterMillis(context.ports().time().now().toEpochMilli())
@@ -267,23 +296,17 @@ final class AgentSessionHandler {
                 .build();
     }
 
-    private void beat(AgentSession session, long clockMillis) {
+    private void beat(AgentSession session, boolean sameSession, long clockMillis) {
         String node = session.node();
         Instant wall = Instant.ofEpochMilli(clockMillis);
-        // Read the clock again: the step's time is stale if the machine was paused.
-        long nanos = context.ports().time().nanos();
+
         if (!node.equals(context.term().self())
                 && context.member(node)
                         .filter(n -> !n.spec().roles().equals(WORKER_ONLY))
                         .isPresent()) {
             context.ports().time().recordPeerTime(node, wall);
         }
-        boolean silent =
-                context.heartbeats()
-                        .beat(node, nanos, ahead(wall))
-                        .filter(before -> nanos - before < SILENCE.toNanos())
-                        .isEmpty();
-        if (silent) {
+        if (context.heartbeats().beat(node, sameSession, ahead(wall))) {
             context.awake().accept(node);
         }
     }

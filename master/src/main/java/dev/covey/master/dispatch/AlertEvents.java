@@ -62,7 +62,8 @@ final class AlertEvents {
             }
         }
         for (HostAlert alert : current.values()) {
-            if (!before.contains(alert)) {
+            // The membership controller announces that a node is slow.
+            if (!before.contains(alert) && !alert.cause().slowsNode()) {
                 boolean alarm = alert.cause() == Cause.DISK_FULL && node.spec().mayVote();
                 write(
                         node,
@@ -75,8 +76,7 @@ final class AlertEvents {
 
     private static Optional<String> cleared(Cause cause) {
         return switch (cause) {
-            case MACHINE_PAUSED, CORE_RESTARTED -> Optional.empty();
-            case DISK_SLOW -> Optional.of("The disk syncs quickly again.");
+            case MACHINE_PAUSED, CORE_RESTARTED, CPU_STARVED, DISK_SLOW -> Optional.empty();
             case DISK_LOW, DISK_FULL -> Optional.of("The disk has space again.");
         };
     }

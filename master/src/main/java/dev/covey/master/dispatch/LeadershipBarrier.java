@@ -1,5 +1,6 @@
 package dev.covey.master.dispatch;
 
+import java.util.OptionalLong;
 import dev.covey.model.Epoch;
 import dev.covey.runtime.store.StoreLeadership;
 import java.time.Duration;
@@ -20,11 +21,14 @@ final class LeadershipBarrier {
     /** Minimum interval between confirmations, so that thousands of agents share one. */
     private static final Duration APART = Duration.ofMillis(10);
 
+    private static final Duration OVERDUE = Duration.ofSeconds(1);
+
     private final Epoch epoch;
     private final StoreLeadership leadership;
     private final DispatchMailbox mailbox;
     private final Map<String, Runnable> waiting = new LinkedHashMap<>();
     private boolean asking;
+    private OptionalLong unconfirmedSince = OptionalLong.empty();
     private long notBefore = Long.MIN_VALUE;
 
     LeadershipBarrier(Epoch epoch, StoreLeadership leadership, DispatchMailbox mailbox) {
@@ -45,10 +49,11 @@ final class LeadershipBarrier {
 
     /** Starts a confirmation if any action is pending. */
     void begin(long nanos) {
-        if (asking || waiting.isEmpty() || nanos < notBefore) {
+        if (asking || isIdle() || nanos < notBefore) {
             return;
         }
         asking = true;
+        unconfirmedSince = OptionalLong.of(unconfirmedSince.orElse(nanos));
         notBefore = nanos + APART.toNanos();
         Map<String, Runnable> asked = new LinkedHashMap<>(waiting);
         waiting.clear();
@@ -58,9 +63,15 @@ final class LeadershipBarrier {
                         (ok, failure) -> mailbox.post(() -> ended(asked, failure == null, nanos)));
     }
 
+    /** After a failure it asks again even if all agents have left, to learn when that is over. */
+    private boolean isIdle() {
+        return waiting.isEmpty() && unconfirmedSince.isEmpty();
+    }
+
     private void ended(Map<String, Runnable> asked, boolean confirmed, long nanos) {
         asking = false;
         if (confirmed && leadership.leadershipState().epoch().equals(Optional.of(epoch))) {
+            unconfirmedSince = OptionalLong.empty();
             asked.forEach(LeadershipBarrier::run);
         } else {
             notBefore = nanos + RETRY.toNanos();
@@ -77,9 +88,15 @@ final class LeadershipBarrier {
         }
     }
 
+    /** Returns whether the quorum has failed to confirm the leadership for more than a second. */
+    boolean isOverdue(long nanos) {
+        return unconfirmedSince.isPresent()
+                && nanos - unconfirmedSince.getAsLong() > OVERDUE.toNanos();
+    }
+
     /** How long until a confirmation can begin; empty if nothing waits or one is under way. */
     Optional<Duration> due(long nanos) {
-        return asking || waiting.isEmpty()
+        return asking || isIdle()
                 ? Optional.empty()
                 : Optional.of(Duration.ofNanos(Math.max(0, notBefore - nanos)));
     }

@@ -1,5 +1,10 @@
 package dev.covey.master.membership;
 
+import dev.covey.runtime.resource.Resources;
+import dev.covey.model.OwnClusterSpec;
+import dev.covey.runtime.quorum.QuorumView;
+import java.util.stream.Stream;
+import java.util.function.Supplier;
 import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.model.EventSpec;
 import dev.covey.model.EventSpec.Severity;
@@ -19,7 +24,6 @@ import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreView;
-import dev.covey.runtime.time.SingletonTimeouts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,7 +31,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * Writes each node's status from its heartbeats and rolls back abandoned joins. Keyed by node id.
@@ -36,25 +39,31 @@ public final class MembershipController implements Controller {
     /** The controller's name, used to request a reconciliation. */
     public static final String NAME = "membership";
 
-    /** Heartbeat timeout, equal to the delay before instances are rescheduled. */
-    public static final Duration MAX_SILENCE = SingletonTimeouts.RESCHEDULED;
-
     private static final Duration CLOCK_ALARM = Duration.ofSeconds(60);
     private static final Duration CLOCK_WELL = Duration.ofSeconds(30);
     private static final Duration CLOCK_LOOK = Duration.ofSeconds(10);
+    private static final Duration MEMBER_LOOK = Duration.ofSeconds(2);
     private static final String CLOCK_WARNING = "Its clock is ";
 
     private final NodeLiveness liveness;
-    private final Predicate<String> inGroup;
+    private final Supplier<QuorumView> quorum;
 
     /**
      * Creates the controller.
      *
-     * @param inGroup whether a node is in the Raft group, regardless of heartbeats
+     * @param quorum the database's view of its members, regardless of heartbeats
      */
-    public MembershipController(NodeLiveness liveness, Predicate<String> inGroup) {
+    public MembershipController(NodeLiveness liveness, Supplier<QuorumView> quorum) {
         this.liveness = liveness;
-        this.inGroup = inGroup;
+        this.quorum = quorum;
+    }
+
+    /** Returns how long a node that is not slow may be silent. */
+    public static Duration nodeTimeout(Resources resources) {
+        return resources
+                .ownCluster()
+                .map(cluster -> cluster.spec().nodeTimeout())
+                .orElse(OwnClusterSpec.DEFAULT_NODE_TIMEOUT);
     }
 
     @Override
@@ -92,23 +101,51 @@ public final class MembershipController implements Controller {
         if (node.isEmpty() || state(node.get()) == State.REMOVED) {
             return ReconcilePlan.NOTHING;
         }
-        Optional<NodeStatus> before = node.get().status();
-        Optional<Long> heard = liveness.lastHeard(key);
-        long silence = context.nanos() - heard.orElse(liveness.since());
-        if (AbandonedJoinCleanup.isDue(node.get(), silence, context) && !inGroup.test(key)) {
+        NodeCondition condition = condition(key, context);
+        if (!condition.isReliable()) {
+            return ReconcilePlan.later(MEMBER_LOOK);
+        }
+        if (AbandonedJoinCleanup.isDue(node.get(), condition.silence().toNanos(), context)
+                && condition.quorum().member(key).isEmpty()) {
             return AbandonedJoinCleanup.plan(node.get(), context);
         }
-        State now = judge(before.map(NodeStatus::state), heard.isPresent(), silence);
-        NodeStatus status = status(node.get(), now, context);
+        Duration nodeTimeout = nodeTimeout(new Resources(context.untrackedView()));
+        NodeStatus status = status(node.get(), condition, nodeTimeout, context);
         TransactionBuilder builder = context.newTransaction();
         builder.status(node.get().key(), status);
         emitEvents(context, builder, node.get(), status);
-        long left = Math.max(0, MAX_SILENCE.toNanos() - silence);
-        Duration look = now == State.READY ? Duration.ofNanos(left) : MAX_SILENCE;
         return ReconcilePlan.of(
                         builder,
-                        node.get().name() + " is " + EnumNames.of(now) + because(status.why()))
-                .withRequeueAfter(look.compareTo(CLOCK_LOOK) < 0 ? look.plusMillis(1) : CLOCK_LOOK);
+                        node.get().name()
+                                + " is "
+                                + EnumNames.of(status.state())
+                                + because(status.why()))
+                .withRequeueAfter(nextLook(condition, nodeTimeout));
+    }
+
+    private NodeCondition condition(String node, ReconcileContext context) {
+        QuorumView group = quorum.get();
+        Optional<Long> heard = liveness.lastHeard(node);
+        return new NodeCondition(
+                node,
+                heard.isPresent(),
+                Duration.ofNanos(context.nanos() - heard.orElse(liveness.since())),
+                liveness.isLate(node),
+                ObservedNode.of(context.view(), node).alerts(),
+                group,
+                ObservedNode.of(context.untrackedView(), group.self()).alerts().stream()
+                        .anyMatch(alert -> alert.cause() == HostAlert.Cause.CPU_STARVED));
+    }
+
+    /** Nothing announces a change in the database's view of a member, so that is polled. */
+    private static Duration nextLook(NodeCondition condition, Duration nodeTimeout) {
+        Duration poll =
+                condition.quorum().member(condition.node()).isPresent() ? MEMBER_LOOK : CLOCK_LOOK;
+        return Stream.of(nodeTimeout, condition.timeout(nodeTimeout))
+                .map(limit -> limit.minus(condition.silence()).plusMillis(1))
+                .filter(left -> left.isPositive() && left.compareTo(poll) < 0)
+                .findFirst()
+                .orElse(poll);
     }
 
     private static State state(Resource<NodeSpec, NodeStatus> node) {
@@ -119,40 +156,41 @@ public final class MembershipController implements Controller {
         return why.isEmpty() ? "" : ": " + why;
     }
 
-    private static State judge(Optional<State> before, boolean heard, long silence) {
-        boolean late = silence >= MAX_SILENCE.toNanos();
-        if (heard) {
-            return late ? State.LOST : State.READY;
-        }
-        State was = before.orElse(State.JOINING);
-        return was == State.READY && late ? State.LOST : was;
-    }
-
     private NodeStatus status(
-            Resource<NodeSpec, NodeStatus> node, State now, ReconcileContext context) {
+            Resource<NodeSpec, NodeStatus> node,
+            NodeCondition condition,
+            Duration nodeTimeout,
+            ReconcileContext context) {
+        State now = condition.state(state(node), nodeTimeout);
         Optional<NodeStatus> before = node.status();
         boolean same = before.filter(s -> s.state() == now).isPresent();
         Instant since = same ? before.get().since() : context.time();
         ObservedNode observed = ObservedNode.of(context.view(), node.id());
         List<String> warnings = new ArrayList<>(observed.warnings());
-        // A pause is over when it is reported, so it only makes an event.
+        // A pause is over when it is reported, so it only makes an event. Slowness is in "why".
         observed.alerts().stream()
                 .filter(alert -> alert.cause() != HostAlert.Cause.MACHINE_PAUSED)
+                .filter(alert -> !alert.cause().slowsNode())
                 .forEach(alert -> warnings.add(alert.text()));
         clockWarning(node).ifPresent(warnings::add);
-        return new NodeStatus(now, since, why(node.id(), now), observed.version(), warnings);
+        String why =
+                switch (now) {
+                    case JOINING -> waiting(condition);
+                    case READY ->
+                            condition.slowness(
+                                    before.flatMap(NodeStatus::slowness).orElse(""), nodeTimeout);
+                    case LOST ->
+                            same
+                                    ? before.get().why()
+                                    : "Its agent has not been heard from for %d seconds."
+                                            .formatted(condition.silence().toSeconds());
+                    case REMOVED -> "";
+                };
+        return new NodeStatus(now, since, why, observed.version(), warnings);
     }
 
-    private String why(String node, State now) {
-        return switch (now) {
-            case JOINING -> waiting(node);
-            case READY, REMOVED -> "";
-            case LOST -> "Its agent has not been heard from for 12 seconds.";
-        };
-    }
-
-    private String waiting(String node) {
-        return inGroup.test(node)
+    private static String waiting(NodeCondition condition) {
+        return condition.quorum().member(condition.node()).isPresent()
                 ? "Its agent has not been heard from yet."
                 : ("The node was admitted but has not connected yet. It is removed after %d"
                                 + " minutes.")
@@ -203,11 +241,15 @@ public final class MembershipController implements Controller {
             NodeStatus now) {
         Optional<NodeStatus> before = node.status();
         boolean changed = before.filter(s -> s.state() == now.state()).isEmpty();
+        boolean slownessChanged = !now.slowness().equals(before.flatMap(NodeStatus::slowness));
         String subject = node.key().toString();
         if (changed && now.state() == State.LOST) {
             String text = "Node '%s' is lost. %s".formatted(node.name(), now.why());
             context.event(builder, new EventSpec(Severity.ALARM, "node_lost", subject, text));
-        } else if (changed && now.state() == State.READY) {
+        } else if (now.slowness().isPresent() && slownessChanged) {
+            String text = "Node '%s' is slow. %s".formatted(node.name(), now.why());
+            context.event(builder, new EventSpec(Severity.WARNING, "node_slow", subject, text));
+        } else if ((changed || slownessChanged) && now.state() == State.READY) {
             String text = "Node '%s' is ready.".formatted(node.name());
             context.event(builder, new EventSpec(Severity.NOTICE, "node_ready", subject, text));
         }

@@ -1,5 +1,6 @@
 package dev.covey.master.membership;
 
+import dev.covey.master.platform.http.OmittedIfEmpty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
@@ -20,6 +21,7 @@ import java.util.Optional;
  *
  * @param standInSeconds How long another master must be lost before this worker takes its place;
  *     null: never.
+ * @param slow Why a ready node is slow; absent if it is not.
  * @param machines What it offers to virtual machines; absent if it cannot run any.
  */
 public record NodeView(
@@ -34,6 +36,7 @@ public record NodeView(
         Optional<Integer> standInSeconds,
         String keyPin,
         NodeStatus status,
+        @OmittedIfEmpty Optional<String> slow,
         boolean active,
         boolean voter,
         Optional<NodeMetrics> live,
@@ -48,6 +51,7 @@ public record NodeView(
                         "It has not reported yet.",
                         "",
                         List.of());
+        NodeStatus status = resource.status().map(NodeStatus.class::cast).orElse(joining);
         return new NodeView(
                 ResourceHeader.of(resource),
                 spec.roles().stream().sorted().toList(),
@@ -59,7 +63,8 @@ public record NodeView(
                 spec.coefficientMilli(),
                 spec.standInSeconds(),
                 spec.keyPin(),
-                resource.status().map(NodeStatus.class::cast).orElse(joining),
+                status,
+                status.slowness(),
                 context.quorum().leader().filter(resource.id()::equals).isPresent(),
                 context.quorum()
                         .view()

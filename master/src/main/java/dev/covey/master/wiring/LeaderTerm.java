@@ -219,7 +219,7 @@ final class LeaderTerm {
     /** Returns the controllers in resync order; the one with a key per user comes last. */
     private List<Controller> controllers() {
         return List.of(
-                new MembershipController(liveness(), this::inGroup),
+                new MembershipController(liveness(), context.store().quorum()::view),
                 new ClusterController(health()),
                 new QuorumController(context.store().quorum()),
                 new InboundStatusController(),
@@ -257,11 +257,16 @@ final class LeaderTerm {
     }
 
     private NodeLiveness liveness() {
-        long since = context.time().clock().nanos();
+
         return new NodeLiveness() {
             @Override
             public long since() {
-                return since;
+                return dispatch.heartbeats().since();
+            }
+
+            @Override
+            public boolean isLate(String node) {
+                return dispatch.heartbeats().isLate(node);
             }
 
             @Override

@@ -1,5 +1,6 @@
 package dev.covey.master.cluster;
 
+import dev.covey.runtime.quorum.MemberHealth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.AcmeSettings;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
 
 class ClusterControllerTest {
     private List<String> voters = List.of("m1");
+    private List<String> unreachable = List.of();
     private Optional<ClockJump> jump = Optional.empty();
     private final EngineFixture bench =
             new EngineFixture(
@@ -63,7 +65,10 @@ class ClusterControllerTest {
                                                         : VotingRole.LEARNER,
                                                 false,
                                                 OptionalLong.empty(),
-                                                Optional.empty()))
+                                                Optional.empty(),
+                                                unreachable.contains(id)
+                                                        ? MemberHealth.UNREACHABLE
+                                                        : MemberHealth.REACHABLE))
                         .toList();
         return new QuorumView("m1", Optional.of("m1"), 1, 1, 1, members, false);
     }
@@ -141,7 +146,7 @@ class ClusterControllerTest {
     }
 
     @Test
-    void a_zone_that_holds_the_majority_and_a_master_that_is_lost_are_warned_of() {
+    void a_zone_that_holds_the_majority_and_a_vote_that_the_database_misses_are_warned_of() {
         voters = List.of("m1", "m2", "m3");
         bench.seed.node("m2", NodeRole.MASTER).node("m3", NodeRole.MASTER);
         for (String master : voters) {
@@ -156,7 +161,12 @@ class ClusterControllerTest {
         bench.settle();
         assertThat(status().warnings()).isEmpty();
 
-        node("m2", NodeStatus.State.LOST);
+        voters.forEach(master -> node(master, NodeStatus.State.LOST));
+        assertThat(status().warnings()).as("heartbeats say nothing about votes").isEmpty();
+
+        voters.forEach(master -> node(master, NodeStatus.State.READY));
+        unreachable = List.of("m2");
+        bench.pass(Duration.ofSeconds(6));
         assertThat(status().warnings())
                 .containsExactly(
                         "2 of 3 votes are available: the cluster survives no further loss.");

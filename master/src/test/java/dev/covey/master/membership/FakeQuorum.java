@@ -1,5 +1,6 @@
 package dev.covey.master.membership;
 
+import dev.covey.runtime.quorum.MemberHealth;
 import dev.covey.model.HostPort;
 import dev.covey.runtime.quorum.PeerSpec;
 import dev.covey.runtime.quorum.QuorumMember;
@@ -39,7 +40,8 @@ final class FakeQuorum implements QuorumMembership {
                 role,
                 node.equals(leader),
                 OptionalLong.of(0),
-                Optional.of(Duration.ZERO));
+                Optional.of(Duration.ZERO),
+                MemberHealth.REACHABLE);
     }
 
     @Override

@@ -1,5 +1,13 @@
 package dev.covey.master.membership;
 
+import dev.covey.model.HostAlert;
+import java.util.OptionalLong;
+import dev.covey.runtime.quorum.MemberHealth;
+import dev.covey.runtime.quorum.VotingRole;
+import dev.covey.model.HostPort;
+import dev.covey.runtime.quorum.PeerSpec;
+import dev.covey.runtime.quorum.QuorumMember;
+import dev.covey.runtime.quorum.QuorumView;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.platform.metrics.NodeLiveness;
@@ -16,7 +24,6 @@ import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +33,9 @@ import org.junit.jupiter.api.Test;
 class MembershipControllerTest {
     private final Map<String, Long> heard = new HashMap<>();
     private final Map<String, Duration> ahead = new HashMap<>();
-    private final Set<String> group = new HashSet<>();
+    private final Map<String, MemberHealth> group =
+            new HashMap<>(Map.of("m0", MemberHealth.REACHABLE, "m9", MemberHealth.REACHABLE));
+    private String active = "m0";
     private long since;
     private final EngineFixture bench =
             new EngineFixture(
@@ -52,7 +61,23 @@ class MembershipControllerTest {
                                     return Optional.ofNullable(ahead.get(node));
                                 }
                             },
-                            group::contains));
+                            this::quorum));
+
+    private QuorumView quorum() {
+        List<QuorumMember> members =
+                group.entrySet().stream()
+                        .map(
+                                each ->
+                                        new QuorumMember(
+                                                PeerSpec.of(each.getKey(), new HostPort("h", 1)),
+                                                VotingRole.VOTER,
+                                                false,
+                                                OptionalLong.empty(),
+                                                Optional.empty(),
+                                                each.getValue()))
+                        .toList();
+        return new QuorumView(active, Optional.of(active), 1, 1, 1, members, false);
+    }
 
     private NodeStatus status() {
         return bench.resources().require(Type.NODE, "w1").status().orElseThrow();
@@ -125,7 +150,7 @@ class MembershipControllerTest {
     @Test
     void a_node_that_came_once_or_is_in_the_group_of_masters_stays_however_silent() {
         bench.seed.node("w1", NodeRole.WORKER).node("m1", NodeRole.MASTER);
-        group.add("m1");
+        group.put("m1", MemberHealth.UNREACHABLE);
         wake();
         bench.pass(Duration.ofHours(1));
 
@@ -241,5 +266,80 @@ class MembershipControllerTest {
         EventSpec event = bench.resources().list(Type.EVENT).getFirst().spec();
         assertThat(event.subject()).isEqualTo("node/w1");
         assertThat(event.text()).isEqualTo("Node 'w1' is ready.");
+    }
+
+    @Test
+    void a_starved_node_is_slow_with_the_cause_and_lost_only_after_a_minute() {
+        bench.seed.node("w1", NodeRole.WORKER);
+        wake();
+        HostAlert alert = new HostAlert(HostAlert.Cause.CPU_STARVED, "It is throttled.");
+        bench.seed.commit(
+                report(new ObservedNode("1", List.of(), Optional.empty(), List.of(alert))));
+
+        bench.pass(Duration.ofSeconds(59));
+        assertThat(status().slowness().orElseThrow()).startsWith("It is throttled.");
+
+        bench.pass(Duration.ofSeconds(2));
+        assertThat(events()).containsExactly("node_ready", "node_slow", "node_lost");
+    }
+
+    @Test
+    void the_active_master_is_never_lost() {
+        bench.seed.node("w1", NodeRole.MASTER);
+        active = "w1";
+        wake();
+
+        bench.pass(Duration.ofMinutes(10));
+
+        assertThat(status().slowness()).isPresent();
+        assertThat(events()).containsExactly("node_ready", "node_slow");
+    }
+
+    @Test
+    void a_master_is_not_called_ready_until_its_database_follows_again() {
+        bench.seed.node("w1", NodeRole.MASTER);
+        group.put("w1", MemberHealth.REACHABLE);
+        wake();
+
+        group.put("w1", MemberHealth.DISK_STALLED);
+        bench.pass(Duration.ofSeconds(30));
+        assertThat(status().slowness().orElseThrow()).contains("disk");
+
+        group.put("w1", MemberHealth.UNREACHABLE);
+        wake();
+        assertThat(events()).containsExactly("node_ready", "node_slow", "node_slow");
+
+        group.put("w1", MemberHealth.REACHABLE);
+        wake();
+        assertThat(events()).endsWith("node_ready");
+    }
+
+    @Test
+    void a_dead_master_is_lost_after_twelve_seconds_and_never_slow() {
+        bench.seed.node("w1", NodeRole.MASTER);
+        group.put("w1", MemberHealth.REACHABLE);
+        wake();
+        bench.pass(Duration.ofSeconds(3));
+        group.put("w1", MemberHealth.UNREACHABLE);
+
+        bench.pass(Duration.ofSeconds(10));
+
+        assertThat(events()).containsExactly("node_ready", "node_lost");
+    }
+
+    @Test
+    void the_node_timeout_is_a_setting_of_the_cluster() {
+        bench.seed.cluster("c").node("w1", NodeRole.WORKER);
+        bench.seed.change(
+                Type.OWN_CLUSTER,
+                "c",
+                spec -> spec.withSettings("", "", Optional.empty(), Optional.of(40_000L)));
+        wake();
+
+        bench.pass(Duration.ofSeconds(39));
+        assertThat(status().state()).isEqualTo(State.READY);
+
+        bench.pass(Duration.ofSeconds(2));
+        assertThat(status().why()).isEqualTo("Its agent has not been heard from for 40 seconds.");
     }
 }

@@ -1,5 +1,6 @@
 package dev.covey.master.wiring;
 
+import dev.covey.runtime.quorum.MemberHealth;
 import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -58,7 +59,8 @@ public final class StubQuorum implements QuorumMembership {
                 VotingRole.VOTER,
                 leads,
                 OptionalLong.of(0),
-                Optional.of(Duration.ZERO));
+                Optional.of(Duration.ZERO),
+                MemberHealth.REACHABLE);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.covey.model.json;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.ClusterSpec;
@@ -31,7 +32,8 @@ record StoredCluster(
         Optional<AcmeSettings> acme,
         Optional<RemoteCluster> remote,
         Optional<ElasticSpec> elastic,
-        Optional<Long> electionTimeoutMillis) {
+        Optional<Long> electionTimeoutMillis,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> nodeTimeoutMillis) {
 
     /** Stored for an absent port of a VPN cluster, because older masters require a valid one. */
     private static final OptionalInt ABSENT_PORT = OptionalInt.of(1);
@@ -68,7 +70,8 @@ record StoredCluster(
                 spec.remote(),
                 spec.elastic()
                         .map(e -> mapVpnPorts(e, port -> port.isEmpty() ? ABSENT_PORT : port)),
-                settings.electionTimeoutMillis());
+                settings.electionTimeoutMillis(),
+                settings.nodeTimeoutMillis());
     }
 
     ClusterSpec toSpec() {
@@ -93,7 +96,8 @@ record StoredCluster(
                 webhook,
                 address,
                 acme,
-                electionTimeoutMillis);
+                electionTimeoutMillis,
+                nodeTimeoutMillis);
     }
 
     private static ElasticSpec mapVpnPorts(ElasticSpec spec, UnaryOperator<OptionalInt> mapping) {

@@ -1,5 +1,6 @@
 package dev.covey.runtime.quorum;
 
+import java.util.Optional;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -62,6 +63,23 @@ public record FaultTolerance(List<Vote> votes) {
     /** Returns the number of reachable voters in a zone. */
     public int in(String zone) {
         return (int) answering().filter(vote -> vote.zone().equals(zone)).count();
+    }
+
+    /** Returns the warning about unreachable voters, if there are any. */
+    public Optional<String> warning() {
+        if (reached() == votes.size()) {
+            return Optional.empty();
+        }
+        String survives =
+                mayLose() == 0 ? "no further loss" : "the loss of %d more".formatted(mayLose());
+        return Optional.of(
+                "%d of %d votes are available: the cluster survives %s."
+                        .formatted(reached(), votes.size(), survives));
+    }
+
+    /** Returns whether a text came from {@link #warning}. */
+    public static boolean isWarning(String text) {
+        return text.matches("[0-9]+ of [0-9]+ votes are available: .*");
     }
 
     private Stream<Vote> answering() {

@@ -11,13 +11,15 @@ import java.util.OptionalLong;
  * @param leads whether it is the known leader
  * @param lag number of log entries that it is behind
  * @param lastContact time since the leader last heard from it; zero for the leader itself
+ * @param health the leader's verdict, or the local member's own while there is no leader
  */
 public record QuorumMember(
         PeerSpec peer,
         VotingRole seat,
         boolean leads,
         OptionalLong lag,
-        Optional<Duration> lastContact) {
+        Optional<Duration> lastContact,
+        MemberHealth health) {
 
     /** Its node id. */
     public String node() {

@@ -1,6 +1,5 @@
 package dev.covey.runtime.quorum;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -25,9 +24,6 @@ public record QuorumView(
         List<QuorumMember> members,
         boolean changing) {
 
-    /** A member is unreachable if the leader has not heard from it for longer than this. */
-    private static final Duration SILENCE = Duration.ofSeconds(3);
-
     /** Copies the list. */
     public QuorumView {
         members = List.copyOf(members);
@@ -49,12 +45,9 @@ public record QuorumView(
         return new QuorumView(self, leader, term, applied, committed, others, changing);
     }
 
-    /** Returns whether a member is reachable. Only the leader knows; other members return true. */
+    /** Returns whether a member takes part in the group. */
     public boolean isReachable(QuorumMember member) {
-        boolean asked = leader.filter(self::equals).isPresent();
-        return !asked
-                || member.node().equals(self)
-                || member.lastContact().filter(ago -> ago.compareTo(SILENCE) <= 0).isPresent();
+        return member.health() == MemberHealth.REACHABLE;
     }
 
     /**

@@ -181,6 +181,7 @@ public final class ScriptCommandParser {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 LabelPatch.UNCHANGED);
     }
 

@@ -1,5 +1,6 @@
 package dev.covey.simulation.store;
 
+import dev.covey.runtime.quorum.MemberHealth;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.quorum.PeerSpec;
@@ -52,7 +53,10 @@ public final class SimulatedQuorum implements QuorumMembership {
                 group.seat(name).orElseThrow(),
                 group.leader().equals(Optional.of(name)),
                 OptionalLong.of(0),
-                Optional.of(Duration.ZERO));
+                Optional.of(Duration.ZERO),
+                group.answers(name, group.leader().orElse(self))
+                        ? MemberHealth.REACHABLE
+                        : MemberHealth.UNREACHABLE);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.covey.store.peer;
 
+import dev.covey.model.OwnClusterSpec;
+import dev.covey.runtime.time.AdaptiveTimeout;
 import dev.covey.model.HostPort;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.runtime.task.TaskRunner;
@@ -35,6 +37,10 @@ final class PeerLink implements AutoCloseable {
     private static final Duration TUNNEL_IDLE = Duration.ofSeconds(15);
 
     private static final Duration POOL_IDLE = Duration.ofMinutes(1);
+
+    /** A member whose etcd restarts within this time stays reachable. */
+    private static final Duration RESTART_GRACE = Duration.ofSeconds(1);
+
     private static final long MAX_LAG_ENTRIES = 64;
     private static final int MAX_TUNNELS = 64;
 
@@ -47,6 +53,7 @@ final class PeerLink implements AutoCloseable {
 
     private final Set<PeerTunnel> tunnels = ConcurrentHashMap.newKeySet();
     private final Deque<Pooled> pool = new ConcurrentLinkedDeque<>();
+    private final AdaptiveTimeout delays = new AdaptiveTimeout();
     private volatile long answeredAt;
 
     private volatile PeerState state = PeerState.UNKNOWN;
@@ -85,9 +92,24 @@ final class PeerLink implements AutoCloseable {
 
     PeerState state() {
         PeerState last = state;
-        return last.isConnected() && clock.since(answeredAt).compareTo(network.timeout()) > 0
+        return last.isConnected() && clock.since(answeredAt).compareTo(timeout()) > 0
                 ? last.lost(PeerState.Reachability.SILENT)
                 : last;
+    }
+
+    /** Returns whether the member has recently answered with a sound, running database. */
+    boolean isReachable() {
+        Duration limit = timeout().plus(RESTART_GRACE);
+        PeerState last = state;
+        return !last.status().getDiskStalled()
+                && last.healthyAt().filter(at -> clock.since(at).compareTo(limit) <= 0).isPresent();
+    }
+
+    /** Giving up on a slow member costs it several TLS handshakes, which make it slower still. */
+    private Duration timeout() {
+        Duration least = network.timeout();
+        return delays.between(
+                least, least.multipliedBy(OwnClusterSpec.SLOW_NODE_FACTOR), clock.nanos());
     }
 
     /** Polls now instead of at the next interval. */
@@ -100,12 +122,14 @@ final class PeerLink implements AutoCloseable {
         try {
             Session current = connect(old);
             MemberStatus own = network.report();
-            current.connection().setReadTimeout(network.timeout().multipliedBy(2));
+            current.connection().setReadTimeout(timeout().multipliedBy(2));
+            long askedAt = clock.nanos();
             current.connection().send(own);
             record(current.connection().receive());
+            delays.record(clock.since(askedAt), clock.nanos());
             committedAtLastPoll = own.getCommitted();
             revisionAtLastPoll = own.getRevision();
-            closeIdle(TUNNEL_IDLE.plus(network.timeout()), POOL_IDLE);
+            closeIdle(TUNNEL_IDLE.plus(timeout()), POOL_IDLE);
             return POLL;
         } catch (IOException e) {
             disconnect();
@@ -155,8 +179,10 @@ final class PeerLink implements AutoCloseable {
         IOException failure = new IOException("it has no known address");
         for (HostPort address : choices) {
             try {
-                return new Session(
-                        network.dial(node, address, PeerConnection.STATUS), address, choices);
+                long dialledAt = clock.nanos();
+                PeerConnection connection = network.dial(node, address, PeerConnection.STATUS);
+                delays.record(clock.since(dialledAt), clock.nanos());
+                return new Session(connection, address, choices);
             } catch (IOException e) {
                 failure = e;
             }

@@ -161,6 +161,14 @@ public final class PeerNetwork implements AutoCloseable {
         return link != null && link.isOpen();
     }
 
+    /** Returns whether a member, which may be this one, has a running database and answers. */
+    public boolean isReachable(String node) {
+        PeerLink link = links.get(node);
+        return link == null
+                ? node.equals(owner.node()) && owner.status().getRunning()
+                : link.isReachable();
+    }
+
     List<HostPort> addresses(String node) {
         Stream<HostPort> reported =
                 newerReport().map(status -> status.getMembersMap().get(node)).stream()
@@ -186,7 +194,11 @@ public final class PeerNetwork implements AutoCloseable {
                                             .map(HostPort::toString)
                                             .toList();
                             report.putMembers(
-                                    node, entry.toBuilder().addAllAddresses(addresses).build());
+                                    node,
+                                    entry.toBuilder()
+                                            .addAllAddresses(addresses)
+                                            .setUnreachable(!isReachable(node))
+                                            .build());
                         });
         links.forEach(
                 (node, link) -> {

@@ -20,6 +20,9 @@ final class MonitoredLink {
     /** The delay between attempts. */
     private static final long REDIAL_NANOS = Duration.ofSeconds(1).toNanos();
 
+    /** A slow machine needs longer for the handshake: each timeout doubles it, up to this. */
+    private static final long MAX_HELLO_NANOS = Duration.ofSeconds(20).toNanos();
+
     private final HostPort address;
     private final Supplier<Duration> minTimeout;
     private @Nullable LinkStream stream;
@@ -27,6 +30,7 @@ final class MonitoredLink {
     private boolean greeted;
     private boolean failed;
     private long dialled;
+    private long helloTimeout = TIMEOUT_NANOS;
     private long healthySince;
 
     MonitoredLink(HostPort address, Supplier<Duration> least) {
@@ -63,6 +67,7 @@ final class MonitoredLink {
     /** Records the peer's hello frame. */
     void greeted(long now) {
         greeted = true;
+        helloTimeout = TIMEOUT_NANOS;
         failed = false;
         healthySince = now;
     }
@@ -88,7 +93,8 @@ final class MonitoredLink {
         if (!isHealthy(now)) {
             healthySince = now;
         }
-        if (greeted ? estimator.silence(now) > TIMEOUT_NANOS : now - dialled > TIMEOUT_NANOS) {
+        if (greeted ? estimator.silence(now) > TIMEOUT_NANOS : now - dialled > helloTimeout) {
+            helloTimeout = greeted ? helloTimeout : Math.min(2 * helloTimeout, MAX_HELLO_NANOS);
             open.close();
         } else if (greeted) { // an earlier one would include the connect time
             open.send(beat(estimator.recordSent(now), carries));

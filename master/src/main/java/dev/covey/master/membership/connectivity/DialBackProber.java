@@ -21,13 +21,16 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * Checks that a joining machine is reachable by dialing its ports in parallel and asking it to
- * prove its identity. Reveals no response data. Blocks for a few seconds at most. Thread-safe.
+ * prove its identity. Reveals no response data. Blocks for 15 seconds at most. Thread-safe.
  */
 public final class DialBackProber {
 
     private static final int CONNECT_MILLIS = 2500;
-    private static final int ANSWER_MILLIS = 1500;
-    private static final Duration LONGEST = Duration.ofSeconds(5);
+
+    /** The kernel accepts the connection at once, but a slow machine needs time for the proof. */
+    private static final int ANSWER_MILLIS = 10_000;
+
+    private static final Duration LONGEST = Duration.ofSeconds(15);
     private static final int MAX_AT_ONCE = 8;
 
     private final TaskRunner tasks;

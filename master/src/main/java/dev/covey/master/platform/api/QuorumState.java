@@ -1,5 +1,7 @@
 package dev.covey.master.platform.api;
 
+import java.util.stream.Stream;
+import dev.covey.runtime.quorum.FaultTolerance;
 import dev.covey.model.ClusterStatus;
 import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumView;
@@ -41,11 +43,18 @@ public record QuorumState(QuorumView view, boolean confirmed) {
                     "This master has no quorum, so it cannot accept changes.",
                     List.of());
         }
+        // The stored count may be seconds old, and must not contradict the rest of the response.
+        List<String> warnings =
+                Stream.concat(
+                                view.tolerance(_ -> "").warning().stream(),
+                                stored.warnings().stream()
+                                        .filter(warning -> !FaultTolerance.isWarning(warning)))
+                        .toList();
         if (stored.state() != ClusterStatus.State.ACTIVE || silentVoters().isEmpty()) {
-            return stored;
+            return new ClusterStatus(stored.state(), stored.why(), warnings);
         }
         String why =
                 "The vote of '%s' is missing.".formatted(names.apply(silentVoters().getFirst()));
-        return new ClusterStatus(ClusterStatus.State.DEGRADED, why, stored.warnings());
+        return new ClusterStatus(ClusterStatus.State.DEGRADED, why, warnings);
     }
 }

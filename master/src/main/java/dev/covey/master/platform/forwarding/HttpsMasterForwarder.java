@@ -46,7 +46,9 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpsMasterForwarder.class);
 
-    private static final Duration CONNECT = Duration.ofSeconds(2);
+    /** Includes the TLS handshake. A new active master ends the wait earlier. */
+    private static final Duration CONNECT = Duration.ofSeconds(10);
+
     private static final Duration FIRST_BYTE = Duration.ofSeconds(20);
     private static final Duration POLL = Duration.ofMillis(250);
 

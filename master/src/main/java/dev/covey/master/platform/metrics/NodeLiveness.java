@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Tells controllers when each node last sent a heartbeat. Never in the store. Safe for use by many
- * threads.
+ * Tells controllers when each node last sent a heartbeat. Never in the store. Times are moved
+ * forward by this master's own stalls. Safe for use by many threads.
  */
 public interface NodeLiveness {
     /** Returns when this leader term began, in monotonic nanoseconds. */
@@ -16,6 +16,11 @@ public interface NodeLiveness {
 
     /** Returns when a node last proved that it also receives this master's messages. */
     Optional<Long> lastTwoWayContact(String node);
+
+    /** Returns whether a node's heartbeats have recently been seconds late. */
+    default boolean isLate(String node) {
+        return false;
+    }
 
     /** How far a node's wall clock was ahead of cluster time when it was last heard from. */
     Optional<Duration> clockOffset(String node);

@@ -1,5 +1,6 @@
 package dev.covey.master.membership.quorum;
 
+import dev.covey.runtime.quorum.MemberHealth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.HostPort;
@@ -42,7 +43,12 @@ class QuorumControllerTest {
             members.put(
                     node,
                     new QuorumMember(
-                            peer, votingRole, leads, OptionalLong.empty(), Optional.empty()));
+                            peer,
+                            votingRole,
+                            leads,
+                            OptionalLong.empty(),
+                            Optional.empty(),
+                            MemberHealth.REACHABLE));
         }
 
         @Override

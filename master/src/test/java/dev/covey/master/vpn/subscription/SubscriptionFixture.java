@@ -63,7 +63,11 @@ public final class SubscriptionFixture {
         seed.create(
                 "village",
                 OwnClusterSpec.initial("")
-                        .withSettings("Village VPN", "https://example.com/?a=ü", Optional.empty()));
+                        .withSettings(
+                                "Village VPN",
+                                "https://example.com/?a=ü",
+                                Optional.empty(),
+                                Optional.empty()));
         seed.node("m1", NodeRole.MASTER);
     }
 
