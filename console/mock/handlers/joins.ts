@@ -119,7 +119,7 @@ function asks(world: World, id: string, i: number): void {
     id: uuid(world.chance),
     name,
     roles: row["roles"] as string[],
-    links: [{ number: 0, address: from, priority: 10 }],
+    links: [{ number: 0, address: from, priority: 10, local: null, ipv6: null }],
     keyPin,
     fingerprint,
     from,

@@ -124,7 +124,7 @@ export function addNode(world: World, plan: Plan, ageDays: number, state = "Read
       name: plan.name,
       roles: plan.roles,
       zone: plan.zone,
-      links: [{ number: 0, address: plan.address, priority: 10 }],
+      links: [{ number: 0, address: plan.address, priority: 10, local: null, ipv6: null }],
       publicAddress: plan.address,
       ports: { https: 8443, agents: 8444, raft: 8445, inbound: 8446 },
       availability: plan.availability ?? "active",

@@ -1049,9 +1049,12 @@ export interface JoinCheck {
       number: number;
       address: string;
       priority: number;
+      local: string | null;
+      ipv6: string | null;
     }[];
   }[];
   approval: boolean;
+  source: string;
 }
 
 export interface JoinClusterRequest {
@@ -1069,11 +1072,14 @@ export interface JoinClusterRequest {
     inbound: number;
   };
   name?: string | null;
+  defaultName?: boolean | null;
   zone?: string | null;
   links: {
     number?: number | null;
     address: string;
     priority?: number | null;
+    local?: string | null;
+    ipv6?: string | null;
   }[];
   publicAddress: string;
 }
@@ -1096,6 +1102,8 @@ export interface JoinRequest {
     number: number;
     address: string;
     priority: number;
+    local: string | null;
+    ipv6: string | null;
   }[];
   keyPin: string;
   from: string;
@@ -1359,6 +1367,8 @@ export interface Node {
     number: number;
     address: string;
     priority: number;
+    local: string | null;
+    ipv6: string | null;
   }[];
   publicAddress: string;
   ports: {
@@ -1912,6 +1922,8 @@ export interface UpdateNodeRequest {
     number?: number | null;
     address: string;
     priority?: number | null;
+    local?: string | null;
+    ipv6?: string | null;
   }[] | null;
   publicAddress?: string | null;
   coefficientMilli?: number | null;

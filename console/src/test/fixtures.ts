@@ -10,7 +10,7 @@ export function node(name: string, fields: Partial<Node> = {}): Node {
     name,
     roles: ["worker"],
     zone: "z",
-    links: [{ number: 0, address: "192.0.2.1", priority: 1 }],
+    links: [{ number: 0, address: "192.0.2.1", priority: 1, local: null, ipv6: null }],
     publicAddress: "192.0.2.1",
     ports: { https: 8443, agents: 8444, raft: 8445, inbound: 8446 },
     availability: "active",

@@ -114,7 +114,7 @@ function NodeFacts(props: { node: Node }) {
   );
 }
 
-const NONE = { number: 0, address: "", priority: 0 };
+const NONE = { number: 0, address: "", priority: 0, local: null, ipv6: null };
 
 function Long(props: { text: string; name: string }) {
   return (

@@ -64,11 +64,6 @@ public record LoadBalancerSpec(
         this(cluster, node, spec, members, domains, account, Optional.empty());
     }
 
-    /** Returns a copy for another worker. */
-    public LoadBalancerSpec on(String other) {
-        return new LoadBalancerSpec(cluster, other, entrance, members, domains, account, drain);
-    }
-
     /** The same in another phase of a drain, or back in service. */
     public LoadBalancerSpec withDrain(Optional<BalancerDrain> next) {
         return new LoadBalancerSpec(cluster, node, entrance, members, domains, account, next);

@@ -1,6 +1,6 @@
 package dev.covey.model;
 
-import java.util.Comparator;
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -115,12 +115,47 @@ public record NodeSpec(
         return roles.contains(NodeRole.WORKER);
     }
 
-    /** The address of the link with the highest priority; ties go to the lowest number. */
+    /** The link with the highest priority; ties go to the lowest number. */
+    public NodeLink bestLink() {
+        return links.stream().min(NodeLink.BEST_FIRST).orElseThrow();
+    }
+
+    /** The advertised address of the best link. */
     public String address() {
-        return links.stream()
-                .reduce((a, b) -> b.priority() > a.priority() ? b : a)
-                .orElseThrow()
-                .address();
+        return bestLink().address();
+    }
+
+    /** The public address and all addresses of all links. */
+    public List<String> hosts() {
+        return Stream.concat(
+                        Stream.of(publicAddress),
+                        links.stream().flatMap(link -> link.hosts().stream()))
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Returns the one address that another node should use, for traffic that cannot try several.
+     * Nodes in different zones are taken not to share a private network, unless they share a NAT.
+     */
+    public String addressFrom(NodeSpec other) {
+        NodeLink best = bestLink();
+        if (best.address().equals(other.address())) {
+            return best.interfaceAddress();
+        }
+        boolean together = zone.equals(other.zone);
+        List<String> own =
+                other.links.stream()
+                        .flatMap(
+                                link ->
+                                        Stream.concat(
+                                                Stream.of(link.interfaceAddress()),
+                                                link.ipv6().stream()))
+                        .toList();
+        return best.hostsFrom(own).stream()
+                .filter(host -> together || !best.local().equals(Optional.of(host)))
+                .findFirst()
+                .orElse(best.address());
     }
 
     /** Returns a copy with the given roles. */
@@ -196,10 +231,7 @@ public record NodeSpec(
     /** Returns where other members of the database dial this node, best link first. */
     public List<HostPort> peerAddresses() {
         return links.stream()
-                .sorted(
-                        Comparator.comparingInt(NodeLink::priority)
-                                .reversed()
-                                .thenComparingInt(NodeLink::number))
+                .sorted(NodeLink.BEST_FIRST)
                 .map(link -> new HostPort(link.address(), ports.raft()))
                 .distinct()
                 .toList();

@@ -1,5 +1,8 @@
 package dev.covey.wire;
 
+import java.util.Optional;
+import dev.covey.wire.v1.LinkAlternatives;
+import dev.covey.model.NodeLink;
 import com.google.protobuf.ByteString;
 import dev.covey.model.HostPort;
 import dev.covey.model.ProblemException;
@@ -31,6 +34,43 @@ public final class MastersList {
     /** Returns the addresses of a master's agent port, best first, skipping invalid ones. */
     public static List<HostPort> addresses(Master master) {
         return master.getAddressesList().stream().flatMap(MastersList::address).toList();
+    }
+
+    /** Returns the link of a master that has a host among its addresses. */
+    public static NodeLink link(Master master, String host) {
+        return master.getAlternativesList().stream()
+                .filter(
+                        other ->
+                                List.of(other.getHost(), other.getLocal(), other.getIpv6())
+                                        .contains(host))
+                .findFirst()
+                .map(
+                        other ->
+                                new NodeLink(
+                                        0,
+                                        other.getHost(),
+                                        0,
+                                        given(other.getLocal()),
+                                        given(other.getIpv6())))
+                .orElseGet(() -> new NodeLink(0, host, 0));
+    }
+
+    private static Optional<String> given(String host) {
+        return Optional.of(host).filter(text -> !text.isEmpty());
+    }
+
+    /** Returns the entries of {@code Master.alternatives} for a master's links. */
+    public static List<LinkAlternatives> alternatives(List<NodeLink> links) {
+        return links.stream()
+                .filter(link -> link.hosts().size() > 1)
+                .map(
+                        link ->
+                                LinkAlternatives.newBuilder()
+                                        .setHost(link.address())
+                                        .setLocal(link.local().orElse(""))
+                                        .setIpv6(link.ipv6().orElse(""))
+                                        .build())
+                .toList();
     }
 
     // A newer cluster may have kinds of addresses that this agent cannot dial.
@@ -72,14 +112,23 @@ public final class MastersList {
         }
     }
 
-    private record Entry(String id, List<String> addresses, boolean active, String https) {
+    private record Entry(
+            String id,
+            List<String> addresses,
+            boolean active,
+            String https,
+            Optional<List<NodeLink>> links) {
 
         static Entry of(Master master) {
             return new Entry(
                     master.getId(),
                     master.getAddressesList(),
                     master.getActive(),
-                    master.getHttps());
+                    master.getHttps(),
+                    Optional.of(
+                            master.getAlternativesList().stream()
+                                    .map(other -> link(master, other.getHost()))
+                                    .toList()));
         }
 
         Master master() {
@@ -88,6 +137,7 @@ public final class MastersList {
                     .addAllAddresses(addresses)
                     .setActive(active)
                     .setHttps(https)
+                    .addAllAlternatives(alternatives(links.orElse(List.of())))
                     .build();
         }
     }

@@ -1,5 +1,8 @@
 package dev.covey.agent.transfer;
 
+import javax.net.ssl.SSLException;
+import java.util.ArrayList;
+import java.util.List;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
@@ -31,8 +34,53 @@ public record TransferClient(Function<String, SSLContext> tls, Clock clock) {
     /** Connects, and returns once the target has accepted the request. */
     public TransferChannel open(TransferEndpoint target, TransferRequest.Builder request)
             throws IOException {
-        Socket socket = connect(target);
+        TransferChannel channel = connect(target);
         try {
+            channel.readTimeout(ACCEPT_TIMEOUT);
+            channel.send(request.build());
+            channel.awaitSuccess();
+            channel.readTimeout(Duration.ZERO);
+            return channel;
+        } catch (IOException e) {
+            channel.close();
+            throw e;
+        }
+    }
+
+    /** Tries the target's addresses in turn; another machine may have its private one. */
+    private TransferChannel connect(TransferEndpoint target) throws IOException {
+        List<String> hosts = new ArrayList<>(List.of(target.getHost()));
+        hosts.addAll(target.getOtherHostsList());
+        long start = clock.nanos();
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return connect(target, hosts.get((attempt - 1) % hosts.size()));
+            } catch (IOException e) {
+                if (e instanceof SSLException && hosts.size() == 1) {
+                    throw e;
+                }
+                boolean late =
+                        attempt >= hosts.size() && clock.since(start).compareTo(RETRY_FOR) > 0;
+                if (late || Thread.currentThread().isInterrupted()) {
+                    throw new IOException(
+                            "Cannot reach the other worker at %s, TCP port %d: %s."
+                                    .formatted(
+                                            String.join(" or ", hosts),
+                                            target.getPort(),
+                                            e.getMessage()),
+                            e);
+                }
+                TaskRunner.pause(RETRY_INTERVAL);
+            }
+        }
+    }
+
+    private TransferChannel connect(TransferEndpoint target, String host) throws IOException {
+        Socket socket = new Socket();
+        try {
+            socket.connect(
+                    new InetSocketAddress(host, target.getPort()),
+                    (int) CONNECT_TIMEOUT.toMillis());
             SSLSocket secured =
                     (SSLSocket)
                             tls.apply(target.getNode())
@@ -41,36 +89,11 @@ public record TransferClient(Function<String, SSLContext> tls, Clock clock) {
             secured.setSSLParameters(TlsContexts.memberClient());
             TransferChannel channel = new TransferChannel(socket, secured);
             channel.readTimeout(ACCEPT_TIMEOUT);
-            channel.send(request.build());
-            channel.awaitSuccess();
-            channel.readTimeout(Duration.ZERO);
+            secured.startHandshake();
             return channel;
         } catch (IOException e) {
             socket.close();
             throw e;
-        }
-    }
-
-    private Socket connect(TransferEndpoint target) throws IOException {
-        long start = clock.nanos();
-        while (true) {
-            Socket socket = new Socket();
-            try {
-                socket.connect(
-                        new InetSocketAddress(target.getHost(), target.getPort()),
-                        (int) CONNECT_TIMEOUT.toMillis());
-                return socket;
-            } catch (IOException e) {
-                socket.close();
-                if (clock.since(start).compareTo(RETRY_FOR) > 0
-                        || Thread.currentThread().isInterrupted()) {
-                    throw new IOException(
-                            "Cannot reach the other worker at %s, TCP port %d: %s."
-                                    .formatted(target.getHost(), target.getPort(), e.getMessage()),
-                            e);
-                }
-                TaskRunner.pause(RETRY_INTERVAL);
-            }
         }
     }
 }

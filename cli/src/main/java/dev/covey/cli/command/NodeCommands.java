@@ -210,7 +210,7 @@ public final class NodeCommands {
             @Mixin LinkOptions links) {
         ObjectNode body = ApiRequests.body();
         ArrayNode all = body.putArray("links");
-        links.links().forEach(link -> all.add(Json.tree(link)));
+        links.links().forEach(link -> all.add(Json.tree(link).removeNulls()));
         globalOptions
                 .output()
                 .done(

@@ -59,14 +59,16 @@ final class JoinAdmissionPoller {
         long begun = clock.nanos();
         long heard = begun;
         boolean told = false;
+        int failures = 0;
         for (int i = 0; ; i++) {
-            HostPort master = masters.get(i % masters.size());
+            HostPort master = masters.get(failures % masters.size());
             String why;
             try {
                 request.put("clockMillis", clock.millis());
                 return client.ask(master, "/v1/join", request);
             } catch (IOException e) {
                 why = JoinClient.reason(e);
+                failures++;
             } catch (ProblemException e) {
                 why = e.problem().message();
                 if (awaited(e.problem())) {
@@ -74,6 +76,8 @@ final class JoinAdmissionPoller {
                     heard = clock.nanos();
                 } else if (!isTransient(e.problem())) {
                     throw e;
+                } else {
+                    failures++;
                 }
             }
             if (clock.since(heard).compareTo(MAX_SILENCE) > 0) {

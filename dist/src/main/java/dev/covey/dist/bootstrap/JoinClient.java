@@ -1,5 +1,10 @@
 package dev.covey.dist.bootstrap;
 
+import dev.covey.runtime.task.TaskRunner;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.Map;
 import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -16,7 +21,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -30,6 +34,7 @@ final class JoinClient {
     private static final int LARGEST_REPLY = 1 << 20;
 
     private static final Duration MAX_CONNECT = Duration.ofSeconds(20);
+    private static final Duration STAGGER = Duration.ofSeconds(1);
     private static final Duration LONGEST = Duration.ofMinutes(1);
 
     private final JoinString string;
@@ -40,16 +45,35 @@ final class JoinClient {
         this.clock = clock;
     }
 
-    /** Returns the first reachable master of the cluster, or adds the reasons to {@code faults}. */
-    Optional<HostPort> reachable(List<String> faults) {
-        List<String> why = new ArrayList<>();
-        for (HostPort master : string.masters()) {
-            Optional<String> fault = fault(master, MAX_CONNECT);
-            if (fault.isEmpty()) {
-                return Optional.of(master);
-            }
-            why.add(master + ": " + fault.get());
+    /**
+     * Returns the first master of the cluster that answers, or adds the reasons to {@code faults}.
+     * Attempts overlap, because some of a master's addresses may be silent from here.
+     */
+    Optional<HostPort> reachable(List<String> faults, TaskRunner tasks) {
+        CompletableFuture<Optional<HostPort>> first = new CompletableFuture<>();
+        Map<HostPort, String> failed = new ConcurrentHashMap<>();
+        List<HostPort> masters = string.masters().stream().distinct().toList();
+        for (HostPort master : masters) {
+            Runnable attempt =
+                    () -> {
+                        Optional<String> fault =
+                                first.isDone() ? Optional.empty() : fault(master, MAX_CONNECT);
+                        fault.ifPresent(why -> failed.put(master, why));
+                        if (fault.isEmpty() || failed.size() == masters.size()) {
+                            first.complete(Optional.of(master).filter(_ -> fault.isEmpty()));
+                        }
+                    };
+            tasks.after(STAGGER.multipliedBy(masters.indexOf(master)), attempt);
         }
+        Optional<HostPort> found =
+                first.completeOnTimeout(Optional.empty(), 1, TimeUnit.MINUTES).join();
+        if (found.isPresent()) {
+            return found;
+        }
+        List<String> why =
+                masters.stream()
+                        .map(master -> master + ": " + failed.getOrDefault(master, "no answer"))
+                        .toList();
         faults.add(
                 "Expected to reach a master of the join string, but none answers. %s. Open the port"
                                 .formatted(String.join("; ", why))

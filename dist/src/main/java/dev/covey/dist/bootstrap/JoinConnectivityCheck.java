@@ -20,11 +20,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
+import dev.covey.agent.host.LocalAddresses;
+import dev.covey.dist.preflight.AddressDetector;
+import dev.covey.model.HostLiterals;
+import dev.covey.runtime.ids.IdGenerator;
+import java.util.LinkedHashMap;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Checks before a join that this machine reaches every master and, if it will vote, that they reach
- * it. Nobody dials a worker. A closed port takes seconds; only a process that has accepted a
- * connection gets longer, because it may be slow.
+ * it. Nobody dials a worker. One working address of a link is enough. Also finds out from the
+ * masters whether this machine is behind NAT. A closed port takes seconds; only a process that
+ * has accepted a connection gets longer, because it may be slow. Single-use.
  */
 final class JoinConnectivityCheck {
 
@@ -32,18 +41,34 @@ final class JoinConnectivityCheck {
     private static final int CONNECT_MILLIS = 3000;
     private static final Duration MAX_OUT = Duration.ofMinutes(1);
     private static final Duration MAX_BACK = Duration.ofMinutes(1);
+    private static final String LATE = "it does not answer in time";
 
     private final JoinClient client;
-    private final NodePlan plan;
+    private final Function<NodePlan, ObjectNode> request;
     private final boolean asMember;
     private final TaskRunner tasks;
+    private final List<String> own = LocalAddresses.list();
     private final List<String> faults = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
-    private final Map<String, HostPort> open = new ConcurrentHashMap<>();
 
-    JoinConnectivityCheck(JoinClient client, NodePlan plan, boolean asMember, TaskRunner tasks) {
+    /** The HTTPS endpoints that answered, by master name. */
+    private final Map<String, List<HostPort>> open = new LinkedHashMap<>();
+
+    /** This machine's addresses at which some master reached it. */
+    private final Set<String> reached = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Creates a check.
+     *
+     * @param request builds the join request with its secret, sent only to authenticated masters
+     */
+    JoinConnectivityCheck(
+            JoinClient client,
+            Function<NodePlan, ObjectNode> request,
+            boolean asMember,
+            TaskRunner tasks) {
         this.client = client;
-        this.plan = plan;
+        this.request = request;
         this.asMember = asMember;
         this.tasks = tasks;
     }
@@ -61,12 +86,14 @@ final class JoinConnectivityCheck {
     /** A message, and whether it is an error. */
     private record CheckMessage(String sentence, boolean fault) {}
 
-    /**
-     * Runs the outbound and dial-back checks.
-     *
-     * @param request the join request with its secret, sent only to authenticated masters
-     */
-    void run(List<AdvertisedMember> masters, ObjectNode request, DialProof proof) {
+    /** A port of a master's link, and what it is for. */
+    private record Target(AdvertisedMember master, NodeLink link, String use, int port) {}
+
+    /** The attempt to reach a target at one address; it has failed if there is a reason. */
+    private record Attempt(Target target, String host, Optional<String> why) {}
+
+    /** Runs the checks, and returns the plan with the addresses to advertise. */
+    NodePlan run(List<AdvertisedMember> masters, NodePlan wanted) {
         List<AdvertisedMember> there = masters.stream().filter(master -> !master.lost()).toList();
         masters.stream()
                 .filter(AdvertisedMember::lost)
@@ -75,63 +102,77 @@ final class JoinConnectivityCheck {
                                 notes.add(
                                         "Master '%s' is lost, so its ports were not tried."
                                                 .formatted(master.name())));
-        collect(there.stream().flatMap(this::out).toList(), MAX_OUT);
-        if (asMember) {
-            try (DialBackListener listener =
-                    DialBackListener.open(plan.listen(), plan.ports(), proof, tasks)) {
-                ObjectNode body = request.deepCopy().put("nonce", proof.text());
-                collect(
-                        there.stream()
-                                .filter(master -> open.containsKey(master.name()))
-                                .map(master -> back(master, body, listener))
-                                .toList(),
-                        MAX_BACK);
+        dialOut(there, wanted);
+        NodePlan plan =
+                wanted.mayDiscoverNat()
+                        ? translatedSource(wanted).map(wanted::behindNat).orElse(wanted)
+                        : wanted;
+        if (!asMember) {
+            return plan;
+        }
+        dialBack(there, plan);
+        NodeLink link = plan.links().getFirst();
+        if (!faults.isEmpty() || link.local().isEmpty() || reached.contains(link.address())) {
+            return plan;
+        }
+        // A NAT that only masks outgoing connections gives this machine no address.
+        if (!plan.equals(wanted)) {
+            return wanted;
+        }
+        notes.add(
+                "The masters reach this machine at %s, but not at %s. Nodes outside its private network need that address."
+                        .formatted(link.interfaceAddress(), link.address()));
+        return plan;
+    }
+
+    private void record(CheckMessage message) {
+        (message.fault() ? faults : notes).add(message.sentence());
+    }
+
+    private void dialOut(List<AdvertisedMember> masters, NodePlan plan) {
+        List<Call<Attempt>> calls = new ArrayList<>();
+        for (Target target : masters.stream().flatMap(this::targets).toList()) {
+            for (String host : target.link().hostsFrom(own)) {
+                calls.add(
+                        new Call<>(
+                                () -> attempt(target, host),
+                                new Attempt(target, host, Optional.of(LATE))));
             }
         }
+        Map<Target, List<Attempt>> byTarget = new LinkedHashMap<>();
+        for (Attempt attempt : ParallelCalls.answers(tasks, calls, MAX_OUT)) {
+            Target target = attempt.target();
+            byTarget.computeIfAbsent(target, _ -> new ArrayList<>()).add(attempt);
+            if (attempt.why().isEmpty() && target.use().equals(HTTPS)) {
+                open.computeIfAbsent(target.master().name(), _ -> new ArrayList<>())
+                        .add(new HostPort(attempt.host(), target.port()));
+            }
+        }
+        byTarget.values().stream()
+                .filter(attempts -> attempts.stream().allMatch(each -> each.why().isPresent()))
+                .forEach(attempts -> record(unreached(attempts, plan)));
     }
 
-    private void collect(List<Call<List<CheckMessage>>> questions, Duration longest) {
-        ParallelCalls.answers(tasks, questions, longest).stream()
-                .flatMap(List::stream)
-                .forEach(message -> (message.fault() ? faults : notes).add(message.sentence()));
+    private Stream<Target> targets(AdvertisedMember master) {
+        return master.links().stream().flatMap(link -> targets(master, link));
     }
 
-    private Stream<Call<List<CheckMessage>>> out(AdvertisedMember master) {
-        return master.links().stream()
-                .flatMap(link -> uses(master).stream().map(use -> out(master, link, use)));
-    }
-
-    /** A port and what it is for. */
-    private record Use(String name, int port) {}
-
-    private List<Use> uses(AdvertisedMember master) {
+    private Stream<Target> targets(AdvertisedMember master, NodeLink link) {
         NodePorts ports = master.ports();
-        Use raft = new Use("raft", ports.raft());
+        Target raft = new Target(master, link, "raft", ports.raft());
         if (master.witness()) {
-            return List.of(raft);
+            return Stream.of(raft);
         }
-        Use https = new Use(HTTPS, ports.https());
-        Use agents = new Use("agents", ports.agents());
-        return asMember ? List.of(https, agents, raft) : List.of(https, agents);
+        Target https = new Target(master, link, HTTPS, ports.https());
+        Target agents = new Target(master, link, "agents", ports.agents());
+        return asMember ? Stream.of(https, agents, raft) : Stream.of(https, agents);
     }
 
-    private Call<List<CheckMessage>> out(AdvertisedMember master, NodeLink link, Use use) {
-        HostPort at = new HostPort(link.address(), use.port());
-        boolean needed = master.needs(link, plan.links());
-        return new Call<>(
-                () ->
-                        (use.name().equals(HTTPS) ? https(master, at) : answers(at))
-                                .map(why -> unreached(master, link, use, why, needed)).stream()
-                                        .toList(),
-                List.of(unreached(master, link, use, "it does not answer in time", needed)));
-    }
-
-    private Optional<String> https(AdvertisedMember master, HostPort at) {
-        Optional<String> fault = answers(at).or(() -> client.fault(at));
-        if (fault.isEmpty()) {
-            open.putIfAbsent(master.name(), at);
-        }
-        return fault;
+    private Attempt attempt(Target target, String host) {
+        HostPort at = new HostPort(host, target.port());
+        boolean https = target.use().equals(HTTPS);
+        return new Attempt(
+                target, host, answers(at).or(() -> https ? client.fault(at) : Optional.empty()));
     }
 
     private static Optional<String> answers(HostPort at) {
@@ -145,43 +186,127 @@ final class JoinConnectivityCheck {
         }
     }
 
-    private static CheckMessage unreached(
-            AdvertisedMember master, NodeLink link, Use use, String why, boolean needed) {
+    private CheckMessage unreached(List<Attempt> attempts, NodePlan plan) {
+        Target target = attempts.getFirst().target();
+        AdvertisedMember master = target.master();
         return new CheckMessage(
-                "Expected to reach %s '%s' from here on link%d, %s, TCP port %d (%s), but: %s. Start it, or open that port there for this machine."
+                "Expected to reach %s '%s' from here on link%d, %s, TCP port %d (%s), but: %s. %s"
                         .formatted(
                                 master.witness() ? "witness" : "master",
                                 master.name(),
-                                link.number(),
-                                link.address(),
-                                use.port(),
-                                use.name(),
-                                why),
-                needed);
+                                target.link().number(),
+                                attempts.stream()
+                                        .map(Attempt::host)
+                                        .collect(Collectors.joining(" or ")),
+                                target.port(),
+                                target.use(),
+                                attempts.getFirst().why().orElse(LATE),
+                                remedy(master, target.link())),
+                master.needs(target.link(), plan.links()));
     }
 
-    private Call<List<CheckMessage>> back(
-            AdvertisedMember master, ObjectNode body, DialBackListener listener) {
-        HostPort at = Optional.ofNullable(open.get(master.name())).orElseThrow();
-        return new Call<>(
-                () -> dialledBack(master, at, body, listener),
-                List.of(unasked(master, "it does not answer in time")));
+    private String remedy(AdvertisedMember master, NodeLink link) {
+        boolean ipv6 = HostLiterals.isIpv6(link.address());
+        if (link.ipv6().isEmpty()
+                && HostLiterals.parse(link.address()).isPresent()
+                && !own.isEmpty()
+                && own.stream().noneMatch(address -> HostLiterals.isIpv6(address) == ipv6)) {
+            return "This machine has no %s address, and the link has no other."
+                    .formatted(ipv6 ? "IPv6" : "IPv4");
+        }
+        String remedy = "Start it, or open that port there for this machine.";
+        return link.local().isEmpty()
+                        && HostLiterals.isPrivate(link.address())
+                        && !isNeighbour(link.address())
+                ? remedy
+                        + " If it is behind NAT, run 'covey node readdress %s --link%d PUBLIC,local=%s' on a master."
+                                .formatted(master.name(), link.number(), link.address())
+                : remedy;
+    }
+
+    private boolean isNeighbour(String host) {
+        return own.stream().anyMatch(address -> HostLiterals.areNeighbours(address, host));
+    }
+
+    /** Asks the masters outside this network where its requests come from. */
+    private Optional<String> translatedSource(NodePlan plan) {
+        ObjectNode body = request.apply(plan);
+        List<Call<String>> calls =
+                open.values().stream()
+                        .flatMap(List::stream)
+                        .filter(at -> !isNeighbour(at.host()))
+                        .map(at -> new Call<>(() -> source(at, body), ""))
+                        .toList();
+        return ParallelCalls.answers(tasks, calls, MAX_BACK).stream()
+                .filter(seen -> HostLiterals.parse(seen).isPresent())
+                .filter(
+                        seen ->
+                                AddressDetector.mayTranslate(
+                                        seen, plan.links().getFirst().address()))
+                .findFirst();
+    }
+
+    private String source(HostPort at, ObjectNode body) {
+        try {
+            return client.send(at, "/v1/join:check", body).path("source").asString("");
+        } catch (ProblemException e) {
+            return ""; // The other masters, or the dial-back check, decide.
+        }
+    }
+
+    private void dialBack(List<AdvertisedMember> masters, NodePlan plan) {
+        DialProof proof = DialProof.generate(IdGenerator.secure()::secret);
+        ObjectNode body = request.apply(plan).put("nonce", proof.text());
+        try (DialBackListener listener =
+                DialBackListener.open(plan.listen(), plan.ports(), proof, tasks)) {
+            List<Call<List<CheckMessage>>> calls =
+                    masters.stream()
+                            .filter(master -> open.containsKey(master.name()))
+                            .map(
+                                    master ->
+                                            new Call<>(
+                                                    () ->
+                                                            dialledBack(
+                                                                    master,
+                                                                    plan,
+                                                                    body,
+                                                                    listener.ports()),
+                                                    List.of(unasked(master, LATE))))
+                            .toList();
+            ParallelCalls.answers(tasks, calls, MAX_BACK).stream()
+                    .flatMap(List::stream)
+                    .forEach(this::record);
+        }
     }
 
     private List<CheckMessage> dialledBack(
-            AdvertisedMember master, HostPort at, ObjectNode body, DialBackListener listener) {
+            AdvertisedMember master, NodePlan plan, ObjectNode body, Set<Integer> ports) {
+        HostPort at = open.getOrDefault(master.name(), List.of()).getFirst();
+        Map<List<Integer>, List<JsonNode>> byLinkAndPort = new LinkedHashMap<>();
         try {
-            List<CheckMessage> all = new ArrayList<>();
             for (JsonNode found : client.send(at, "/v1/join:dial", body).path("results")) {
-                boolean ours = listener.ports().contains(found.path("port").asInt(0));
-                if (ours && !found.path("reached").asString("").equals("yes")) {
-                    all.add(unreachable(master, found));
+                byLinkAndPort
+                        .computeIfAbsent(
+                                List.of(found.path("link").asInt(0), found.path("port").asInt(0)),
+                                _ -> new ArrayList<>())
+                        .add(found);
+                if (isReached(found)) {
+                    reached.add(found.path("address").asString(""));
                 }
             }
-            return all;
         } catch (ProblemException e) {
             return List.of(unasked(master, e.problem().message()));
         }
+        return byLinkAndPort.values().stream()
+                .filter(results -> results.stream().noneMatch(JoinConnectivityCheck::isReached))
+                .map(List::getFirst)
+                .filter(found -> ports.contains(found.path("port").asInt(0)))
+                .map(found -> unreachable(master, plan, found))
+                .toList();
+    }
+
+    private static boolean isReached(JsonNode found) {
+        return found.path("reached").asString("").equals("yes");
     }
 
     private static CheckMessage unasked(AdvertisedMember master, String why) {
@@ -191,7 +316,8 @@ final class JoinConnectivityCheck {
                 true);
     }
 
-    private CheckMessage unreachable(AdvertisedMember master, JsonNode found) {
+    private static CheckMessage unreachable(
+            AdvertisedMember master, NodePlan plan, JsonNode found) {
         int link = found.path("link").asInt(0);
         String address = found.path("address").asString("");
         String reached = found.path("reached").asString("");
@@ -201,12 +327,21 @@ final class JoinConnectivityCheck {
                     case "barred" -> "masters do not connect to this kind of address";
                     default -> "it gets no answer";
                 };
-        String remedy =
-                reached.equals("silent")
-                        ? "Open that port here for %s.".formatted(master.address())
-                        : "Give an address at which the masters reach this machine with --link%d."
-                                .formatted(link);
-        boolean needed = address.equals(best()) || AdvertisedMember.has(master.links(), link);
+        String remedy;
+        if (!reached.equals("silent")) {
+            remedy =
+                    "Give an address at which the masters reach this machine with --link%d."
+                            .formatted(link);
+        } else if (plan.links().stream()
+                .anyMatch(own -> own.number() == link && own.local().isPresent())) {
+            remedy =
+                    "Forward that port in the NAT, and open it for %s. A worker needs no forwarded management port."
+                            .formatted(master.address());
+        } else {
+            remedy = "Open that port here for %s.".formatted(master.address());
+        }
+        boolean best =
+                link == plan.links().stream().min(NodeLink.BEST_FIRST).orElseThrow().number();
         return new CheckMessage(
                 "Expected master '%s' to reach this machine on link%d, %s, TCP port %d (%s), but %s. %s"
                         .formatted(
@@ -217,14 +352,6 @@ final class JoinConnectivityCheck {
                                 found.path("use").asString(""),
                                 why,
                                 remedy),
-                needed);
-    }
-
-    /** The address that others will prefer, as in {@link dev.covey.model.NodeSpec#address}. */
-    private String best() {
-        return plan.links().stream()
-                .reduce((a, b) -> b.priority() > a.priority() ? b : a)
-                .map(NodeLink::address)
-                .orElse("");
+                best || AdvertisedMember.has(master.links(), link));
     }
 }

@@ -1,5 +1,6 @@
 package dev.covey.dist.bootstrap;
 
+import java.util.function.Function;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.directory.NodeFile;
@@ -14,14 +15,12 @@ import dev.covey.pki.identity.IdentityDirectory;
 import dev.covey.pki.identity.MasterKeyFiles;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.identity.NodeIdentity;
-import dev.covey.pki.join.DialProof;
 import dev.covey.pki.join.JoinString;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PemCodec;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.X509Fingerprint;
-import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.util.ArrayList;
@@ -92,14 +91,19 @@ public final class NodeJoiner {
      */
     public HostPort check(
             JoinString string, DataDirectory directory, NodePlan plan, List<String> known) {
-        P256Key key =
-                directory.unfinished()
-                        ? new IdentityDirectory(directory.pki()).key()
-                        : P256Key.generate();
-        return check(string, directory, plan, known, key);
+        return check(string, directory, plan, known, keyForChecks(directory)).master();
     }
 
-    private HostPort check(
+    private static P256Key keyForChecks(DataDirectory directory) {
+        return directory.unfinished()
+                ? new IdentityDirectory(directory.pki()).key()
+                : P256Key.generate();
+    }
+
+    /** The master that answered, and the plan with the addresses that the checks found. */
+    private record Checked(HostPort master, NodePlan plan) {}
+
+    private Checked check(
             JoinString string,
             DataDirectory directory,
             NodePlan plan,
@@ -120,64 +124,74 @@ public final class NodeJoiner {
         return string.roles().stream().anyMatch(NodeRole::mayVote);
     }
 
-    private HostPort checked(
+    private Checked checked(
             JoinString string,
             DataDirectory directory,
             NodePlan plan,
             List<String> known,
             P256Key key) {
-        boolean member = mayVote(string);
         List<String> faults = new ArrayList<>(known);
         faults.addAll(plan.faults(directory.root(), string.roles(), clock.instant()));
         JoinClient client = new JoinClient(string, clock);
-        Optional<HostPort> answers = client.reachable(faults);
-        answers.ifPresent(
-                port -> {
-                    ObjectNode body = request(string, plan, key);
-                    JsonNode check = client.send(port, "/v1/join:check", body);
-                    check.path("faults").forEach(f -> faults.add(f.path("detail").asString("")));
-                    if (check.path("masters").isEmpty()) {
-                        throw new ProblemException(
-                                new Problem.Forbidden("join_refused", String.join("\n", faults)));
-                    }
-                    if (check.path("approval").asBoolean(false)) {
-                        notes.accept("An administrator must approve this machine.");
-                    }
-                    faults.addAll(dial(client, plan, member, check, body));
-                });
-        NodePlan.check(faults);
-        return answers.orElseThrow();
+        try (TaskRunner tasks = new TaskRunner("join")) {
+            Optional<HostPort> master = client.reachable(faults, tasks);
+            NodePlan chosen = plan;
+            if (master.isPresent()) {
+                Function<NodePlan, ObjectNode> request = each -> request(string, each, key);
+                JsonNode check = client.send(master.get(), "/v1/join:check", request.apply(plan));
+                var connectivity =
+                        new JoinConnectivityCheck(client, request, mayVote(string), tasks);
+                chosen = connectivity.run(masters(check, faults), plan);
+                if (!chosen.equals(plan)) {
+                    check = client.send(master.get(), "/v1/join:check", request.apply(chosen));
+                }
+                faults.addAll(faults(check));
+                faults.addAll(connectivity.faults());
+                connectivity.notes().forEach(notes);
+            }
+            chosen.warnings().forEach(notes);
+            NodePlan.check(faults);
+            return new Checked(master.orElseThrow(), chosen);
+        }
     }
 
-    private List<String> dial(
-            JoinClient client, NodePlan plan, boolean member, JsonNode check, ObjectNode body) {
-        try (TaskRunner tasks = new TaskRunner("join")) {
-            JoinConnectivityCheck connectivityCheck =
-                    new JoinConnectivityCheck(client, plan, member, tasks);
-            List<AdvertisedMember> masters =
-                    check.path("masters").valueStream().map(AdvertisedMember::of).toList();
-            connectivityCheck.run(masters, body, DialProof.generate(IdGenerator.secure()::secret));
-            connectivityCheck.notes().forEach(notes);
-            return connectivityCheck.faults();
+    /** Returns the members to test. Only a machine with a valid join string is told any. */
+    private List<AdvertisedMember> masters(JsonNode check, List<String> faults) {
+        if (check.path("masters").isEmpty()) {
+            faults.addAll(faults(check));
+            throw new ProblemException(
+                    new Problem.Forbidden("join_refused", String.join("\n", faults)));
         }
+        if (check.path("approval").asBoolean(false)) {
+            notes.accept("An administrator must approve this machine.");
+        }
+        return check.path("masters").valueStream().map(AdvertisedMember::of).toList();
+    }
+
+    private static List<String> faults(JsonNode check) {
+        return check.path("faults")
+                .valueStream()
+                .map(fault -> fault.path("detail").asString(""))
+                .toList();
     }
 
     /**
      * Joins and populates the data directory. A rejected join leaves nothing behind; an unanswered
      * one keeps the key for a retry.
      */
-    public NodeFile join(JoinString string, DataDirectory directory, NodePlan plan) {
+    public NodeFile join(JoinString string, DataDirectory directory, NodePlan wanted) {
         boolean again = directory.unfinished();
         if (!again) {
             directory.checkEmpty();
         }
         // Fail on a locked directory before contacting any master.
         directory.holder().ifPresent(_ -> directory.lock().close());
-        HostPort master = check(string, directory, plan, List.of());
+        Checked checked = check(string, directory, wanted, List.of(), keyForChecks(directory));
+        NodePlan plan = checked.plan();
         try (DirectoryLock _ = directory.begin()) {
             IdentityDirectory identities = new IdentityDirectory(directory.pki());
             P256Key key = identities.key();
-            JsonNode answer = admitted(string, directory, plan, key, again, master);
+            JsonNode answer = admitted(string, directory, plan, key, again, checked.master());
             JoinReply reply = Json.read(answer, JoinReply.class);
             store(reply, directory, identities, key);
             SecretFile.write(directory.joinedWith(), string.secretId());
@@ -230,6 +244,7 @@ public final class NodeJoiner {
         body.put("secretId", string.secretId());
         body.put("secret", string.secret().text());
         body.put("name", plan.name());
+        body.put("defaultName", plan.detected().contains(NodePlan.Setting.NAME));
         body.set("roles", Json.tree(new Roles(string.roles())).get("roles"));
         body.put("signingRequest", base64(SigningRequest.create(key)));
         body.set("links", Json.tree(new Links(plan.links())).get("links"));

@@ -1,5 +1,6 @@
 package dev.covey.dist.bootstrap;
 
+import dev.covey.model.HostLiterals;
 import dev.covey.dist.preflight.AddressDetector;
 import dev.covey.dist.preflight.PreflightChecks;
 import dev.covey.dist.preflight.ProvidedCertificate;
@@ -19,6 +20,7 @@ import java.util.Set;
  * The settings of a node that is about to be created.
  *
  * @param certificate PEM file for the console's port; absent for one of the cluster's own
+ * @param detected the settings that no option gave, which a join may adjust
  */
 public record NodePlan(
         String name,
@@ -28,21 +30,75 @@ public record NodePlan(
         NodePorts ports,
         String listen,
         Optional<Path> certificate,
-        Optional<Path> certificateKey) {
+        Optional<Path> certificateKey,
+        Set<Setting> detected) {
+
+    /** A setting that has a default which depends on the machine. */
+    public enum Setting {
+        NAME,
+        LINKS,
+        PUBLIC_ADDRESS
+    }
+
+    /** Creates a plan whose settings were all given. */
+    public NodePlan(
+            String name,
+            String zone,
+            List<NodeLink> links,
+            String publicAddress,
+            NodePorts ports,
+            String listen,
+            Optional<Path> certificate,
+            Optional<Path> certificateKey) {
+        this(
+                name,
+                zone,
+                links,
+                publicAddress,
+                ports,
+                listen,
+                certificate,
+                certificateKey,
+                Set.of());
+    }
 
     /** Returns a copy with a different public address. */
     public NodePlan withPublicAddress(String address) {
-        return new NodePlan(name, zone, links, address, ports, listen, certificate, certificateKey);
+        return new NodePlan(
+                name, zone, links, address, ports, listen, certificate, certificateKey, detected);
+    }
+
+    /** Returns whether no option says how this machine is reached, and its address is private. */
+    boolean mayDiscoverNat() {
+        NodeLink link = links.getFirst();
+        return detected.contains(Setting.LINKS)
+                && link.local().isEmpty()
+                && HostLiterals.isPrivate(link.address());
+    }
+
+    /** Returns a copy whose only link advertises the address that the masters see. */
+    NodePlan behindNat(String seen) {
+        return new NodePlan(
+                name,
+                zone,
+                List.of(links.getFirst().behindNat(seen)),
+                detected.contains(Setting.PUBLIC_ADDRESS) ? seen : publicAddress,
+                ports,
+                listen,
+                certificate,
+                certificateKey,
+                detected);
     }
 
     /** Returns a message for each failed preflight check. */
     public List<String> faults(Path dataDirectory, Set<NodeRole> roles, Instant now) {
         List<String> faults = new ArrayList<>(PreflightChecks.disk(dataDirectory));
         faults.addAll(PreflightChecks.ports(listen, ports, roles));
-        faults.addAll(PreflightChecks.addresses(links.stream().map(NodeLink::address).toList()));
+        faults.addAll(
+                PreflightChecks.addresses(links.stream().map(NodeLink::interfaceAddress).toList()));
         if (roles.stream().anyMatch(NodeRole::mayVote)) {
             links.stream()
-                    .filter(link -> AddressDetector.excludes(listen, link.address()))
+                    .filter(link -> AddressDetector.excludes(listen, link.interfaceAddress()))
                     .map(this::unheard)
                     .forEach(faults::add);
         }
@@ -52,7 +108,7 @@ public record NodePlan(
 
     private String unheard(NodeLink link) {
         return "Expected --link%d to be where this node listens, but it is %s and --listen is %s: other nodes could not connect. Leave one of the two out."
-                .formatted(link.number(), link.address(), listen);
+                .formatted(link.number(), link.interfaceAddress(), listen);
     }
 
     /** Returns a message for each problem with a user-supplied console certificate. */
@@ -79,18 +135,33 @@ public record NodePlan(
         }
     }
 
-    /** Returns warnings that do not prevent creating the node. */
+    /** Returns what was concluded about the addresses, and who cannot reach them. */
     public List<String> warnings() {
-        if (AddressDetector.isLoopback(listen)) {
+        if (HostLiterals.isLoopback(listen)) {
             return List.of(
                     "With --listen %s only nodes on this machine can reach this one."
                             .formatted(listen));
         }
-        return AddressDetector.isPrivate(publicAddress)
-                ? List.of(
-                        "The address %s is private: only machines on the same network can reach it."
-                                        .formatted(publicAddress)
-                                + " Set --public-address if users connect from elsewhere.")
-                : List.of();
+        List<String> notes = new ArrayList<>();
+        for (NodeLink link : links) {
+            link.local()
+                    .ifPresent(
+                            local ->
+                                    notes.add(
+                                            "This machine is behind NAT: link%d advertises %s, and nodes in its private network use %s."
+                                                    .formatted(
+                                                            link.number(), link.address(), local)));
+        }
+        if (HostLiterals.isLoopback(publicAddress) && detected.contains(Setting.LINKS)) {
+            notes.add(
+                    "This machine has no network address, so the node uses %s and no other machine can reach it. Once it has one, 'covey doctor' shows how to switch."
+                            .formatted(publicAddress));
+        } else if (HostLiterals.isPrivate(publicAddress) && links.getFirst().local().isEmpty()) {
+            notes.add(
+                    "The address %s is private: only machines on the same network can reach it."
+                                    .formatted(publicAddress)
+                            + " Set --public-address if users or nodes connect from elsewhere.");
+        }
+        return notes;
     }
 }

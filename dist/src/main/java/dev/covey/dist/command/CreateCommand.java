@@ -34,7 +34,9 @@ final class CreateCommand implements Runnable {
     public void run() {
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
         NodeRunner.requireNoNode(directory);
-        bootstrap(directory, name, options.plan(), noWorker);
+        NodePlan plan = options.plan();
+        plan.warnings().forEach(connection.output()::note);
+        bootstrap(directory, name, plan, noWorker);
         connection.output().note("Cluster '" + name + "' is created.");
         connection
                 .output()

@@ -65,7 +65,7 @@ class JoinCommand implements Runnable {
         NodePlan plan = options.plan();
         NodeJoiner joiner =
                 new NodeJoiner(Clock.system(), BuildVersion.text(), connection.output()::note);
-        plan.warnings().forEach(connection.output()::note);
+
         if (dryRun) {
             tellOf(joiner.check(parsed, directory, plan, known));
             return;

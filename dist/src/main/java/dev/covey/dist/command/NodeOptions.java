@@ -1,5 +1,11 @@
 package dev.covey.dist.command;
 
+import dev.covey.model.ProblemException;
+import dev.covey.model.Problem;
+import dev.covey.dist.preflight.KernelHostName;
+import dev.covey.dist.bootstrap.NodePlan.Setting;
+import java.util.EnumSet;
+import java.util.Set;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.command.LinkOptions;
 import dev.covey.dist.bootstrap.NodePlan;
@@ -12,8 +18,6 @@ import dev.covey.model.NodePorts;
 import dev.covey.model.json.Json;
 import dev.covey.pki.x509.IpAddress;
 import dev.covey.runtime.time.Clock;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +75,7 @@ final class NodeOptions {
     @Option(
             names = "--node-name",
             paramLabel = "NAME",
-            description = "Node name. Defaults to the host name.")
+            description = "Node name. Defaults to the host name, with a suffix if that is taken.")
     @Nullable String nodeName;
 
     private final LinkOptions links = new LinkOptions();
@@ -87,27 +91,75 @@ final class NodeOptions {
         portBase = or(portBase, base);
     }
 
-    /** Turns the options into a plan; what is missing is found out from the machine. */
+    /**
+     * Turns the options into a plan; what is missing is found out from the machine. Refuses a
+     * machine without a network address, unless the options name one.
+     */
     NodePlan plan() {
-        List<NodeLink> all = links.links();
-        if (all.isEmpty()) {
-            all.add(
-                    new NodeLink(
-                            0,
-                            listen == null || AddressDetector.isWildcard(listen)
-                                    ? AddressDetector.find()
-                                    : listen,
-                            0));
-        }
+        return plan(ownLink());
+    }
+
+    /** Like {@link #plan()}, but a machine without a network address gets loopback. */
+    NodePlan planEvenOffline() {
+        return plan(ownLink().or(() -> Optional.of(new NodeLink(0, "127.0.0.1", 0))));
+    }
+
+    private NodePlan plan(Optional<NodeLink> own) {
+        List<NodeLink> given = links.links();
+        List<NodeLink> all =
+                given.isEmpty()
+                        ? List.of(defaultLink(own.orElseThrow(NodeOptions::noAddress)))
+                        : given.stream().map(link -> translated(link, own)).toList();
+        Set<Setting> detected = EnumSet.allOf(Setting.class);
+        detected.removeIf(
+                setting ->
+                        switch (setting) {
+                            case NAME -> nodeName != null;
+                            case LINKS -> !given.isEmpty();
+                            case PUBLIC_ADDRESS -> publicAddress != null;
+                        });
         return new NodePlan(
-                or(nodeName, hostName()),
+                or(nodeName, KernelHostName.nodeName()),
                 or(zone, ""),
                 all,
                 or(publicAddress, all.getFirst().address()),
                 NodePorts.at(or(portBase, NodePorts.DEFAULT_BASE)),
                 or(listen, "0.0.0.0"),
                 Optional.ofNullable(certificate),
-                Optional.ofNullable(certificateKey));
+                Optional.ofNullable(certificateKey),
+                detected);
+    }
+
+    private Optional<NodeLink> ownLink() {
+        return listen == null || AddressDetector.isWildcard(listen)
+                ? AddressDetector.link()
+                : Optional.of(new NodeLink(0, listen, 0));
+    }
+
+    private NodeLink defaultLink(NodeLink own) {
+        return publicAddress != null && AddressDetector.mayTranslate(publicAddress, own.address())
+                ? own.behindNat(publicAddress)
+                : own;
+    }
+
+    /** Takes an address that this machine lacks for the outside of a NAT, if that is possible. */
+    static NodeLink translated(NodeLink link, Optional<NodeLink> own) {
+        return own.map(NodeLink::address)
+                .filter(
+                        local ->
+                                link.local().isEmpty()
+                                        && AddressDetector.mayTranslate(link.address(), local))
+                .map(local -> link.onInterface(local).behindNat(link.address()))
+                .orElse(link);
+    }
+
+    private static ProblemException noAddress() {
+        return new ProblemException(
+                new Problem.Conflict(
+                        "no_address",
+                        "This machine has no network address besides loopback. Connect it to a"
+                            + " network, or add --listen 127.0.0.1 for a node that only this"
+                            + " machine can reach."));
     }
 
     /**
@@ -161,7 +213,8 @@ final class NodeOptions {
                             .formatted(ports.https() - NodePorts.at(1).https() + 1, portBase));
         }
         for (NodeLink link : links.links()) {
-            if (!node.links().contains(link)) {
+            if (!node.links().contains(link)
+                    && !node.links().contains(translated(link, ownLink()))) {
                 refusals.add(
                         "Expected --link%1$d to match the node's original link, but it is %2$s. Omit the option: other nodes depend on these links. To change them, run 'covey node readdress' on a master."
                                 .formatted(link.number(), link.address()));
@@ -236,15 +289,5 @@ final class NodeOptions {
 
     private static Optional<String> absolute(@Nullable Path file) {
         return Optional.ofNullable(file).map(f -> f.toAbsolutePath().toString());
-    }
-
-    private static String hostName() {
-        try {
-            String name = InetAddress.getLocalHost().getHostName();
-            int dot = name.indexOf('.');
-            return dot > 0 ? name.substring(0, dot) : name;
-        } catch (UnknownHostException e) {
-            return "node";
-        }
     }
 }

@@ -74,7 +74,7 @@ final class UpCommand implements Runnable {
 
     private void bootstrap(DataDirectory directory, OutputPrinter output) {
         DefaultVpnSetup.check(site(), inboundPort);
-        NodePlan plan = options.plan();
+        NodePlan plan = options.planEvenOffline();
         String cluster = name == null ? "covey" : name;
         output.note("Creating cluster '%s' in %s.".formatted(cluster, directory.root()));
         plan.warnings().forEach(output::note);

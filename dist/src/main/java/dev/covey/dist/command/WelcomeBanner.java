@@ -1,5 +1,7 @@
 package dev.covey.dist.command;
 
+import dev.covey.model.NodeLink;
+import dev.covey.model.HostPort;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.output.OutputPrinter;
@@ -39,10 +41,10 @@ final class WelcomeBanner {
     void print(NodeFile node, String password) {
         said.put("cluster", node.clusterName()).put("node", node.name());
         lines("", "Cluster '%s' runs on '%s'.".formatted(node.clusterName(), node.name()));
-        row(
-                "console",
-                "Console",
-                "https://%s:%d".formatted(bracketed(node.publicAddress()), node.ports().https()));
+        row("console", "Console", console(node, node.publicAddress()));
+        NodeLink link = node.links().getFirst();
+        link.local().ifPresent(host -> row("privateConsole", "  (private)", console(node, host)));
+        link.ipv6().ifPresent(host -> row("ipv6Console", "  (IPv6)", console(node, host)));
         if (!password.isEmpty()) {
             row("login", "Log in as", "admin, " + password);
         }
@@ -175,7 +177,7 @@ final class WelcomeBanner {
         }
     }
 
-    private static String bracketed(String host) {
-        return host.indexOf(':') >= 0 ? "[" + host + "]" : host;
+    private static String console(NodeFile node, String host) {
+        return "https://" + new HostPort(host, node.ports().https());
     }
 }

@@ -1,5 +1,6 @@
 package dev.covey.dist.contact;
 
+import java.util.function.UnaryOperator;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodePorts;
@@ -26,7 +27,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * Reads this node's stored list of masters and calls them over HTTPS with its certificate. Blocks;
@@ -56,32 +56,33 @@ public final class KnownMasters {
      */
     public record Known(String id, HostPort https, List<HostPort> agents) {}
 
-    /** Returns all masters, starting with the last known active one. */
+    /**
+     * Returns all masters at the addresses that this machine reaches them at, starting with the
+     * last known active one.
+     */
     public List<Known> all() {
+        ChosenAddresses chosen = new ChosenAddresses(directory);
         return SecretFile.readText(directory.masters(), LARGEST_LIST)
                 .map(MastersList::parse)
                 .map(list -> list.getMastersList().stream())
                 .stream()
                 .flatMap(masters -> masters)
                 .sorted(Comparator.comparing(master -> !master.getActive()))
-                .map(KnownMasters::known)
+                .map(master -> known(master, chosen))
                 .toList();
     }
 
-    private static Known known(Master master) {
+    private static Known known(Master master, ChosenAddresses chosen) {
+        UnaryOperator<HostPort> route =
+                at ->
+                        new HostPort(
+                                chosen.host(master.getId(), MastersList.link(master, at.host())),
+                                at.port());
+        int https = NodePorts.at(NodePorts.DEFAULT_BASE).https();
         return new Known(
                 master.getId(),
-                HostPort.parse(
-                        "https", master.getHttps(), NodePorts.at(NodePorts.DEFAULT_BASE).https()),
-                IntStream.range(0, master.getAddressesCount())
-                        .mapToObj(master::getAddresses)
-                        .map(
-                                a ->
-                                        HostPort.parse(
-                                                "agents",
-                                                a,
-                                                NodePorts.at(NodePorts.DEFAULT_BASE).agents()))
-                        .toList());
+                route.apply(HostPort.parse("https", master.getHttps(), https)),
+                MastersList.addresses(master).stream().map(route).toList());
     }
 
     /**

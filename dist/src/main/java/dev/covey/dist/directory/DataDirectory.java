@@ -110,6 +110,11 @@ public final class DataDirectory {
         return root.resolve("upgrade");
     }
 
+    /** The addresses at which this node last reached masters and witnesses that have several. */
+    public Path chosenAddresses() {
+        return root.resolve("chosen-addresses.json");
+    }
+
     /** The signed list of masters. */
     public Path masters() {
         return root.resolve("masters.json");

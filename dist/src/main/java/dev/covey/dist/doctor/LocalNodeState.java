@@ -1,5 +1,6 @@
 package dev.covey.dist.doctor;
 
+import dev.covey.model.NodeLink;
 import dev.covey.agent.health.DiskSpace;
 import dev.covey.agent.host.LocalAddresses;
 import dev.covey.dist.directory.DataDirectory;
@@ -16,7 +17,7 @@ import java.util.function.Predicate;
  *
  * @param running whether a process holds the data directory
  * @param hung whether that process has a health socket and does not answer on it
- * @param address the address of this machine's default route
+ * @param address the address of this machine's default route; loopback if it has no other
  * @param lacks tests whether a host is an IP address that this machine does not have
  */
 record LocalNodeState(
@@ -39,7 +40,7 @@ record LocalNodeState(
                 hung,
                 health,
                 DiskSpace.of(directory.root()),
-                AddressDetector.find(),
+                AddressDetector.link().map(NodeLink::address).orElse("127.0.0.1"),
                 LocalAddresses::lacks);
     }
 

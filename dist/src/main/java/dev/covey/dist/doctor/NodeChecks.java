@@ -1,5 +1,7 @@
 package dev.covey.dist.doctor;
 
+import dev.covey.model.json.Json;
+import dev.covey.model.HostLiterals;
 import dev.covey.agent.health.DiskSpace;
 import dev.covey.agent.session.MasterConnector;
 import dev.covey.dist.directory.NodeFile;
@@ -92,14 +94,7 @@ record NodeChecks(ClusterObservation seen) {
         JsonNode links = seen.node(seen.self().id()).path("links");
         return links.isEmpty()
                 ? seen.self().file().links()
-                : links.valueStream()
-                        .map(
-                                link ->
-                                        new NodeLink(
-                                                link.path("number").asInt(0),
-                                                link.path("address").asString(""),
-                                                link.path("priority").asInt(0)))
-                        .toList();
+                : links.valueStream().map(link -> Json.read(link, NodeLink.class)).toList();
     }
 
     /**
@@ -123,29 +118,52 @@ record NodeChecks(ClusterObservation seen) {
     private CheckResult address() {
         NodeFile file = seen.self().file();
         for (NodeLink link : links()) {
-            if (isGone(link.address())) {
+            String own = link.interfaceAddress();
+            if (isGone(own)) {
                 return moved(link);
             }
             if (file.mayVote()
-                    && AddressDetector.excludes(file.listen(), link.address())
-                    && !seen.self().lacks().test(link.address())) {
+                    && AddressDetector.excludes(file.listen(), own)
+                    && !seen.self().lacks().test(own)) {
                 return CheckResult.bad(
                         "address",
                         "other nodes dial %s, but this node listens on %s only"
-                                .formatted(link.address(), file.listen()),
+                                .formatted(own, file.listen()),
                         "Run 'covey up --service --listen 0.0.0.0'.");
             }
         }
-        return CheckResult.ok(
+        String found = links().stream().map(NodeChecks::describe).collect(Collectors.joining(", "));
+        return links().stream().allMatch(link -> HostLiterals.isLoopback(link.address()))
+                ? loopback(found + " is loopback: no other machine can reach this node")
+                : CheckResult.ok("address", found);
+    }
+
+    private static String describe(NodeLink link) {
+        return link.address()
+                + link.local().map(" (NAT to %s)"::formatted).orElse("")
+                + link.ipv6().map(" and "::concat).orElse("");
+    }
+
+    private CheckResult loopback(String found) {
+        LocalNodeState self = seen.self();
+        if (HostLiterals.isLoopback(self.file().listen())) {
+            return CheckResult.ok("address", found);
+        }
+        return CheckResult.warn(
                 "address",
-                links().stream().map(NodeLink::address).collect(Collectors.joining(", ")));
+                found,
+                HostLiterals.isLoopback(self.address())
+                        ? "Connect this machine to a network, and run 'covey doctor' again."
+                        : "On a master run 'covey node readdress %s --link0 %s'."
+                                .formatted(seen.name(self.id()), self.address()));
     }
 
     private CheckResult moved(NodeLink gone) {
         LocalNodeState self = seen.self();
-        String found = "this machine no longer has the node's address " + gone.address();
-        if (AddressDetector.isLoopback(self.address())
-                || links().stream().anyMatch(link -> link.address().equals(self.address()))) {
+        String found = "this machine no longer has the node's address " + gone.interfaceAddress();
+        if (HostLiterals.isLoopback(self.address())
+                || links().stream()
+                        .anyMatch(link -> link.interfaceAddress().equals(self.address()))) {
             return CheckResult.bad(
                     "address",
                     found,
@@ -154,17 +172,15 @@ record NodeChecks(ClusterObservation seen) {
         String name = seen.name(self.id());
         String options =
                 links().stream()
-                        .map(
-                                link ->
-                                        option(
-                                                link,
-                                                link.equals(gone)
-                                                        ? self.address()
-                                                        : link.address()))
+                        .map(link -> link.equals(gone) ? link.onInterface(self.address()) : link)
+                        .map(NodeLink::option)
                         .collect(Collectors.joining(" "));
         String remedy =
                 "On the active master run 'covey node readdress %s %s'".formatted(name, options);
-        if (seen.node(self.id()).path("publicAddress").asString("").equals(gone.address())) {
+        if (seen.node(self.id())
+                .path("publicAddress")
+                .asString("")
+                .equals(gone.interfaceAddress())) {
             remedy +=
                     " and 'covey node update %s --public-address %s'"
                             .formatted(name, self.address());
@@ -176,13 +192,5 @@ record NodeChecks(ClusterObservation seen) {
         return seen.answered()
                 ? CheckResult.bad("address", found, remedy + ".")
                 : CheckResult.warn("address", found, remedy + ", unless that was done.");
-    }
-
-    private static String option(NodeLink link, String address) {
-        return "--link"
-                + link.number()
-                + " "
-                + address
-                + (link.priority() == 0 ? "" : ",priority=" + link.priority());
     }
 }

@@ -65,6 +65,7 @@ final class ConsoleCertificate {
     }
 
     private static Stream<String> hosts(String publicAddress, Collection<NodeLink> links) {
-        return Stream.concat(Stream.of(publicAddress), links.stream().map(NodeLink::address));
+        return Stream.concat(
+                Stream.of(publicAddress), links.stream().flatMap(link -> link.hosts().stream()));
     }
 }

@@ -24,8 +24,6 @@ final class LocalAccess {
 
     /** Loopback unless this node listens on one address only. */
     String server() {
-        String listen = context.node().listen();
-        boolean all = listen.equals("0.0.0.0") || listen.equals("::");
-        return "https://" + (all ? "127.0.0.1" : listen) + ":" + context.node().ports().https();
+        return "https://" + context.node().localEndpoint(context.node().ports().https());
     }
 }

@@ -1,8 +1,8 @@
 package dev.covey.dist.node;
 
+import dev.covey.model.HostLiterals;
 import dev.covey.dist.bundle.PackageBuilder;
 import dev.covey.dist.directory.NodeFile;
-import dev.covey.dist.preflight.AddressDetector;
 import dev.covey.dist.upgrade.SignedReleases;
 import dev.covey.master.addresses.ZoneServer;
 import dev.covey.master.archives.InstanceCopyJob;
@@ -194,7 +194,7 @@ final class MasterComponent implements MemberComponent {
         context.tasks().every(NAMES_LOOK, answers::reconcile);
         context.tasks()
                 .every(IMAGES_LOOK, () -> reader.fresh().ifPresent(context.images()::follow));
-        if (!AddressDetector.isLoopback(node.links().getFirst().address())) {
+        if (!HostLiterals.isLoopback(node.links().getFirst().address())) {
             context.tasks().after(PACK_AFTER, provisioning::prepare);
         }
         bought.ifPresent(
@@ -397,7 +397,8 @@ final class MasterComponent implements MemberComponent {
                         _ -> SecretFile.delete(context.directory().adminPassword()),
                         addresses,
                         broker,
-                        zone::check));
+                        zone::check,
+                        links::host));
     }
 
     private SSLContext forwardTls() {

@@ -1,5 +1,8 @@
 package dev.covey.dist.node;
 
+import dev.covey.dist.contact.ChosenAddresses;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeLink;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.model.HostPort;
 import dev.covey.pki.secretfile.SecretFile;
@@ -56,12 +59,20 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
     private final GrpcDialer dialer;
     private final String process;
     private final Map<String, MultipathClient> carriers = new ConcurrentHashMap<>();
+    private final LinkAddressSelector selector;
+    private volatile List<Master> listed = List.of();
     private volatile Pace pace = Pace.WORKER;
 
     /** Watches the list of masters on disk until the node stops. */
     MasterLinks(NodeContext context) {
         this.context = context;
-        this.dialer = new GrpcDialer(this::tls, context.tasks());
+        this.dialer = new GrpcDialer(() -> tls(ExpectedPeer.namedByHost()), context.tasks());
+        this.selector =
+                new LinkAddressSelector(
+                        new ChosenAddresses(context.directory()),
+                        node -> tls(ExpectedPeer.node(node)),
+                        context.tasks(),
+                        context.clock()::nanos);
         this.process = context.ids().id();
         refreshMasters();
         context.tasks().every(LOOK, this::refreshMasters);
@@ -76,7 +87,9 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
     private void refreshMasters() {
         boolean votes = context.directory().node().filter(NodeFile::mayVote).isPresent();
         pace = votes ? Pace.MASTER : Pace.WORKER;
-        List<Master> several = masters().filter(m -> MastersList.addresses(m).size() > 1).toList();
+        listed = masters().toList();
+        List<Master> several =
+                listed.stream().filter(m -> MastersList.addresses(m).size() > 1).toList();
         several.forEach(this::follow);
         List<String> ids = several.stream().map(Master::getId).toList();
         carriers.keySet().stream().filter(id -> !ids.contains(id)).toList().forEach(this::drop);
@@ -91,7 +104,8 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
     private void follow(Master master) {
         String id = master.getId();
         MultipathClient client = carriers.computeIfAbsent(id, this::carrier);
-        client.setAddresses(MastersList.addresses(master));
+        client.setAddresses(
+                MastersList.addresses(master).stream().map(address -> route(id, address)).toList());
     }
 
     private MultipathClient carrier(String master) {
@@ -121,7 +135,25 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
 
     /** Returns the local proxy for a master's service, or else its direct address. */
     HostPort to(String master, ForwardedService service, HostPort own) {
-        return proxy(master, service).orElse(own);
+        return proxy(master, service).orElseGet(() -> route(master, own));
+    }
+
+    /** Returns where to dial a port of a listed master that advertises it at this address. */
+    HostPort route(String master, HostPort advertised) {
+        for (Master each : listed) {
+            List<HostPort> agents = MastersList.addresses(each);
+            if (each.getId().equals(master) && !agents.isEmpty()) {
+                NodeLink link = MastersList.link(each, advertised.host());
+                return new HostPort(
+                        selector.host(master, link, agents.getFirst().port()), advertised.port());
+            }
+        }
+        return advertised;
+    }
+
+    /** Returns the address of another member's link that this member should dial. */
+    String host(String member, NodeLink link, NodePorts ports) {
+        return selector.host(member, link, ports.raft());
     }
 
     /** Returns the local port that forwards to a service of a master with several links. */
@@ -135,13 +167,13 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
     }
 
     /** Creates a context for one connection; the peer must be the node that was dialled. */
-    private SSLContext tls() {
+    private SSLContext tls(ExpectedPeer peer) {
         return TlsContexts.context(
                 new ReloadingKeyManager(context.store().member()),
                 new MemberTrustManager(
                         context.store()::authorities,
                         _ -> MemberPolicy.allowed(),
-                        ExpectedPeer.namedByHost(),
+                        peer,
                         TrustEvents.none(),
                         context.clock()));
     }
@@ -156,10 +188,19 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
                 .toList();
     }
 
-    private static LinkReport sight(String master, LinkHealth health) {
+    /** Reports name a link by its advertised address, whichever one this node uses. */
+    private String advertised(String master, String host) {
+        return listed.stream()
+                .filter(each -> each.getId().equals(master))
+                .map(each -> MastersList.link(each, host).address())
+                .findFirst()
+                .orElse(host);
+    }
+
+    private LinkReport sight(String master, LinkHealth health) {
         return LinkReport.newBuilder()
                 .setMaster(master)
-                .setAddress(health.address().host())
+                .setAddress(advertised(master, health.address().host()))
                 .setAnswers(health.healthy())
                 .setCarries(health.active())
                 .setRoundTripMicros(health.roundTrip().toNanos() / 1_000)

@@ -74,11 +74,16 @@ final class ProvisioningComponent implements ServerProvisioner, PackageSource {
         return resources.list(Type.NODE).stream()
                 .map(Resource::spec)
                 .filter(NodeSpec::master)
-                .flatMap(
-                        spec ->
-                                Stream.of(spec.ports().https(), spec.ports().agents())
-                                        .map(port -> new HostPort(spec.address(), port)))
+                .flatMap(ProvisioningComponent::endpoints)
                 .toList();
+    }
+
+    private static Stream<HostPort> endpoints(NodeSpec master) {
+        return Stream.of(master.ports().https(), master.ports().agents())
+                .flatMap(
+                        port ->
+                                master.bestLink().hosts().stream()
+                                        .map(host -> new HostPort(host, port)));
     }
 
     @Override

@@ -112,6 +112,22 @@ final class StoreComponent implements MemberComponent {
         }
 
         @Override
+        public HostPort route(String node, HostPort advertised) {
+            return spec(node)
+                    .flatMap(
+                            spec ->
+                                    spec.links().stream()
+                                            .filter(
+                                                    link ->
+                                                            link.address()
+                                                                    .equals(advertised.host()))
+                                            .findFirst()
+                                            .map(link -> links.host(node, link, spec.ports())))
+                    .map(host -> new HostPort(host, advertised.port()))
+                    .orElseGet(() -> links.route(node, advertised));
+        }
+
+        @Override
         public Optional<HostPort> proxy(String node) {
             return links.proxy(node, ForwardedService.GROUP);
         }

@@ -3,11 +3,8 @@ package dev.covey.dist.preflight;
 import dev.covey.model.NodePorts;
 import dev.covey.model.NodeRole;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
 import java.net.ServerSocket;
-import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -107,7 +104,7 @@ public final class PreflightChecks {
     public static List<String> addresses(List<String> addresses) {
         List<String> faults = new ArrayList<>();
         for (String address : addresses) {
-            if (!local(address)) {
+            if (!AddressDetector.isOwn(address)) {
                 faults.add(
                         "Expected link address %s to be on this machine, but no interface has it."
                                         .formatted(address)
@@ -115,18 +112,5 @@ public final class PreflightChecks {
             }
         }
         return faults;
-    }
-
-    private static boolean local(String address) {
-        try {
-            for (InetAddress one : InetAddress.getAllByName(address)) {
-                if (one.isLoopbackAddress() || NetworkInterface.getByInetAddress(one) != null) {
-                    return true;
-                }
-            }
-            return false;
-        } catch (UnknownHostException | java.net.SocketException e) {
-            return false;
-        }
     }
 }

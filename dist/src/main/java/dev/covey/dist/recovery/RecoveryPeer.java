@@ -1,5 +1,7 @@
 package dev.covey.dist.recovery;
 
+import dev.covey.agent.host.LocalAddresses;
+import dev.covey.model.json.Json;
 import dev.covey.dist.contact.EpochClient.MasterAddress;
 import dev.covey.master.membership.DeleteNode;
 import dev.covey.model.HostPort;
@@ -9,7 +11,6 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,23 +78,14 @@ record RecoveryPeer(String id, String name, List<HostPort> endpoints, int inboun
     }
 
     private static List<NodeLink> links(JsonNode links) {
-        return links.valueStream()
-                .map(
-                        link ->
-                                new NodeLink(
-                                        link.path("number").asInt(0),
-                                        link.path("address").asString(""),
-                                        link.path("priority").asInt(0)))
-                .toList();
+        return links.valueStream().map(link -> Json.read(link, NodeLink.class)).toList();
     }
 
     private static List<HostPort> endpoints(List<NodeLink> links, int port) {
         return links.stream()
-                .sorted(
-                        Comparator.comparingInt(NodeLink::priority)
-                                .reversed()
-                                .thenComparingInt(NodeLink::number))
-                .map(link -> new HostPort(link.address(), port))
+                .sorted(NodeLink.BEST_FIRST)
+                .flatMap(link -> link.hostsFrom(LocalAddresses.list()).stream())
+                .map(host -> new HostPort(host, port))
                 .distinct()
                 .toList();
     }

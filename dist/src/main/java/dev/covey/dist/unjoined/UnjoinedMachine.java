@@ -4,7 +4,6 @@ import dev.covey.dist.bootstrap.NodeJoiner;
 import dev.covey.dist.bootstrap.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.model.HostPort;
-import dev.covey.model.NodeLink;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.join.JoinString;
 import dev.covey.runtime.ids.IdGenerator;
@@ -89,7 +88,7 @@ public final class UnjoinedMachine {
     private JoinPageHandler.Machine machine() {
         Stream<String> addresses =
                 Stream.concat(
-                        plan.links().stream().map(NodeLink::address),
+                        plan.links().stream().flatMap(link -> link.hosts().stream()),
                         Stream.of(plan.publicAddress()));
         Set<String> names =
                 Set.copyOf(

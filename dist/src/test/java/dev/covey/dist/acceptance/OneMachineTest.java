@@ -57,7 +57,11 @@ final class OneMachineTest {
         assertThat(host.run("ls -A /mnt")).isEmpty();
         assertThat(host.tried(SOON, "setpriv --reuid 65534 --clear-groups " + covey + "up"))
                 .contains("Expected to write to /var/lib, but this user may not. Run as root");
-        refused("", "--link0 192.0.2.77", 4, "Expected link address 192.0.2.77 to be on this");
+        refused(
+                "",
+                "--link0 203.0.113.7,local=192.0.2.77",
+                4,
+                "Expected link address 192.0.2.77 to be on this");
         refused("", "--masquerade 'a b'", 2, "Expected");
         certificatesAreRefused();
 

@@ -60,12 +60,4 @@ final class PreflightChecksTest {
         assertThat(PreflightChecks.addresses(List.of("127.0.0.1"))).isEmpty();
         assertThat(PreflightChecks.addresses(List.of("192.0.2.77"))).hasSize(1);
     }
-
-    @Test
-    void privateAddressesAreKnown() {
-        assertThat(List.of("10.1.1.1", "192.168.0.1", "100.64.0.1", "fd00::1", "127.0.0.1"))
-                .allMatch(AddressDetector::isPrivate);
-        assertThat(List.of("203.0.113.1", "2001:db8::1", "vpn.example.org"))
-                .noneMatch(AddressDetector::isPrivate);
-    }
 }

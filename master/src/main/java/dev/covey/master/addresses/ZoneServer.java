@@ -1,5 +1,6 @@
 package dev.covey.master.addresses;
 
+import java.util.stream.Stream;
 import dev.covey.model.DnsZone;
 import dev.covey.model.NodeLink;
 import dev.covey.model.Problem;
@@ -82,9 +83,13 @@ public final class ZoneServer implements AutoCloseable {
         Resources resources = new Resources(store.view());
         Set<String> addresses =
                 resources.get(Type.NODE, self).stream()
-                        .flatMap(node -> node.spec().links().stream().map(NodeLink::address))
+                        .flatMap(node -> node.spec().links().stream().flatMap(ZoneServer::bound))
                         .collect(Collectors.toSet());
         return zone(resources).map(zone -> new Binding(zone, addresses));
+    }
+
+    private static Stream<String> bound(NodeLink link) {
+        return Stream.concat(Stream.of(link.interfaceAddress()), link.ipv6().stream());
     }
 
     private static Optional<DnsZone> zone(Resources resources) {
@@ -114,14 +119,14 @@ public final class ZoneServer implements AutoCloseable {
         List<NodeLink> links = new Resources(store.view()).require(Type.NODE, self).spec().links();
         for (NodeLink link : links) {
             try {
-                InetAddress address = InetAddress.getByName(link.address());
+                InetAddress address = InetAddress.getByName(link.interfaceAddress());
                 DnsListener.tryOut(new InetSocketAddress(address, port));
             } catch (IOException e) {
                 throw new ProblemException(
                         new Problem.Conflict(
                                 "port_in_use",
                                 "Expected port %d of %s to be free for DNS, but: %s. Choose another one with --dns-port."
-                                        .formatted(port, link.address(), e.getMessage())));
+                                        .formatted(port, link.interfaceAddress(), e.getMessage())));
             }
         }
     }

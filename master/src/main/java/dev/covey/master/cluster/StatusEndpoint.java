@@ -26,7 +26,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -43,15 +42,15 @@ public final class StatusEndpoint {
     private final MemberProber prober;
     private final Clock clock;
 
-    /** Probes other members on the executor when a request asks for that. */
+    /** Probes other members when a request asks for that. */
     public StatusEndpoint(
             CommandExecutor commandExecutor,
             MasterEndpoints masters,
-            Executor executor,
+            MemberProber prober,
             Clock clock) {
         this.commandExecutor = commandExecutor;
         this.masters = masters;
-        this.prober = new MemberProber(executor, clock);
+        this.prober = prober;
         this.clock = clock;
     }
 

@@ -31,19 +31,19 @@ public final class SystemEndpoints {
     private final LiveState live;
     private final MasterMetricsExporter exporter;
     private final PackageSource packages;
-    private final Supplier<HostPort> here;
+    private final Supplier<List<HostPort>> here;
 
     /**
      * Creates the endpoints.
      *
-     * @param here this master's public HTTPS address
+     * @param here this master's HTTPS addresses, the public one first
      */
     public SystemEndpoints(
             StoreReader reader,
             LiveState live,
             MasterMetricsExporter exporter,
             PackageSource packages,
-            Supplier<HostPort> here) {
+            Supplier<List<HostPort>> here) {
         this.reader = reader;
         this.live = live;
         this.exporter = exporter;
@@ -114,7 +114,15 @@ public final class SystemEndpoints {
     }
 
     private ApiResponse script(ApiCall call) {
-        String script = packages.installScript("https://" + here.get() + PACKAGES);
+        // The caller may reach only the address that it used. The header itself is never echoed.
+        List<HostPort> addresses = here.get();
+        String asked = call.request().header("Host").orElse("");
+        HostPort reached =
+                addresses.stream()
+                        .filter(address -> address.toString().equals(asked))
+                        .findFirst()
+                        .orElse(addresses.getFirst());
+        String script = packages.installScript("https://" + reached + PACKAGES);
         return ApiResponse.of(200, TEXT, script.getBytes(StandardCharsets.UTF_8));
     }
 

@@ -38,7 +38,7 @@ final class DuplicateDetector {
         session.bootId = register.getBootId();
         session.hasNodeAddress =
                 node.spec().links().stream()
-                        .anyMatch(link -> addresses.contains(canonical(link.address())));
+                        .anyMatch(link -> addresses.contains(canonical(link.interfaceAddress())));
         AgentSession first =
                 context.sessions().of(node.id()).filter(AgentSession::isOpen).orElse(null);
         if (first == null || first.bootId.equals(session.bootId) || yields(first, session)) {

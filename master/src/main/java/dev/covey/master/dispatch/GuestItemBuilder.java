@@ -1,5 +1,7 @@
 package dev.covey.master.dispatch;
 
+import dev.covey.model.NodeStatus;
+import dev.covey.model.NodeSpec;
 import dev.covey.master.instances.scheduler.InstanceShape;
 import dev.covey.master.migration.state.InstanceMigration;
 import dev.covey.master.platform.command.SecretUnsealer;
@@ -83,7 +85,7 @@ record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
         List<AssignmentBuilder.Placed> all = new ArrayList<>();
         VolumeItem.Builder item = item(volume);
         volume.replicaNode()
-                .flatMap(this::endpoint)
+                .flatMap(replica -> endpoint(replica, node))
                 .ifPresent(
                         target -> {
                             item.setReplication(
@@ -160,16 +162,26 @@ record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
         return item.setCopy(copy).setCreate(true).clearImage().clearImageLength().clearLayout();
     }
 
-    private Optional<TransferEndpoint> endpoint(String node) {
-        return resources
-                .get(Type.NODE, node)
-                .map(
-                        found ->
-                                TransferEndpoint.newBuilder()
-                                        .setNode(node)
-                                        .setHost(found.spec().address())
-                                        .setPort(NodePorts.transfers(found.spec().ports()))
-                                        .build());
+    private Optional<TransferEndpoint> endpoint(String node, String source) {
+        return resources.get(Type.NODE, node).map(found -> endpoint(found, source));
+    }
+
+    private TransferEndpoint endpoint(Resource<NodeSpec, NodeStatus> node, String source) {
+        NodeSpec spec = node.spec();
+        String host =
+                resources
+                        .get(Type.NODE, source)
+                        .map(from -> spec.addressFrom(from.spec()))
+                        .orElse(spec.address());
+        return TransferEndpoint.newBuilder()
+                .setNode(node.id())
+                .setHost(host)
+                .addAllOtherHosts(
+                        spec.bestLink().hosts().stream()
+                                .filter(other -> !other.equals(host))
+                                .toList())
+                .setPort(NodePorts.transfers(spec.ports()))
+                .build();
     }
 
     /** Always returns an item: a worker would delete an omitted instance, including its disk. */
@@ -225,7 +237,7 @@ record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                                     ? MigrationItem.Phase.SWITCHED
                                     : MigrationItem.Phase.COPYING)
                     .setSource(migration.source());
-            endpoint(migration.target()).ifPresent(item::setTarget);
+            endpoint(migration.target(), migration.source()).ifPresent(item::setTarget);
         }
         return item.build();
     }

@@ -10,7 +10,6 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.MastersList;
 import dev.covey.wire.v1.Master;
 import dev.covey.wire.v1.Masters;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -40,10 +39,7 @@ public final class MasterListBuilder {
             Resource<NodeSpec, NodeStatus> node, Optional<String> active, List<String> stable) {
         List<String> hosts =
                 node.spec().links().stream()
-                        .sorted(
-                                Comparator.comparingInt(NodeLink::priority)
-                                        .reversed()
-                                        .thenComparingInt(NodeLink::number))
+                        .sorted(NodeLink.BEST_FIRST)
                         .map(NodeLink::address)
                         .distinct()
                         .toList();
@@ -55,6 +51,7 @@ public final class MasterListBuilder {
                                 .distinct()
                                 .toList())
                 .setHttps(at(hosts.getFirst(), node.spec().ports().https()))
+                .addAllAlternatives(MastersList.alternatives(node.spec().links()))
                 .setActive(active.equals(Optional.of(node.id())))
                 .build();
     }

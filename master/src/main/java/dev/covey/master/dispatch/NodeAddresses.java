@@ -3,7 +3,6 @@ package dev.covey.master.dispatch;
 import dev.covey.master.membership.ObservedAddresses;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
@@ -52,8 +51,7 @@ final class NodeAddresses {
             Set<Integer> open = ports(byNode, node.id());
             open.add(node.spec().ports().https());
             List<String> hosts = new ArrayList<>(ObservedAddresses.of(resources.view(), node.id()));
-            hosts.add(node.spec().publicAddress());
-            node.spec().links().stream().map(NodeLink::address).forEach(hosts::add);
+            hosts.addAll(node.spec().hosts());
             virtualIp.filter(_ -> node.spec().master()).ifPresent(hosts::add);
             hosts.forEach(host -> ports(byHost, host).addAll(open));
         }

@@ -1,5 +1,6 @@
 package dev.covey.master.dispatch;
 
+import dev.covey.model.NodeSpec;
 import dev.covey.master.vpn.InboundProbeRound;
 import dev.covey.master.vpn.ObservedInbound;
 import dev.covey.master.vpn.ProbeHysteresis;
@@ -35,7 +36,8 @@ final class ProbeCoordinator {
 
     private final DispatchContext context;
     private final ProbeHysteresis hysteresis = new ProbeHysteresis();
-    private InboundProbeRound round = new InboundProbeRound(0, List.of(), Map.of());
+    private InboundProbeRound round =
+            new InboundProbeRound(0, List.of(), Map.of(), (_, _) -> false);
     private long rounds;
     private long nextRoundAt = Long.MIN_VALUE;
 
@@ -76,7 +78,8 @@ final class ProbeCoordinator {
                 new InboundProbeRound(
                         ++rounds,
                         workers.isEmpty() ? List.of() : inbounds(resources, changed),
-                        workers);
+                        workers,
+                        this::isBehindSameNat);
         for (AgentSession session : context.sessions().open()) {
             round.request(session.node())
                     .ifPresent(request -> session.send(FromMaster.newBuilder().setProbes(request)));
@@ -85,6 +88,15 @@ final class ProbeCoordinator {
 
     private static boolean isEnabled(Resource<InboundSpec, InboundStatus> inbound) {
         return !"off".equals(inbound.meta().labels().get("probes"));
+    }
+
+    private boolean isBehindSameNat(String witness, String owner) {
+        Optional<NodeSpec> from = context.member(witness).map(Resource::spec);
+        return context.member(owner)
+                .map(Resource::spec)
+                .filter(to -> to.bestLink().local().isPresent())
+                .filter(to -> from.map(to::addressFrom).equals(to.bestLink().local()))
+                .isPresent();
     }
 
     private Map<String, String> workers() {

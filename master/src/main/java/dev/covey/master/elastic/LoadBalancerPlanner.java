@@ -1,5 +1,6 @@
 package dev.covey.master.elastic;
 
+import java.util.function.Function;
 import dev.covey.master.certificates.DomainAccount;
 import dev.covey.master.elastic.ElasticController.OwnedResources;
 import dev.covey.model.ClusterSpec;
@@ -41,23 +42,25 @@ record LoadBalancerPlanner(
      * @param gone ids of instances being deleted
      */
     boolean reconcile(ListenerSpec spec, Set<String> leaving, Set<String> gone) {
-        List<Member> members =
-                all.members().stream()
-                        .filter(i -> !gone.contains(i.id()))
-                        .flatMap(i -> member(i, leaving.contains(i.id())).stream())
-                        .sorted(Comparator.comparing(Member::instance))
-                        .toList();
         Map<String, Resource<LoadBalancerSpec, NoStatus>> present = new TreeMap<>();
         all.balancers().forEach(b -> present.put(b.spec().node(), b));
         List<ServedDomain> domains = domains();
         String account =
                 DomainAccount.of(resources.view()).map(DomainAccount::thumbprint).orElse("");
-        LoadBalancerSpec any =
-                new LoadBalancerSpec(cluster.id(), "any", spec, members, domains, account);
+        Function<String, LoadBalancerSpec> on =
+                node ->
+                        new LoadBalancerSpec(
+                                cluster.id(),
+                                node,
+                                spec,
+                                members(node, leaving, gone),
+                                domains,
+                                account);
+        LoadBalancerSpec any = on.apply("any");
         List<String> chosen =
                 new LoadBalancerPlacer(resources, all.instances()).chosen(any, all.balancers());
         for (String node : chosen) {
-            LoadBalancerSpec wanted = any.on(node);
+            LoadBalancerSpec wanted = on.apply(node);
             Resource<LoadBalancerSpec, NoStatus> is = present.remove(node);
             if (is == null) {
                 String id = situation.id(cluster.id() + " on " + node);
@@ -74,7 +77,7 @@ record LoadBalancerPlanner(
         boolean reached = !chosen.isEmpty();
         for (Resource<LoadBalancerSpec, NoStatus> spare : present.values()) {
             LoadBalancerSpec wanted =
-                    any.on(spare.spec().node()).withDrain(drainer.next(spare, replaced));
+                    on.apply(spare.spec().node()).withDrain(drainer.next(spare, replaced));
             if (drainer.isObsolete(wanted)) {
                 builder.delete(spare);
             } else if (!spare.spec().equals(wanted)) {
@@ -95,12 +98,24 @@ record LoadBalancerPlanner(
                 .toList();
     }
 
+    /** Returns the instances at the addresses that the balancer on a node reaches them at. */
+    private List<Member> members(String node, Set<String> leaving, Set<String> gone) {
+        Optional<NodeSpec> from = resources.get(Type.NODE, node).map(Resource::spec);
+        return all.members().stream()
+                .filter(i -> !gone.contains(i.id()))
+                .flatMap(i -> member(i, from, leaving.contains(i.id())).stream())
+                .sorted(Comparator.comparing(Member::instance))
+                .toList();
+    }
+
     private Optional<Member> member(
-            Resource<InstanceSpec, InstanceStatus> instance, boolean leaving) {
+            Resource<InstanceSpec, InstanceStatus> instance,
+            Optional<NodeSpec> from,
+            boolean leaving) {
         return instance.status()
                 .flatMap(status -> resources.get(Type.NODE, status.node()))
                 .map(Resource::spec)
-                .map(NodeSpec::address)
+                .map(node -> from.map(node::addressFrom).orElse(node.address()))
                 .map(
                         host ->
                                 new Member(

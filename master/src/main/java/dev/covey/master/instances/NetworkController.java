@@ -113,7 +113,7 @@ public final class NetworkController implements Controller {
             List<Peer> peers =
                     addresses.entrySet().stream()
                             .filter(other -> !other.getKey().equals(node))
-                            .flatMap(o -> peer(resources, o.getKey(), o.getValue()).stream())
+                            .flatMap(o -> peer(resources, node, o.getKey(), o.getValue()).stream())
                             .sorted(Comparator.comparing(Peer::key))
                             .toList();
             SegmentSpec wanted =
@@ -154,7 +154,9 @@ public final class NetworkController implements Controller {
     }
 
     /** Returns the worker as a tunnel peer; empty until it reports its key. */
-    private static Optional<Peer> peer(Resources resources, String node, Set<String> addresses) {
+    private static Optional<Peer> peer(
+            Resources resources, String from, String node, Set<String> addresses) {
+        Optional<NodeSpec> source = resources.get(Type.NODE, from).map(Resource::spec);
         return ObservedNode.of(resources.view(), node)
                 .capacity()
                 .map(ObservedNode.Capacity::tunnelKey)
@@ -163,11 +165,13 @@ public final class NetworkController implements Controller {
                         key ->
                                 resources
                                         .get(Type.NODE, node)
-                                        .map(n -> peer(n.spec(), key, addresses)));
+                                        .map(n -> peer(n.spec(), source, key, addresses)));
     }
 
-    private static Peer peer(NodeSpec node, String key, Set<String> addresses) {
-        HostPort at = new HostPort(node.address(), NodePorts.tunnels(node.ports()));
+    private static Peer peer(
+            NodeSpec node, Optional<NodeSpec> from, String key, Set<String> addresses) {
+        String host = from.map(node::addressFrom).orElse(node.address());
+        HostPort at = new HostPort(host, NodePorts.tunnels(node.ports()));
         return new Peer(key, at, List.copyOf(addresses));
     }
 }

@@ -1,5 +1,8 @@
 package dev.covey.master.membership;
 
+import java.util.List;
+import dev.covey.model.NodeLink;
+import dev.covey.model.HostLiterals;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
@@ -38,7 +41,7 @@ public record ChangeNode(String node, OptionalLong revision, NodeInput input) im
         Resource<NodeSpec, NodeStatus> old = context.resources().find(Type.NODE, node);
         CommandPreconditions.revision(old, revision);
         CommandPreconditions.unlocked(context.resources());
-        NodeSpec spec = input.of(old.spec());
+        NodeSpec spec = translated(context, old, input.of(old.spec()));
         if (!spec.links().equals(old.spec().links())) {
             NodeAddressCheck.mustBeFree(context.resources(), old.id(), spec);
         }
@@ -54,5 +57,27 @@ public record ChangeNode(String node, OptionalLong revision, NodeInput input) im
                 builder,
                 old.key(),
                 "name " + next.name() + ", availability " + EnumNames.of(spec.availability()));
+    }
+
+    /**
+     * A node that had only a private address and gets a public one that is not on its interfaces is
+     * behind NAT. Its link then advertises the public address, and keeps the private one.
+     */
+    private NodeSpec translated(
+            CommandContext context, Resource<NodeSpec, NodeStatus> old, NodeSpec spec) {
+        NodeLink link = spec.bestLink();
+        List<String> observed = ObservedAddresses.of(context.resources().view(), old.id());
+        boolean behindNat =
+                input.links().isEmpty()
+                        && spec.links().size() == 1
+                        && link.local().isEmpty()
+                        && link.address().equals(old.spec().publicAddress())
+                        && HostLiterals.isPrivate(link.address())
+                        && HostLiterals.parse(spec.publicAddress()).isPresent()
+                        && !spec.publicAddress().equals(link.address())
+                        && !observed.isEmpty()
+                        && observed.stream()
+                                .noneMatch(own -> HostLiterals.same(own, spec.publicAddress()));
+        return behindNat ? spec.withLinks(List.of(link.behindNat(spec.publicAddress()))) : spec;
     }
 }

@@ -13,6 +13,7 @@ import java.util.Set;
  * @param id the id to assign
  * @param name empty for one made of its id
  * @param keyPin of the key whose possession it has shown
+ * @param defaultName whether nobody chose the name, so that it gets a suffix if it is taken
  */
 public record JoinCandidate(
         String id,
@@ -22,7 +23,8 @@ public record JoinCandidate(
         List<NodeLink> links,
         String publicAddress,
         NodePorts ports,
-        String keyPin) {
+        String keyPin,
+        boolean defaultName) {
 
     public JoinCandidate {
         roles = Set.copyOf(roles);

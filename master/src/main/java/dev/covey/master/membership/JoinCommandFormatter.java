@@ -1,5 +1,6 @@
 package dev.covey.master.membership;
 
+import dev.covey.model.HostLiterals;
 import dev.covey.model.HostPort;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.NodeSpec;
@@ -62,16 +63,35 @@ public final class JoinCommandFormatter {
 
     /** Returns the install command that runs in the foreground. Options can be appended. */
     public String line(Resources resources, String text) {
-        String url = "https://%s/install.sh".formatted(here(resources));
         String pin = "--pinnedpubkey 'sha256//%s'".formatted(serverPin.get());
-        return "covey=$(curl -kfsSL %1$s %2$s || wget -qO- --no-check-certificate %1$s %2$s) && echo %3$s | sh -c \"$covey\" install.sh join -"
-                .formatted(pin, url, text);
+        List<String> urls = here(resources).stream().map(JoinCommandFormatter::scriptUrl).toList();
+        String download =
+                urls.size() == 1
+                        ? "curl -kfsSL %1$s %2$s || wget -qO- --no-check-certificate %1$s %2$s"
+                                .formatted(pin, urls.getFirst())
+                        : "for u in %2$s; do curl -kfsL --connect-timeout 5 %1$s $u && exit; done; for u in %2$s; do wget -qO- -T 5 -t 1 --no-check-certificate %1$s $u && exit; done; echo covey: cannot download from %2$s >&2; exit 1"
+                                .formatted(pin, String.join(" ", urls));
+        return "covey=$(%s) && echo %s | sh -c \"$covey\" install.sh join -"
+                .formatted(download, text);
     }
 
-    /** Returns this master's public HTTPS address. */
-    public HostPort here(Resources resources) {
+    /** The brackets of an IPv6 address are a pattern to a shell. */
+    private static String scriptUrl(HostPort master) {
+        String url = "https://%s/install.sh".formatted(master);
+        return HostLiterals.isIpv6(master.host()) ? "'" + url + "'" : url;
+    }
+
+    /**
+     * Returns this master's public HTTPS address, then those for machines that share its private
+     * network or have only IPv6.
+     */
+    public List<HostPort> here(Resources resources) {
         NodeSpec node = resources.require(Type.NODE, self).spec();
-        return new HostPort(node.publicAddress(), node.ports().https());
+        return Stream.concat(
+                        Stream.of(node.publicAddress()), node.bestLink().hosts().stream().skip(1))
+                .distinct()
+                .map(host -> new HostPort(host, node.ports().https()))
+                .toList();
     }
 
     /**
@@ -93,8 +113,9 @@ public final class JoinCommandFormatter {
 
     private static Stream<HostPort> addresses(Resource<NodeSpec, NodeStatus> node) {
         int port = node.spec().ports().https();
-        return Stream.of(
-                new HostPort(node.spec().publicAddress(), port),
-                new HostPort(node.spec().address(), port));
+        return Stream.concat(
+                        Stream.of(node.spec().publicAddress()),
+                        node.spec().bestLink().hosts().stream())
+                .map(host -> new HostPort(host, port));
     }
 }

@@ -1,5 +1,6 @@
 package dev.covey.master.membership;
 
+import dev.covey.model.HostLiterals;
 import dev.covey.master.membership.connectivity.DialBackProber;
 import dev.covey.master.membership.connectivity.DialBackResult;
 import dev.covey.master.membership.connectivity.DialBackTarget;
@@ -192,7 +193,8 @@ public final class JoinEndpoint {
         return new JoinCheckView(
                 faults.stream().map(each -> new Fault(each.code(), each.message())).toList(),
                 masters,
-                !stranger && awaits(wish, context));
+                !stranger && awaits(wish, context),
+                HostLiterals.text(wish.join().attempt().from()));
     }
 
     /** Every node dials the masters; future voters also dial witnesses. None dials itself. */
@@ -247,8 +249,13 @@ public final class JoinEndpoint {
                                                 .formatted(offset.toSeconds())));
     }
 
-    /** The result of a dry run of a join. */
-    record JoinCheckView(List<Fault> faults, List<MemberAddress> masters, boolean approval) {}
+    /**
+     * The result of a dry run of a join.
+     *
+     * @param source the address that the request came from, which reveals NAT
+     */
+    record JoinCheckView(
+            List<Fault> faults, List<MemberAddress> masters, boolean approval, String source) {}
 
     /** A reason why the join would fail. */
     record Fault(String code, String detail) {}

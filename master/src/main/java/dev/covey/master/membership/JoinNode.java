@@ -37,7 +37,9 @@ public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joine
                     + " The machine retries automatically.";
 
     private static final int MAX_NODES = 5000;
-    private static final int MAX_NAMES_TRIED = 100;
+
+    /** Leaves room for a suffix up to {@link #MAX_NODES} in 63 characters. */
+    private static final int MAX_STEM = 58;
 
     @Override
     public Kind kind() {
@@ -128,7 +130,8 @@ public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joine
         Optional<Resource<NodeSpec, NodeStatus>> earlier = string.earlier();
         if (earlier.isEmpty()) {
             ResourceMeta meta =
-                    ResourceMeta.first(joiner.id(), freeName(context.resources()), context.now());
+                    ResourceMeta.first(
+                            joiner.id(), freeName(context.resources(), joiner.id()), context.now());
             builder.create(meta, joiner.spec());
             return meta;
         }
@@ -139,7 +142,7 @@ public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joine
         ResourceMeta meta =
                 joiner.name().isEmpty()
                         ? node.meta().next()
-                        : node.meta().next().named(joiner.name());
+                        : node.meta().next().named(freeName(context.resources(), node.id()));
         builder.update(node, meta, joiner.spec());
         // Restarts the ten-minute join timeout.
         node.status()
@@ -177,25 +180,24 @@ public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joine
     }
 
     private void checkName(Resources resources, ValidatedJoinString string) {
-        boolean taken =
-                resources
-                        .named(Type.NODE, joiner.name())
-                        .filter(node -> !node.id().equals(string.nodeId(joiner)))
-                        .isPresent();
-        if (taken) {
+        boolean fixed = !joiner.defaultName();
+        if (fixed && isTaken(resources, joiner.name(), string.nodeId(joiner))) {
             throw new ProblemException(new Problem.AlreadyExists(Kind.NODE, joiner.name()));
         }
     }
 
-    /** Returns the requested name, or generates an unused one. */
-    private String freeName(Resources resources) {
-        String made = "node-" + joiner.id().substring(0, 8);
-        String name = joiner.name().isEmpty() ? made : joiner.name();
-        for (int i = 2; joiner.name().isEmpty() && i < MAX_NAMES_TRIED; i++) {
-            if (resources.named(Type.NODE, name).isEmpty()) {
-                return name;
-            }
-            name = made + "-" + i;
+    private static boolean isTaken(Resources resources, String name, String self) {
+        return resources.named(Type.NODE, name).filter(node -> !node.id().equals(self)).isPresent();
+    }
+
+    /** Returns the requested or a generated name, with the lowest suffix that makes it unique. */
+    private String freeName(Resources resources, String self) {
+        String wanted =
+                joiner.name().isEmpty() ? "node-" + joiner.id().substring(0, 8) : joiner.name();
+        String stem = wanted.substring(0, Math.min(wanted.length(), MAX_STEM));
+        String name = wanted;
+        for (int i = 2; isTaken(resources, name, self); i++) {
+            name = stem + "-" + i;
         }
         return name;
     }

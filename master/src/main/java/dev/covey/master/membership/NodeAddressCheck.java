@@ -1,5 +1,6 @@
 package dev.covey.master.membership;
 
+import dev.covey.model.HostLiterals;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;
@@ -37,10 +38,13 @@ final class NodeAddressCheck {
 
     private static Optional<NodeLink> shared(NodeSpec wanted, NodeSpec there) {
         return wanted.links().stream()
-                .filter(
-                        link ->
-                                there.links().stream()
-                                        .anyMatch(l -> l.address().equals(link.address())))
+                .filter(link -> there.links().stream().anyMatch(other -> isSame(link, other)))
                 .findFirst();
+    }
+
+    /** Machines behind one NAT share its address, and unrelated networks share private ones. */
+    private static boolean isSame(NodeLink a, NodeLink b) {
+        return HostLiterals.same(a.address(), b.address())
+                && HostLiterals.same(a.interfaceAddress(), b.interfaceAddress());
     }
 }

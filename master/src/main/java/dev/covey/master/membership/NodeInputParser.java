@@ -59,7 +59,9 @@ public final class NodeInputParser {
                 new NodeLink(
                         body.number().orElseThrow(NodeInputParser::noNumber),
                         body.address(),
-                        body.priority().orElse(0));
+                        body.priority().orElse(0),
+                        body.local(),
+                        body.ipv6());
         return link;
     }
 
@@ -103,7 +105,9 @@ public final class NodeInputParser {
     record NodeLinkRequest(
             @IntRange(min = 0, max = NodeLink.LAST) Optional<Integer> number,
             String address,
-            @IntRange(min = 0, max = 255) Optional<Integer> priority) {}
+            @IntRange(min = 0, max = 255) Optional<Integer> priority,
+            Optional<String> local,
+            Optional<String> ipv6) {}
 
     /** The SSH server in a request. */
     public record SshServerRequest(

@@ -78,7 +78,8 @@ record ParsedJoinRequest(
                         NodeInputParser.links(body.links()),
                         body.publicAddress(),
                         body.ports(),
-                        X509Fingerprint.ofKey(signing.key()));
+                        X509Fingerprint.ofKey(signing.key()),
+                        body.defaultName().orElse(false));
         if (!candidate.name().isEmpty()) {
             FieldChecks.name("name", candidate.name());
         }
@@ -107,6 +108,7 @@ record ParsedJoinRequest(
             List<String> roles,
             NodePorts ports,
             Optional<String> name,
+            Optional<Boolean> defaultName,
             Optional<String> zone,
             List<NodeInputParser.NodeLinkRequest> links,
             String publicAddress) {

@@ -1,5 +1,6 @@
 package dev.covey.master.vpn;
 
+import java.util.function.BiPredicate;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.wire.v1.ProbeOutcome;
 import dev.covey.wire.v1.ProbeReport;
@@ -36,9 +37,14 @@ public final class InboundProbeRound {
      * one worker for each public address, because workers that share one are not independent.
      *
      * @param workers public addresses of the workers that can probe, by node id
+     * @param behindSameNat tests two node ids; such workers may be unable to reach each other's
+     *     public address although users do
      */
     public InboundProbeRound(
-            long number, List<ProbedInbound> inbounds, Map<String, String> workers) {
+            long number,
+            List<ProbedInbound> inbounds,
+            Map<String, String> workers,
+            BiPredicate<String, String> behindSameNat) {
         this.number = number;
         this.inbounds = List.copyOf(inbounds);
         NavigableMap<String, String> ring = new TreeMap<>();
@@ -51,8 +57,9 @@ public final class InboundProbeRound {
             String position = Sha256Digests.hex(inbound.target().getHost());
             Stream.of(ring.tailMap(position, false), ring.headMap(position, false))
                     .flatMap(part -> part.entrySet().stream())
-                    .limit(WITNESSES_PER_INBOUND)
                     .map(Map.Entry::getValue)
+                    .filter(witness -> !behindSameNat.test(witness, inbound.node()))
+                    .limit(WITNESSES_PER_INBOUND)
                     .forEach(witness -> assign(witness, inbound));
         }
     }

@@ -1,5 +1,6 @@
 package dev.covey.master.wiring;
 
+import dev.covey.master.membership.connectivity.MemberProber;
 import dev.covey.master.addresses.HostAddresses;
 import dev.covey.master.cluster.PackageSource;
 import dev.covey.master.instances.NodeRequestBroker;
@@ -81,6 +82,7 @@ public record ApiDependencies(
      * @param host the machine's addresses, which may get the virtual IP
      * @param broker sends interactive requests to workers
      * @param dnsPorts rejects a port on which this master cannot serve DNS
+     * @param routes tells at which of their addresses this master reaches the other members
      */
     public record External(
             ServerProvisioner provisioner,
@@ -90,5 +92,6 @@ public record ApiDependencies(
             Consumer<String> loggedIn,
             HostAddresses host,
             NodeRequestBroker broker,
-            IntConsumer dnsPorts) {}
+            IntConsumer dnsPorts,
+            MemberProber.AddressChoice routes) {}
 }

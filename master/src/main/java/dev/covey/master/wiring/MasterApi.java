@@ -1,5 +1,6 @@
 package dev.covey.master.wiring;
 
+import dev.covey.master.membership.connectivity.MemberProber;
 import dev.covey.master.addresses.AddressEndpoints;
 import dev.covey.master.addresses.DnsPublisher;
 import dev.covey.master.administrators.AccountEndpoints;
@@ -358,7 +359,14 @@ public final class MasterApi implements AutoCloseable {
             MasterEndpoints masters = new MasterEndpoints(executor, machine.time());
             all.addAll(masters.endpoints());
             all.addAll(
-                    new StatusEndpoint(executor, masters, machine.tasks(), machine.clock())
+                    new StatusEndpoint(
+                                    executor,
+                                    masters,
+                                    new MemberProber(
+                                            machine.tasks(),
+                                            machine.clock(),
+                                            ports.outside().routes()),
+                                    machine.clock())
                             .endpoints());
             all.addAll(new MasterRoleEndpoints(executor, live.quorum()).endpoints());
             all.addAll(new JoinStringEndpoints(executor, lists, formatter).endpoints());

@@ -207,7 +207,8 @@ public final class ApiFixture implements AutoCloseable {
                         loggedIn::add,
                         host,
                         errands(),
-                        _ -> {}));
+                        _ -> {},
+                        (_, link, _) -> link.address()));
     }
 
     private NodeRequestBroker errands() {

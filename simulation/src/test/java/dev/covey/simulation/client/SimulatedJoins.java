@@ -116,6 +116,7 @@ final class SimulatedJoins {
                 List.of(new NodeLink(0, name + ".example", 0)),
                 name + ".example",
                 NodePorts.at(NodePorts.DEFAULT_BASE),
-                ResourceSeeder.pin(name));
+                ResourceSeeder.pin(name),
+                false);
     }
 }

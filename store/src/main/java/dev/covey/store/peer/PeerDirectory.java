@@ -14,6 +14,11 @@ public interface PeerDirectory {
     /** Returns where a node listens according to this member's rows, best address first. */
     List<HostPort> addresses(String node);
 
+    /** Returns the address to dial for one that a node advertises, which may differ behind NAT. */
+    default HostPort route(String node, HostPort advertised) {
+        return advertised;
+    }
+
     /** Returns a local port that carries connections to a node over several links, if any. */
     Optional<HostPort> proxy(String node);
 

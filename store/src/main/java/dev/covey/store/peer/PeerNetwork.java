@@ -174,13 +174,10 @@ public final class PeerNetwork implements AutoCloseable {
                 newerReport().map(status -> status.getMembersMap().get(node)).stream()
                         .flatMap(entry -> entry.getAddressesList().stream())
                         .map(text -> HostPort.parse("address", text, 0));
-        return Stream.of(
-                        directory.proxy(node).stream(),
-                        reported,
-                        directory.addresses(node).stream())
-                .flatMap(addresses -> addresses)
-                .distinct()
-                .toList();
+        Stream<HostPort> direct =
+                Stream.concat(reported, directory.addresses(node).stream())
+                        .map(address -> directory.route(node, address));
+        return Stream.concat(directory.proxy(node).stream(), direct).distinct().toList();
     }
 
     MemberStatus report() {

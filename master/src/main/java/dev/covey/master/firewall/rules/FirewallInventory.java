@@ -28,8 +28,7 @@ public final class FirewallInventory {
         this.resources = resources;
         this.instances = resources.list(Type.WORKER_INSTANCE);
         for (var node : resources.list(Type.NODE)) {
-            List<String> hosts = new ArrayList<>(List.of(node.spec().publicAddress()));
-            node.spec().links().forEach(link -> hosts.add(link.address()));
+            List<String> hosts = new ArrayList<>(node.spec().hosts());
             hosts.addAll(ObservedAddresses.of(resources.view(), node.id()));
             stableAddress()
                     .virtualIp()

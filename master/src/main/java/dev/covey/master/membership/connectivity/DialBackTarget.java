@@ -14,10 +14,21 @@ import java.util.stream.Stream;
  */
 public record DialBackTarget(NodeLink link, String use, int port) {
 
-    /** Returns the targets that a node with these roles must expose; none for a worker. */
+    /** Returns the targets for each address of a node with these roles; none for a worker. */
     public static List<DialBackTarget> at(
             Set<NodeRole> roles, List<NodeLink> links, NodePorts ports) {
-        return links.stream().flatMap(link -> at(roles, link, ports)).toList();
+        return links.stream()
+                .flatMap(
+                        link ->
+                                link.hosts().stream()
+                                        .map(
+                                                host ->
+                                                        new NodeLink(
+                                                                link.number(),
+                                                                host,
+                                                                link.priority())))
+                .flatMap(link -> at(roles, link, ports))
+                .toList();
     }
 
     private static Stream<DialBackTarget> at(Set<NodeRole> roles, NodeLink link, NodePorts ports) {

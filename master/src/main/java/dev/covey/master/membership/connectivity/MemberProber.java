@@ -1,5 +1,6 @@
 package dev.covey.master.membership.connectivity;
 
+import dev.covey.model.NodeLink;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodePorts;
 import dev.covey.model.NodeSpec;
@@ -23,11 +24,20 @@ public final class MemberProber {
 
     private final Executor executor;
     private final Clock clock;
+    private final AddressChoice choice;
     private @Nullable ProbeRound round;
     private long startedAt;
 
+    /** Tells which address of another member's link this machine uses. Must not block. */
+    @FunctionalInterface
+    public interface AddressChoice {
+        /** Returns one of the link's hosts. */
+        String host(String node, NodeLink link, NodePorts ports);
+    }
+
     /** Runs its probes on an executor that may block. */
-    public MemberProber(Executor executor, Clock clock) {
+    public MemberProber(Executor executor, Clock clock, AddressChoice choice) {
+        this.choice = choice;
         this.executor = executor;
         this.clock = clock;
     }
@@ -38,21 +48,22 @@ public final class MemberProber {
             Map<String, List<HostPort>> targets = new LinkedHashMap<>();
             resources.list(Type.NODE).stream()
                     .filter(node -> node.spec().mayVote() && !node.id().equals(self))
-                    .forEach(node -> targets.put(node.id(), endpoints(node.spec())));
+                    .forEach(node -> targets.put(node.id(), endpoints(node.id(), node.spec())));
             round = new ProbeRound(targets, timeout, executor, clock);
             startedAt = clock.nanos();
         }
         return round;
     }
 
-    private static List<HostPort> endpoints(NodeSpec node) {
+    private List<HostPort> endpoints(String id, NodeSpec node) {
         NodePorts ports = node.ports();
         List<Integer> needed =
                 node.master()
                         ? List.of(ports.https(), ports.agents(), ports.raft())
                         : List.of(ports.raft());
         return node.links().stream()
-                .flatMap(link -> needed.stream().map(port -> new HostPort(link.address(), port)))
+                .map(link -> choice.host(id, link, ports))
+                .flatMap(host -> needed.stream().map(port -> new HostPort(host, port)))
                 .toList();
     }
 }

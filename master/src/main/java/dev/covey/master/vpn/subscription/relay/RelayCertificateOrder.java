@@ -55,8 +55,7 @@ public final class RelayCertificateOrder {
         for (Resource<NodeSpec, NodeStatus> node : resources.list(Type.NODE)) {
             boolean older = node.meta().createdAt().isBefore(joined);
             if ((older || node.spec().master()) && !node.id().equals(self)) {
-                hosts.add(node.spec().publicAddress());
-                node.spec().links().forEach(link -> hosts.add(link.address()));
+                hosts.addAll(node.spec().hosts());
             }
         }
         return hosts.stream();

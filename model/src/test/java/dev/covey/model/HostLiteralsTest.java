@@ -1,0 +1,41 @@
+package dev.covey.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.net.InetAddress;
+import java.util.List;
+
+final class HostLiteralsTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "10.0.0.1, 10.0.0.1",
+        "2001:DB8:0:0:0:0:0:1, 2001:db8::1",
+        "2001:db8:0:1:1:1:1:1, 2001:db8:0:1:1:1:1:1",
+        "2001:0:0:1:0:0:0:1, 2001:0:0:1::1",
+        "2001:db8:0:0:1:0:0:1, 2001:db8::1:0:0:1",
+        "2001:db8:10:0:0:0:0:0, 2001:db8:10::",
+        "0:0:0:0:0:0:0:1, ::1",
+        "0:0:0:0:0:0:0:0, ::",
+        "fe80::1%1, fe80::1"
+    })
+    void anAddressIsWrittenAsRfc5952Says(String given, String written) {
+        assertThat(HostLiterals.text(InetAddress.ofLiteral(given))).isEqualTo(written);
+    }
+
+    @Test
+    void privateAddressesAreKnown() {
+        assertThat(List.of("10.1.1.1", "192.168.0.1", "100.64.0.1", "fd00::1"))
+                .allMatch(HostLiterals::isPrivate);
+        assertThat(List.of("203.0.113.1", "2001:db8::1", "vpn.example.org", "127.0.0.1", "10"))
+                .noneMatch(HostLiterals::isPrivate);
+    }
+
+    @Test
+    void twoNotationsAreTheSameAddress() {
+        assertThat(HostLiterals.same("2001:db8::1", "2001:DB8:0:0:0:0:0:1")).isTrue();
+        assertThat(HostLiterals.same("a.example", "b.example")).isFalse();
+    }
+}
