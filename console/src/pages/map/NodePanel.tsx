@@ -87,6 +87,16 @@ function NodeFacts(props: { node: Node }) {
             <span className={styles["mono"]}>{link.address}</span>
           </Fact>
         )}
+        {link.local ? (
+          <Fact name="Private address behind NAT">
+            <span className={styles["mono"]}>{link.local}</span>
+          </Fact>
+        ) : null}
+        {link.ipv6 ? (
+          <Fact name="IPv6 address">
+            <span className={styles["mono"]}>{link.ipv6}</span>
+          </Fact>
+        ) : null}
         <Fact name="Zone">{node.zone || "None"}</Fact>
         <Fact name="Load coefficient">{coefficient(node.coefficientMilli)}</Fact>
         {node.standInSeconds === null || node.roles.includes("master") ? null : (

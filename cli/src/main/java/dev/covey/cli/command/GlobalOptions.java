@@ -101,4 +101,9 @@ public final class GlobalOptions {
     public Path dataDirectory() {
         return dataDirectory;
     }
+
+    /** Returns whether the options name another server or a linked cluster. */
+    public boolean isRemote() {
+        return server != null || cluster != null;
+    }
 }

@@ -31,8 +31,8 @@ public final class LinkOptions {
                             .description(
                                     number == 0
                                             ? "Address that other nodes use to reach this node."
-                                                  + " Append ,local=ADDR for the private address"
-                                                  + " behind NAT, and ,ipv6=ADDR for dual stack."
+                                                    + " Append ,local=ADDR for the private address"
+                                                    + " behind NAT, and ,ipv6=ADDR for dual stack."
                                             : "Additional address. The link with the highest"
                                                     + " priority is preferred.")
                             .hidden(number > 1)

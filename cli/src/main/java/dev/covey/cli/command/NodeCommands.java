@@ -3,7 +3,6 @@ package dev.covey.cli.command;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
-import dev.covey.model.json.Json;
 import java.math.BigDecimal;
 import java.time.InstantSource;
 import java.util.Map;
@@ -14,11 +13,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The {@code covey node} commands. */
-@Command(name = "node", description = "Manages the cluster's nodes.")
+@Command(
+        name = "node",
+        description = "Manages the cluster's nodes.",
+        subcommands = ReaddressCommand.class)
 public final class NodeCommands {
 
     static final String ALL = "nodes";
@@ -199,23 +200,6 @@ public final class NodeCommands {
                 .done(
                         globalOptions.client().patch(ApiRequests.of(ALL, node), body).json(),
                         "Node '%s' is now '%s'.".formatted(node, name));
-    }
-
-    @Command(
-            name = "readdress",
-            description = "Changes the addresses that other nodes use for a node.")
-    void readdress(
-            @Mixin GlobalOptions globalOptions,
-            @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
-            @Mixin LinkOptions links) {
-        ObjectNode body = ApiRequests.body();
-        ArrayNode all = body.putArray("links");
-        links.links().forEach(link -> all.add(Json.tree(link).removeNulls()));
-        globalOptions
-                .output()
-                .done(
-                        globalOptions.client().patch(ApiRequests.of(ALL, node), body).json(),
-                        "Node '" + node + "' has its new addresses.");
     }
 
     @Command(

@@ -1,7 +1,6 @@
 package dev.covey.dist.bootstrap;
 
 import dev.covey.runtime.task.TaskRunner;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.Map;
@@ -65,8 +64,8 @@ final class JoinClient {
                     };
             tasks.after(STAGGER.multipliedBy(masters.indexOf(master)), attempt);
         }
-        Optional<HostPort> found =
-                first.completeOnTimeout(Optional.empty(), 1, TimeUnit.MINUTES).join();
+        tasks.after(MAX_CONNECT.multipliedBy(3), () -> first.complete(Optional.empty()));
+        Optional<HostPort> found = first.join();
         if (found.isPresent()) {
             return found;
         }

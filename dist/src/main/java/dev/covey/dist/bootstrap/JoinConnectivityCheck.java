@@ -215,12 +215,13 @@ final class JoinConnectivityCheck {
                     .formatted(ipv6 ? "IPv6" : "IPv4");
         }
         String remedy = "Start it, or open that port there for this machine.";
-        return link.local().isEmpty()
+        return master.links().size() == 1
+                        && link.local().isEmpty()
                         && HostLiterals.isPrivate(link.address())
                         && !isNeighbour(link.address())
                 ? remedy
-                        + " If it is behind NAT, run 'covey node readdress %s --link%d PUBLIC,local=%s' on a master."
-                                .formatted(master.name(), link.number(), link.address())
+                        + " If it is behind NAT, run 'covey node readdress %s --link0 PUBLIC,local=%s' on a master."
+                                .formatted(master.name(), link.address())
                 : remedy;
     }
 

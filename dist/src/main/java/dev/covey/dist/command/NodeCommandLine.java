@@ -33,10 +33,16 @@ public final class NodeCommandLine {
                 (_, config) -> () -> config.get().addSubcommand(new ConfigMountCommand()));
         commands.computeIfPresent(
                 "firewall", (_, firewall) -> () -> LocalFirewallCommands.addTo(firewall.get()));
+        commands.computeIfPresent("node", (_, node) -> () -> node(node.get()));
         commands.put("reconnect", () -> new CommandLine(new ReconnectCommand()));
         commands.put("doctor", () -> new CommandLine(new DoctorCommand()));
         commands.put("leave", () -> new CommandLine(new LeaveCommand()));
         commands.put("uninstall", () -> new CommandLine(new UninstallCommand()));
+    }
+
+    private static CommandLine node(CommandLine node) {
+        var _ = node.getCommandSpec().removeSubcommand("readdress");
+        return node.addSubcommand("readdress", new OfflineReaddressCommand());
     }
 
     private static CommandLine standby(CommandLine standby) {

@@ -158,8 +158,8 @@ final class NodeOptions {
                 new Problem.Conflict(
                         "no_address",
                         "This machine has no network address besides loopback. Connect it to a"
-                            + " network, or add --listen 127.0.0.1 for a node that only this"
-                            + " machine can reach."));
+                                + " network, or add --listen 127.0.0.1 for a node that only this"
+                                + " machine can reach."));
     }
 
     /**

@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
         name = "reconnect",
         description = {
             "Points this worker at a master's new address.",
-            "Use it after restoring a backup on a machine with another address. Workloads keep"
-                    + " running."
+            "Use it after all masters have moved, or after restoring a backup on a machine with"
+                    + " another address. Workloads keep running."
         })
 final class ReconnectCommand implements Runnable {
 

@@ -41,8 +41,10 @@ final class WelcomeBanner {
     void print(NodeFile node, String password) {
         said.put("cluster", node.clusterName()).put("node", node.name());
         lines("", "Cluster '%s' runs on '%s'.".formatted(node.clusterName(), node.name()));
-        row("console", "Console", console(node, node.publicAddress()));
-        NodeLink link = node.links().getFirst();
+        // The node's file keeps the addresses that it was created with.
+        JsonNode own = client.get(API + "/nodes/" + node.nodeId()).json();
+        row("console", "Console", console(node, own.path("publicAddress").asString()));
+        NodeLink link = Json.read(own.at("/links/0"), NodeLink.class);
         link.local().ifPresent(host -> row("privateConsole", "  (private)", console(node, host)));
         link.ipv6().ifPresent(host -> row("ipv6Console", "  (IPv6)", console(node, host)));
         if (!password.isEmpty()) {

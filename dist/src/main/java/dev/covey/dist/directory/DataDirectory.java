@@ -115,6 +115,11 @@ public final class DataDirectory {
         return root.resolve("chosen-addresses.json");
     }
 
+    /** The addresses that were changed on this master while it had no quorum. */
+    public Path pendingAddresses() {
+        return root.resolve("pending-addresses");
+    }
+
     /** The signed list of masters. */
     public Path masters() {
         return root.resolve("masters.json");
@@ -499,6 +504,7 @@ public final class DataDirectory {
         stopDatabase();
         erase(store());
         erase(root.resolve("package"));
+        erase(pendingAddresses());
         SecretFile.delete(local());
         SecretFile.delete(adminPassword());
         io("create the data directory", () -> DurableFiles.createPrivateDirectories(store()));

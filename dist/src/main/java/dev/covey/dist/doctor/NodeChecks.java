@@ -175,8 +175,7 @@ record NodeChecks(ClusterObservation seen) {
                         .map(link -> link.equals(gone) ? link.onInterface(self.address()) : link)
                         .map(NodeLink::option)
                         .collect(Collectors.joining(" "));
-        String remedy =
-                "On the active master run 'covey node readdress %s %s'".formatted(name, options);
+        String remedy = "On a master run 'covey node readdress %s %s'".formatted(name, options);
         if (seen.node(self.id())
                 .path("publicAddress")
                 .asString("")
@@ -188,9 +187,14 @@ record NodeChecks(ClusterObservation seen) {
         if (self.lacks().test(self.file().listen())) {
             remedy += ", and here 'covey up --service --listen %s'".formatted(self.address());
         }
+        if (self.file().mayVote() && !seen.hasQuorum()) {
+            remedy +=
+                    ". It needs no quorum; run it on the same master for each master and witness"
+                            + " that has moved";
+        }
         found += "; it has " + self.address();
         return seen.answered()
                 ? CheckResult.bad("address", found, remedy + ".")
-                : CheckResult.warn("address", found, remedy + ", unless that was done.");
+                : CheckResult.warn("address", found, "Unless that was done: " + remedy + ".");
     }
 }

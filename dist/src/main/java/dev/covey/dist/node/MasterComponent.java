@@ -1,5 +1,6 @@
 package dev.covey.dist.node;
 
+import dev.covey.dist.contact.PendingAddresses;
 import dev.covey.model.HostLiterals;
 import dev.covey.dist.bundle.PackageBuilder;
 import dev.covey.dist.directory.NodeFile;
@@ -191,6 +192,13 @@ final class MasterComponent implements MemberComponent {
         context.tasks().every(NAMES_LOOK, this::follow);
         context.tasks().every(MembershipVerifier.LOOK, this::disconnectRemovedNodes);
         context.tasks().every(NAMES_LOOK, zone::reconcile);
+        context.tasks()
+                .every(
+                        NAMES_LOOK,
+                        new PendingAddressCommitter(
+                                new PendingAddresses(context.directory()),
+                                reader::fresh,
+                                new LocalApiClient(context, token)));
         context.tasks().every(NAMES_LOOK, answers::reconcile);
         context.tasks()
                 .every(IMAGES_LOOK, () -> reader.fresh().ifPresent(context.images()::follow));

@@ -1,5 +1,13 @@
 package dev.covey.dist.node;
 
+import java.util.function.Supplier;
+import java.util.HashMap;
+import java.util.Set;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.model.Type;
+import dev.covey.model.NodeSpec;
+import dev.covey.wire.v1.Masters;
+import dev.covey.dist.contact.PendingAddresses;
 import dev.covey.dist.contact.ChosenAddresses;
 import dev.covey.model.NodePorts;
 import dev.covey.model.NodeLink;
@@ -28,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +68,9 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
     private final Map<String, MultipathClient> carriers = new ConcurrentHashMap<>();
     private final LinkAddressSelector selector;
     private volatile List<Master> listed = List.of();
+    private volatile Map<String, PendingAddresses.Change> pending = Map.of();
+    private volatile Set<String> moved = Set.of();
+    private volatile Optional<Supplier<Resources>> replica = Optional.empty();
     private volatile Pace pace = Pace.WORKER;
 
     /** Watches the list of masters on disk until the node stops. */
@@ -87,7 +97,8 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
     private void refreshMasters() {
         boolean votes = context.directory().node().filter(NodeFile::mayVote).isPresent();
         pace = votes ? Pace.MASTER : Pace.WORKER;
-        listed = masters().toList();
+        pending = new PendingAddresses(context.directory()).all();
+        readMasters();
         List<Master> several =
                 listed.stream().filter(m -> MastersList.addresses(m).size() > 1).toList();
         several.forEach(this::follow);
@@ -95,10 +106,74 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
         carriers.keySet().stream().filter(id -> !ids.contains(id)).toList().forEach(this::drop);
     }
 
-    private Stream<Master> masters() {
-        return SecretFile.readText(context.directory().masters(), LARGEST_LIST).stream()
-                .flatMap(text -> MastersList.parse(text).getMastersList().stream())
-                .filter(master -> !master.getId().equals(context.node().nodeId()));
+    /** Lets a member find masters that have moved, through its copy of the database. */
+    void useReplica(Optional<Supplier<Resources>> resources) {
+        replica = resources;
+    }
+
+    /** Returns a node's links, with a change that is pending on this master applied. */
+    List<NodeLink> linksOf(String node, NodeSpec spec) {
+        return Optional.ofNullable(pending.get(node))
+                .map(PendingAddresses.Change::links)
+                .orElse(spec.links());
+    }
+
+    private void readMasters() {
+        Masters list =
+                SecretFile.readText(context.directory().masters(), LARGEST_LIST)
+                        .map(MastersList::parse)
+                        .orElse(Masters.getDefaultInstance());
+        Map<String, Master> replaced = new HashMap<>();
+        list.getMastersList()
+                .forEach(
+                        master ->
+                                newerLinks(master, list.getRevision())
+                                        .ifPresent(
+                                                links ->
+                                                        replaced.put(
+                                                                master.getId(),
+                                                                withLinks(master, links))));
+        moved = Set.copyOf(replaced.keySet());
+        listed =
+                list.getMastersList().stream()
+                        .filter(master -> !master.getId().equals(context.node().nodeId()))
+                        .map(master -> replaced.getOrDefault(master.getId(), master))
+                        .toList();
+    }
+
+    /** A node gets the list from a master, so the list cannot tell it that all masters moved. */
+    private Optional<List<NodeLink>> newerLinks(Master master, long revision) {
+        List<String> hosts = MastersList.addresses(master).stream().map(HostPort::host).toList();
+        if (hosts.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<List<NodeLink>> stored =
+                replica.map(Supplier::get)
+                        .filter(resources -> resources.view().revision() > revision)
+                        .flatMap(resources -> resources.get(Type.NODE, master.getId()))
+                        .map(node -> node.spec().links())
+                        .filter(
+                                links ->
+                                        links.stream()
+                                                .map(NodeLink::address)
+                                                .noneMatch(hosts::contains));
+        return Optional.ofNullable(pending.get(master.getId()))
+                .map(PendingAddresses.Change::links)
+                .or(() -> stored);
+    }
+
+    private static Master withLinks(Master master, List<NodeLink> links) {
+        int port = MastersList.addresses(master).getFirst().port();
+        return master.toBuilder()
+                .clearAddresses()
+                .clearAlternatives()
+                .addAllAddresses(
+                        links.stream()
+                                .sorted(NodeLink.BEST_FIRST)
+                                .map(link -> new HostPort(link.address(), port).toString())
+                                .toList())
+                .addAllAlternatives(MastersList.alternatives(links))
+                .build();
     }
 
     private void follow(Master master) {
@@ -143,7 +218,12 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
         for (Master each : listed) {
             List<HostPort> agents = MastersList.addresses(each);
             if (each.getId().equals(master) && !agents.isEmpty()) {
-                NodeLink link = MastersList.link(each, advertised.host());
+                boolean outdated =
+                        moved.contains(master)
+                                && agents.stream()
+                                        .noneMatch(at -> at.host().equals(advertised.host()));
+                NodeLink link =
+                        MastersList.link(each, (outdated ? agents.getFirst() : advertised).host());
                 return new HostPort(
                         selector.host(master, link, agents.getFirst().port()), advertised.port());
             }

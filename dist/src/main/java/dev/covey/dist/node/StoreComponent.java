@@ -66,6 +66,7 @@ final class StoreComponent implements MemberComponent {
             EpochWatch.checkBeforeServing(context, store);
             stack.keep();
         }
+        links.useReplica(Optional.of(() -> new Resources(store.view(), cache)));
     }
 
     private StoreConfig.Mode mode(NodeFile node) {
@@ -85,6 +86,10 @@ final class StoreComponent implements MemberComponent {
 
     private Optional<NodeSpec> spec(String node) {
         return new Resources(store.view(), cache).get(Type.NODE, node).map(Resource::spec);
+    }
+
+    private Optional<NodeSpec> dialled(String node) {
+        return spec(node).map(spec -> spec.withLinks(links.linksOf(node, spec)));
     }
 
     /** Admits masters and witnesses to the members' port, and no worker. */
@@ -108,12 +113,12 @@ final class StoreComponent implements MemberComponent {
 
         @Override
         public List<HostPort> addresses(String node) {
-            return spec(node).map(NodeSpec::peerAddresses).orElse(List.of());
+            return dialled(node).map(NodeSpec::peerAddresses).orElse(List.of());
         }
 
         @Override
         public HostPort route(String node, HostPort advertised) {
-            return spec(node)
+            return dialled(node)
                     .flatMap(
                             spec ->
                                     spec.links().stream()
@@ -150,6 +155,7 @@ final class StoreComponent implements MemberComponent {
 
     @Override
     public void close() {
+        links.useReplica(Optional.empty());
         store.close();
     }
 }

@@ -80,7 +80,9 @@ public final class AddressDetector {
                 .filter(AddressDetector::isUsable)
                 .map(HostLiterals::text)
                 .filter(stable::contains)
-                .min(Comparator.comparing(HostLiterals::isPrivate).thenComparing(stable::indexOf));
+                .min(
+                        Comparator.comparing(HostLiterals::isPrivate)
+                                .thenComparingInt(stable::indexOf));
     }
 
     private static List<String> readIpv6Table() {

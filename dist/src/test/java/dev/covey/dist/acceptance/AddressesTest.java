@@ -32,6 +32,72 @@ final class AddressesTest {
         TestMachines.play(AddressesTest::withIpv6);
     }
 
+    @Test
+    void mastersThatAllMovedAtOnceFormTheirClusterAgain() {
+        TestMachines.play(AddressesTest::allMove);
+    }
+
+    private static void allMove(TestMachines machines) {
+        LabHost one = machines.host("one", 1);
+        LabHost two = machines.host("two", 2);
+        LabHost three = machines.host("three", 3);
+        LabHost work = machines.host("work", 4);
+        RunningProcess first = run(machines, one, "create lab --no-worker");
+        run(machines, two, "join " + joinString(machines, one, "master"));
+        run(machines, three, "join " + joinString(machines, one, "witness"));
+        RunningProcess worker = run(machines, work, "join " + joinString(machines, one, "worker"));
+        until("all three vote", () -> machines.tried(one, "quorum show").contains("3 of 3"));
+
+        // The first master is stopped and the others keep running. The masters exchange addresses.
+        first.close();
+        move(one, "10.77.0.2");
+        move(two, "10.77.0.1");
+        move(three, "10.77.0.33");
+        assertThat(machines.run(one, "node readdress none --link0 10.77.0.9").exit()).isEqualTo(3);
+        assertThat(machines.covey(one, "node readdress one --link0 10.77.0.2"))
+                .contains("recorded on this master", "'two' (10.77.0.2)", "'three' (10.77.0.3)");
+        machines.covey(one, "node readdress two --link0 10.77.0.1");
+        first = run(machines, one, "server");
+        until("the masters have a quorum", () -> machines.writes(two, "moved"));
+        machines.covey(two, "node readdress three --link0 10.77.0.33");
+        until(
+                "the addresses are saved",
+                () -> one.run("ls /var/lib/covey/pending-addresses").isBlank());
+        assertThat(TestMachines.asked(two, "nodes/one").path("publicAddress").asString())
+                .isEqualTo("10.77.0.2");
+        List.of(one, two, three).forEach(host -> awaitHealthy(machines, host));
+
+        // All keep running, and only one master is told.
+        move(one, "10.77.0.41");
+        move(two, "10.77.0.42");
+        move(three, "10.77.0.43");
+        until(
+                "the doctor explains",
+                () -> machines.tried(two, "doctor").contains("It needs no quorum"));
+        for (String change :
+                List.of(
+                        "one --link0 10.77.0.41",
+                        "two --link0 10.77.0.42",
+                        "three --link0 10.77.0.43")) {
+            until(
+                    "it is recorded",
+                    () -> two.exitOf(BOUND, machines.command("node readdress " + change)) == 0);
+        }
+        List.of(one, two, three).forEach(host -> awaitHealthy(machines, host));
+        worker.close();
+        machines.covey(work, "reconnect 10.77.0.42");
+        run(machines, work, "server");
+        awaitHealthy(machines, work);
+        first.signal("KILL");
+        until("the witness votes", () -> machines.writes(two, "witnessed"));
+    }
+
+    private static void move(LabHost host, String address) {
+        host.run(
+                "ip -4 address flush dev eth0 && ip address add %s/24 dev eth0 && ip route add default via 10.77.0.254 && ip neighbour flush all"
+                        .formatted(address));
+    }
+
     private static void behindNat(TestMachines machines) {
         LabHost one = machines.host("one", 1, NAT);
         LabHost two = machines.host("two", 2);
@@ -46,7 +112,7 @@ final class AddressesTest {
         work.run("hostname Three.Example.org");
         work.run(
                 "nft 'add table inet shut; add chain inet shut in { type filter hook input priority"
-                    + " 0; }; add rule inet shut in iif eth0 tcp dport 8443-8445 drop'");
+                        + " 0; }; add rule inet shut in iif eth0 tcp dport 8443-8445 drop'");
         assertThat(
                         run(
                                         machines,
@@ -76,6 +142,10 @@ final class AddressesTest {
         first.signal("KILL");
         until("the others go on", () -> machines.writes(two, "a") && machines.writes(three, "b"));
         until("the worker follows", () -> machines.tried(work, "doctor").contains("reports to 't"));
+
+        work.run("nft delete table inet shut");
+        machines.covey(two, "master add three-2");
+        until("the promoted worker forwards", () -> machines.writes(work, "promoted"));
     }
 
     private static void withIpv6(TestMachines machines) {
@@ -132,6 +202,6 @@ final class AddressesTest {
                                         .containsPattern("address +ok")
                                         .doesNotContainPattern(
                                                 "(?m)^(master \\S+|network|quorum)"
-                                                    + " +(warn|bad|FAIL)"));
+                                                        + " +(warn|bad|FAIL)"));
     }
 }

@@ -41,8 +41,12 @@ public record ChangeNode(String node, OptionalLong revision, NodeInput input) im
         Resource<NodeSpec, NodeStatus> old = context.resources().find(Type.NODE, node);
         CommandPreconditions.revision(old, revision);
         CommandPreconditions.unlocked(context.resources());
-        NodeSpec spec = translated(context, old, input.of(old.spec()));
-        if (!spec.links().equals(old.spec().links())) {
+        List<String> observed = ObservedAddresses.of(context.resources().view(), old.id());
+        NodeSpec spec = translated(old.spec(), input.of(old.spec()), observed);
+        // A node that reports an address may take it, so that nodes can exchange theirs.
+        boolean holds =
+                spec.links().stream().allMatch(link -> has(observed, link.interfaceAddress()));
+        if (!spec.links().equals(old.spec().links()) && !holds) {
             NodeAddressCheck.mustBeFree(context.resources(), old.id(), spec);
         }
         ResourceMeta next = input.labels().of(old.meta().named(input.name().orElse(old.name())));
@@ -60,24 +64,31 @@ public record ChangeNode(String node, OptionalLong revision, NodeInput input) im
     }
 
     /**
-     * A node that had only a private address and gets a public one that is not on its interfaces is
-     * behind NAT. Its link then advertises the public address, and keeps the private one.
+     * Keeps the private address of a node whose new address is not on its interfaces. That is a new
+     * address of its NAT, or the first public address of a node that had only a private one.
      */
-    private NodeSpec translated(
-            CommandContext context, Resource<NodeSpec, NodeStatus> old, NodeSpec spec) {
+    private NodeSpec translated(NodeSpec was, NodeSpec spec, List<String> observed) {
+        NodeLink before = was.bestLink();
         NodeLink link = spec.bestLink();
-        List<String> observed = ObservedAddresses.of(context.resources().view(), old.id());
-        boolean behindNat =
-                input.links().isEmpty()
-                        && spec.links().size() == 1
-                        && link.local().isEmpty()
-                        && link.address().equals(old.spec().publicAddress())
-                        && HostLiterals.isPrivate(link.address())
-                        && HostLiterals.parse(spec.publicAddress()).isPresent()
-                        && !spec.publicAddress().equals(link.address())
-                        && !observed.isEmpty()
-                        && observed.stream()
-                                .noneMatch(own -> HostLiterals.same(own, spec.publicAddress()));
-        return behindNat ? spec.withLinks(List.of(link.behindNat(spec.publicAddress()))) : spec;
+        if (spec.links().size() > 1
+                || link.local().isPresent()
+                || !has(observed, before.interfaceAddress())) {
+            return spec;
+        }
+        boolean firstPublic =
+                link.address().equals(was.publicAddress())
+                        && HostLiterals.isPrivate(link.address());
+        boolean relinked = input.links().isPresent();
+        String outside = relinked ? link.address() : spec.publicAddress();
+        return (relinked ? before.local().isPresent() : firstPublic)
+                        && HostLiterals.parse(outside).isPresent()
+                        && !has(observed, outside)
+                ? spec.withLinks(
+                        List.of(link.onInterface(before.interfaceAddress()).behindNat(outside)))
+                : spec;
+    }
+
+    private static boolean has(List<String> observed, String host) {
+        return observed.stream().anyMatch(own -> HostLiterals.same(own, host));
     }
 }

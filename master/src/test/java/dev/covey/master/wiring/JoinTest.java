@@ -1,5 +1,9 @@
 package dev.covey.master.wiring;
 
+import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.master.membership.ObservedAddresses;
+import dev.covey.model.NodeLink;
+import dev.covey.runtime.resource.TransactionBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.json.Json;
@@ -89,6 +93,91 @@ final class JoinTest {
         TestApiClient.Answer used = nobody.post("/v1/join", Json.text(again));
         assertThat(used.status()).isEqualTo(403);
         assertThat(used.code()).isEqualTo("join_string_used");
+    }
+
+    @Test
+    void aDefaultNameThatIsTakenGetsASuffixAndAChosenOneIsRefused() {
+        JoinString string = invite("{\"role\":\"worker\",\"uses\":5}");
+        List<String> names = new ArrayList<>();
+        for (int i = 1; i <= 3; i++) {
+            ObjectNode body =
+                    request(string, i == 2 ? key : P256Key.generate(), "192.0.2." + i, "worker");
+            names.add(
+                    join(body.put("name", "debian").put("defaultName", true))
+                            .path("name")
+                            .asString());
+        }
+        assertThat(names).containsExactly("debian", "debian-2", "debian-3");
+
+        ObjectNode repeated = request(string, key, "192.0.2.2", "worker").put("name", "debian");
+        assertThat(join(repeated.put("defaultName", true)).path("name").asString())
+                .isEqualTo("debian-2");
+        ObjectNode chosen = request(string, P256Key.generate(), "192.0.2.4", "worker");
+        assertThat(join(chosen.put("name", "debian")).path("code").asString())
+                .isEqualTo("already_exists");
+    }
+
+    @Test
+    void machinesMayShareTheAddressOfANatOrAPrivateOneButNotBoth() {
+        JoinString string = invite("{\"role\":\"worker\",\"uses\":5}");
+        assertThat(joinBehindNat(string, "192.0.2.1", "10.0.0.1").has("nodeId")).isTrue();
+        assertThat(joinBehindNat(string, "192.0.2.1", "10.0.0.2").has("nodeId")).isTrue();
+        assertThat(joinBehindNat(string, "192.0.2.2", "10.0.0.1").has("nodeId")).isTrue();
+        assertThat(joinBehindNat(string, "192.0.2.1", "10.0.0.1").path("code").asString())
+                .isEqualTo("address_taken");
+    }
+
+    @Test
+    void aNewAddressThatANodeLacksIsTheOutsideOfItsNat() {
+        JoinString string = invite("{\"role\":\"worker\"}");
+        String node = join(request(string, key, "10.0.0.1", "worker")).path("nodeId").asString();
+        observe(node, "10.0.0.1");
+
+        assertThat(change(node, "{\"publicAddress\":\"192.0.2.1\"}"))
+                .isEqualTo("--link0 192.0.2.1,local=10.0.0.1");
+        assertThat(change(node, "{\"publicAddress\":\"192.0.2.99\"}"))
+                .isEqualTo("--link0 192.0.2.1,local=10.0.0.1");
+        assertThat(change(node, links("192.0.2.2"))).isEqualTo("--link0 192.0.2.2,local=10.0.0.1");
+        assertThat(change(node, links("10.0.0.1"))).isEqualTo("--link0 10.0.0.1");
+    }
+
+    @Test
+    void aNodeMayTakeTheAddressOfAnotherOnceItHasIt() {
+        JoinString string = invite("{\"role\":\"worker\",\"uses\":2}");
+        String node = join(request(string, key, "10.0.0.1", "worker")).path("nodeId").asString();
+        join(request(string, P256Key.generate(), "10.0.0.2", "worker"));
+        assertThat(root.patch("/v1/clusters/self/nodes/" + node, links("10.0.0.2")).code())
+                .isEqualTo("address_taken");
+
+        observe(node, "10.0.0.2");
+        assertThat(change(node, links("10.0.0.2"))).isEqualTo("--link0 10.0.0.2");
+    }
+
+    private JsonNode join(ObjectNode body) {
+        return nobody.post("/v1/join", Json.text(body)).json();
+    }
+
+    private JsonNode joinBehindNat(JoinString string, String address, String local) {
+        ObjectNode body = request(string, P256Key.generate(), address, "worker");
+        body.withObject("/links/0").put("local", local);
+        return join(body);
+    }
+
+    private void observe(String node, String address) {
+        byte[] row = Json.bytes(new ObservedAddresses(List.of(address)));
+        new ResourceSeeder(fixture.store)
+                .commit(
+                        new TransactionBuilder(fixture.store.view())
+                                .put(ObservedAddresses.row(node), row));
+    }
+
+    private static String links(String address) {
+        return "{\"links\":[{\"number\":0,\"address\":\"%s\"}]}".formatted(address);
+    }
+
+    private String change(String node, String body) {
+        JsonNode changed = root.patch("/v1/clusters/self/nodes/" + node, body).json();
+        return Json.read(changed.at("/links/0"), NodeLink.class).option();
     }
 
     @Test

@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class PeerNetwork implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerNetwork.class);
+    private static final int MAX_ADDRESSES = 24;
     private static final Duration REPORT_LIFETIME = Duration.ofMinutes(1);
 
     /** The member that this network serves. Its methods must be thread-safe and quick. */
@@ -169,15 +170,30 @@ public final class PeerNetwork implements AutoCloseable {
                 : link.isReachable();
     }
 
+    /**
+     * Returns where to dial a member. What any peer reports comes last: one that was told of new
+     * addresses while there was no quorum passes them on this way.
+     */
     List<HostPort> addresses(String node) {
-        Stream<HostPort> reported =
-                newerReport().map(status -> status.getMembersMap().get(node)).stream()
-                        .flatMap(entry -> entry.getAddressesList().stream())
-                        .map(text -> HostPort.parse("address", text, 0));
         Stream<HostPort> direct =
-                Stream.concat(reported, directory.addresses(node).stream())
+                Stream.of(
+                                reported(newerReport().stream(), node),
+                                directory.addresses(node).stream(),
+                                reported(
+                                        new TreeMap<>(reports)
+                                                .values().stream().map(Report::status),
+                                        node))
+                        .flatMap(addresses -> addresses)
+                        .distinct()
+                        .limit(MAX_ADDRESSES)
                         .map(address -> directory.route(node, address));
         return Stream.concat(directory.proxy(node).stream(), direct).distinct().toList();
+    }
+
+    private static Stream<HostPort> reported(Stream<MemberStatus> reports, String node) {
+        return reports.flatMap(status -> Stream.ofNullable(status.getMembersMap().get(node)))
+                .flatMap(entry -> entry.getAddressesList().stream())
+                .map(text -> HostPort.parse("address", text, 0));
     }
 
     MemberStatus report() {

@@ -1,5 +1,6 @@
 package dev.covey.master.vpn.subscription;
 
+import dev.covey.master.vpn.subscription.choice.InboundCandidate;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.master.vpn.subscription.choice.InboundSelector;
@@ -169,7 +170,7 @@ public final class SubscriptionService {
 
     private record Line(String route, ProfileEntry.Server server) {}
 
-    /** Returns one entry for each allowed route that has a live inbound. */
+    /** Returns one entry for each allowed route that has a live inbound; two for dual stack. */
     private List<Line> lines(RoutingSnapshot snapshot, Resource<UserSpec, UserStatus> user) {
         UserSpec spec = user.spec();
         String credential = unsealer.open(user.key().specRow(), spec.credential());
@@ -177,14 +178,27 @@ public final class SubscriptionService {
         List<Line> lines = new ArrayList<>();
         for (RoutePool pool : snapshot.topology().pools()) {
             if (spec.routes().isEmpty() || spec.routes().contains(pool.route())) {
-                InboundSelector.of(pool, spec.number(), snapshot.busy())
-                        .map(
-                                c ->
-                                        new ProfileEntry.Server(
-                                                names.unique(c.name()), c.target(), credential))
-                        .ifPresent(server -> lines.add(new Line(pool.name(), server)));
+                InboundSelector.of(pool, spec.number(), snapshot.busy()).stream()
+                        .flatMap(chosen -> servers(chosen, names, credential).stream())
+                        .forEach(server -> lines.add(new Line(pool.name(), server)));
             }
         }
         return lines;
+    }
+
+    private static List<ProfileEntry.Server> servers(
+            InboundCandidate chosen, UniqueEntryNames names, String credential) {
+        List<ProfileEntry.Server> servers = new ArrayList<>();
+        servers.add(
+                new ProfileEntry.Server(names.unique(chosen.name()), chosen.target(), credential));
+        chosen.ipv6()
+                .ifPresent(
+                        host ->
+                                servers.add(
+                                        new ProfileEntry.Server(
+                                                names.unique(chosen.name() + " (IPv6)"),
+                                                chosen.target().at(host),
+                                                credential)));
+        return servers;
     }
 }

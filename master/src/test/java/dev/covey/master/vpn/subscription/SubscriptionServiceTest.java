@@ -1,5 +1,6 @@
 package dev.covey.master.vpn.subscription;
 
+import dev.covey.model.NodeLink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.InboundSpec;
@@ -44,6 +45,30 @@ class SubscriptionServiceTest {
         twoRoutes().user(1);
 
         assertThat(names(fixture.links(1))).containsExactly("🇩🇪 Berlin", "🇫🇮 Oulu");
+    }
+
+    @Test
+    void aDualStackServerIsOfferedAtBothAddresses() {
+        twoRoutes().user(1, "a");
+        NodeLink link = NodeLink.parse(0, "203.0.113.7,ipv6=2001:db8::7");
+        fixture.seed.change(
+                Type.NODE,
+                "w1",
+                was ->
+                        new NodeSpec(
+                                was.roles(),
+                                "",
+                                List.of(link),
+                                link.address(),
+                                was.ports(),
+                                was.keyPin(),
+                                was.availability(),
+                                1000));
+
+        assertThat(names(fixture.links(1))).containsExactly("🇩🇪 Berlin", "🇩🇪 Berlin (IPv6)");
+        assertThat(fixture.links(1))
+                .map(text -> URI.create(text).getHost())
+                .containsExactly("203.0.113.7", "[2001:db8::7]");
     }
 
     @Test

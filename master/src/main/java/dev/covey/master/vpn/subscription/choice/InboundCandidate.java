@@ -1,5 +1,7 @@
 package dev.covey.master.vpn.subscription.choice;
 
+import dev.covey.model.HostLiterals;
+import java.util.Optional;
 import dev.covey.master.vpn.subscription.profile.InboundEndpoint;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
@@ -15,6 +17,7 @@ import dev.covey.model.Resource;
  * @param name the inbound's name
  * @param coefficientMilli the node's traffic coefficient, in thousandths
  * @param live whether it can be offered now
+ * @param ipv6 a second address of the node, for users who have only IPv6
  */
 public record InboundCandidate(
         String inbound,
@@ -22,7 +25,19 @@ public record InboundCandidate(
         String name,
         InboundEndpoint target,
         int coefficientMilli,
-        boolean live) {
+        boolean live,
+        Optional<String> ipv6) {
+
+    /** Creates a candidate that has one address. */
+    public InboundCandidate(
+            String inbound,
+            String node,
+            String name,
+            InboundEndpoint target,
+            int coefficientMilli,
+            boolean live) {
+        this(inbound, node, name, target, coefficientMilli, live, Optional.empty());
+    }
 
     static InboundCandidate of(
             Resource<InboundSpec, InboundStatus> inbound, Resource<NodeSpec, NodeStatus> node) {
@@ -32,7 +47,18 @@ public record InboundCandidate(
                 inbound.name(),
                 InboundEndpoint.of(node.spec(), inbound.spec()),
                 node.spec().coefficientMilli(),
-                serves(inbound) && carries(node));
+                serves(inbound) && carries(node),
+                ipv6(node.spec()));
+    }
+
+    /** A name has its own records, and another public address may be meant to hide the node's. */
+    private static Optional<String> ipv6(NodeSpec node) {
+        return node.links().stream()
+                .filter(link -> link.address().equals(node.publicAddress()))
+                .filter(link -> HostLiterals.parse(link.address()).isPresent())
+                .flatMap(link -> link.ipv6().stream())
+                .filter(host -> !HostLiterals.isPrivate(host))
+                .findFirst();
     }
 
     private static boolean serves(Resource<InboundSpec, InboundStatus> inbound) {

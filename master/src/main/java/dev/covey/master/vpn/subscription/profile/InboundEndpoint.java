@@ -30,6 +30,11 @@ public record InboundEndpoint(
                 inbound.shortIds().getFirst());
     }
 
+    /** Returns the same inbound at another address of its node. */
+    public InboundEndpoint at(String other) {
+        return new InboundEndpoint(other, port, serverName, publicKey, shortId);
+    }
+
     /** The host as it stands in a URL: IPv6 addresses in brackets (RFC 3986, 3.2.2). */
     public static String inUrl(String host) {
         return host.indexOf(':') < 0 ? host : "[" + host + "]";
