@@ -224,6 +224,18 @@ export interface Cluster {
   elastic?: Elastic;
 }
 
+export interface ClusterAddresses {
+  masters: {
+    host: string;
+    port: number;
+  }[];
+  nodes: {
+    host: string;
+    port: number;
+  }[];
+  authorities: string;
+}
+
 export interface ClusterList {
   items: Cluster[];
   continue?: string;
@@ -1220,6 +1232,10 @@ export interface LoadBalancerList {
   revision: number;
 }
 
+export interface LocateMastersRequest {
+  credentialHash: string;
+}
+
 export interface Mail {
   server: string;
   port: number;
@@ -1231,6 +1247,13 @@ export interface Mail {
 
 export interface MailAnswer {
   answer: string;
+}
+
+export interface MasterLocations {
+  masters: {
+    host: string;
+    port: number;
+  }[];
 }
 
 export interface Masters {

@@ -6,16 +6,18 @@ import java.util.Optional;
 /**
  * The addresses and credentials for calling a linked cluster's API.
  *
- * @param addresses API addresses of its masters, 1-8; the first that responds is used
+ * @param addresses the API addresses that an administrator gave, 1-8
  * @param caDigest SHA-256 of its DER-encoded CA certificate, 64 lowercase hexadecimal digits
  * @param token the sealed API token; absent once the cluster is archived and no longer contacted
  * @param tombstone present if it is archived because it was deleted
+ * @param discovered what the cluster last said about its nodes and CAs; absent until it has
  */
 public record RemoteCluster(
         List<HostPort> addresses,
         String caDigest,
         Optional<SealedSecret> token,
-        Optional<ClusterTombstone> tombstone) {
+        Optional<ClusterTombstone> tombstone,
+        Optional<ClusterAddresses> discovered) {
 
     private static final int MAX_ADDRESSES = 8;
 
@@ -37,6 +39,19 @@ public record RemoteCluster(
 
     /** Returns an archived copy, without the token. */
     public RemoteCluster archive(Optional<ClusterTombstone> deleted) {
-        return new RemoteCluster(addresses, caDigest, Optional.empty(), deleted);
+        return new RemoteCluster(addresses, caDigest, Optional.empty(), deleted, Optional.empty());
+    }
+
+    /** Returns a copy that knows the cluster's current nodes and the digest of its issuing CA. */
+    public RemoteCluster withDiscovered(ClusterAddresses found, String issuingDigest) {
+        return new RemoteCluster(addresses, issuingDigest, token, tombstone, Optional.of(found));
+    }
+
+    /** Returns the addresses of its masters, or the given ones until it has named them. */
+    public List<HostPort> masters() {
+        return discovered
+                .map(ClusterAddresses::masters)
+                .filter(all -> !all.isEmpty())
+                .orElse(addresses);
     }
 }

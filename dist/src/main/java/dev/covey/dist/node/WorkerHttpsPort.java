@@ -42,7 +42,10 @@ final class WorkerHttpsPort implements AutoCloseable {
         var relay = new SubscriptionRelay(masters, cache(context));
         var certificates = new WorkerCertificates(context, masters);
         var routes =
-                new WorkerRoutes(relay::answer, new WorkerHealthEndpoints(context, agent)::answer);
+                new WorkerRoutes(
+                        relay::answer,
+                        new WorkerHealthEndpoints(context, agent)::answer,
+                        new MasterReferral(masters));
         SSLContext tls =
                 TlsContexts.context(
                         new ReloadingKeyManager(context.store().member(), certificates.shown()),

@@ -16,11 +16,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Routes the requests on a worker's HTTPS port: subscriptions for everybody, probes for this
- * machine only. Never throws. Thread-safe.
+ * machine only, and the way to the masters for administrators. Never throws. Thread-safe.
  */
 record WorkerRoutes(
         Function<SubscriptionRequest, SubscriptionResponse> subscriptions,
-        Function<ApiRequest, ApiResponse> probes)
+        Function<ApiRequest, ApiResponse> probes,
+        MasterReferral referral)
         implements Function<ApiRequest, ApiResponse> {
 
     private static final Logger LOG = LoggerFactory.getLogger(WorkerRoutes.class);
@@ -37,7 +38,7 @@ record WorkerRoutes(
 
     private ApiResponse answer(ApiRequest request) {
         try {
-            return request.method().safe() ? route(request) : notFound();
+            return route(request);
         } catch (RuntimeException e) {
             // The path is not logged, because it may contain a token.
             LOG.error("A request failed", e);
@@ -47,9 +48,14 @@ record WorkerRoutes(
 
     private ApiResponse route(ApiRequest request) {
         List<String> segments = request.target().segments();
-        if (segments.size() == 2 && segments.getFirst().equals("sub")) {
+        boolean safe = request.method().safe();
+        if (safe && segments.size() == 2 && segments.getFirst().equals("sub")) {
             return SubscriptionEndpoint.serve(request, segments.getLast(), subscriptions);
         }
-        return request.peer().address().isLoopbackAddress() ? probes.apply(request) : notFound();
+        ApiResponse response =
+                safe && request.peer().address().isLoopbackAddress()
+                        ? probes.apply(request)
+                        : notFound();
+        return response.status() == 404 ? referral.answer(request).orElse(response) : response;
     }
 }

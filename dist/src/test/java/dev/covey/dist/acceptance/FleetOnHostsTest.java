@@ -21,7 +21,7 @@ final class FleetOnHostsTest {
     @Test
     void aConsoleShowsALinkedAndABornClusterAndBothLiveWithoutIt() {
         try (NamespaceLab lab = NamespaceLab.open()) {
-            Story story = new Story(lab);
+            Story story = new Story(new TestMachines(lab));
             try {
                 story.tell();
             } catch (RuntimeException | AssertionError e) {
@@ -30,14 +30,19 @@ final class FleetOnHostsTest {
         }
     }
 
+    @Test
+    void aLinkFindsAMasterAndACaThatCameWhileTheConsoleWasDown() {
+        TestMachines.play(machines -> new Story(machines).changeMastersBehindTheConsolesBack());
+    }
+
     private static final class Story {
         private final TestMachines machines;
         private final LabHost town;
         private final LabHost village;
         private final LabHost farm;
 
-        Story(NamespaceLab lab) {
-            machines = new TestMachines(lab);
+        Story(TestMachines machines) {
+            this.machines = machines;
             town = machines.host("town", 1);
             village = machines.host("village", 2);
             farm = machines.host("farm", 3);
@@ -56,6 +61,39 @@ final class FleetOnHostsTest {
             assertThat(machines.covey(village, "user create ben")).contains("ben");
             assertThat(farm.run(SOON, "covey user create ben 2>&1")).contains("ben");
             assertThat(farm.run(SOON, "covey status 2>&1")).contains("farm");
+        }
+
+        void changeMastersBehindTheConsolesBack() {
+            RunningProcess console = machines.start(town, "server", "create town");
+            RunningProcess first = machines.start(village, "server", "create village");
+            TestMachines.ready(town, console);
+            TestMachines.ready(village, first);
+            link();
+            console.close();
+
+            String join = machines.value(village, "join-info --role worker");
+            TestMachines.ready(
+                    farm, machines.start(farm, "server", "join --node-name farm " + join));
+            VpnTestCluster.until(
+                    "farm is ready",
+                    () -> machines.covey(village, "node show farm").contains("Ready"));
+            machines.swap(village, farm);
+            machines.covey(farm, "cert rotate --ca");
+            String digest =
+                    TestMachines.answer(farm, "/v1/clusters/self").path("caDigest").asString();
+
+            console = TestMachines.ready(town, machines.start(town, "again", "server"));
+            VpnTestCluster.until(
+                    "the link has the new master and CA",
+                    () -> cards().at("/items/1/caDigest").asString().equals(digest));
+            assertThat(cards().at("/items/1/link/addresses").toString())
+                    .contains(farm.address())
+                    .doesNotContain(village.address());
+
+            first.close();
+            console.close();
+            TestMachines.ready(town, machines.start(town, "third", "server"));
+            assertThat(machines.covey(town, "--cluster village user show ann")).contains("ann");
         }
 
         private void link() {

@@ -60,9 +60,11 @@ public final class ClusterLinkHandler {
                                 ids.id(),
                                 snapshot.cluster(),
                                 name.isEmpty() ? snapshot.name() : name,
-                                access.addresses(),
-                                access.caDigest(),
-                                access.token(),
+                                new RemoteClusterAccess(
+                                        access.addresses(),
+                                        access.caDigest(),
+                                        access.token(),
+                                        client.discover(access)),
                                 seals));
         cache.seen(snapshot.cluster(), snapshot);
         return response;

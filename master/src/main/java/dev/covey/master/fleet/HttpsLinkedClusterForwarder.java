@@ -65,7 +65,9 @@ public final class HttpsLinkedClusterForwarder implements LinkedClusterForwarder
     public ApiResponse forward(ApiCall call, Resource<ClusterSpec, ClusterStatus> cluster) {
         RemoteResponse remoteResponse =
                 client.ask(RemoteClusterAccess.of(cluster, seals), question(call));
-        if (remoteResponse.status() == 401 || remoteResponse.status() / 100 == 3) {
+        int status = remoteResponse.status();
+        // The console would act on these as if they came from its own master.
+        if (status == 401 || status == 421 || status / 100 == 3) {
             remoteResponse.close();
             throw unexpectedResponse(cluster, remoteResponse.status());
         }

@@ -9,7 +9,6 @@ import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.HostPort;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.LinkedClusterSpec;
@@ -32,15 +31,12 @@ import java.util.Optional;
  * @param operation the id that the operation will have
  * @param cluster the id that the other cluster says it has
  * @param name what it is called here
- * @param token in plain text
  */
 public record LinkCluster(
         String operation,
         String cluster,
         String name,
-        List<HostPort> addresses,
-        String caDigest,
-        String token,
+        RemoteClusterAccess access,
         StoreSealer seals)
         implements Command {
 
@@ -54,7 +50,6 @@ public record LinkCluster(
 
     public LinkCluster {
         FieldChecks.id("cluster", cluster);
-        addresses = List.copyOf(addresses);
     }
 
     @Override
@@ -91,7 +86,11 @@ public record LinkCluster(
         String row = new Key(Kind.CLUSTER, cluster).specRow();
         RemoteCluster remote =
                 new RemoteCluster(
-                        addresses, caDigest, Optional.of(seals.seal(row, token)), Optional.empty());
+                        access.addresses(),
+                        access.caDigest(),
+                        Optional.of(seals.seal(row, access.token())),
+                        Optional.empty(),
+                        access.discovered());
         ClusterSpec spec = new LinkedClusterSpec(remote);
         old.ifPresentOrElse(
                 was -> builder.update(was, was.meta().named(name).next(), spec),
@@ -99,7 +98,7 @@ public record LinkCluster(
         return CommandPlan.of(
                 builder,
                 new Key(Kind.OPERATION, operation),
-                "name %s, at %s".formatted(name, addresses));
+                "name %s, at %s".formatted(name, access.addresses()));
     }
 
     private static void checkArchived(Resource<ClusterSpec, ClusterStatus> old) {

@@ -19,7 +19,7 @@ public record LinkOfClusterView(
         Optional<LinkedClusterSnapshot> last = health.flatMap(LinkedClusterHealth::last);
         Optional<LinkedClusterHealth.Away> away = health.flatMap(LinkedClusterHealth::away);
         return new LinkOfClusterView(
-                remote.addresses().stream().map(String::valueOf).toList(),
+                remote.masters().stream().map(String::valueOf).toList(),
                 last.isPresent() && away.isEmpty(),
                 last.map(LinkedClusterSnapshot::at),
                 away.map(LinkedClusterHealth.Away::since));

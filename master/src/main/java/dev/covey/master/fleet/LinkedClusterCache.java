@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Caches the status of linked clusters in memory, so that polling writes nothing. Safe from any
+ * Caches the status of linked clusters in memory, so that a poll need not write. Safe from any
  * thread.
  */
 public final class LinkedClusterCache {

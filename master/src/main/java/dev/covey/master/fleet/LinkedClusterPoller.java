@@ -1,5 +1,8 @@
 package dev.covey.master.fleet;
 
+import java.util.Optional;
+import dev.covey.model.HostPort;
+import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.command.IdempotencyKey;
@@ -7,7 +10,6 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.AccessRole;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
-import dev.covey.model.ClusterTombstone;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -66,11 +68,7 @@ public final class LinkedClusterPoller {
                         .filter(c -> c.spec().remote().filter(r -> !r.archived()).isPresent())
                         .toList();
         cache.keep(linked.stream().map(Resource::id).collect(Collectors.toSet()));
-        client.keep(
-                linked.stream()
-                        .flatMap(c -> c.spec().remote().stream())
-                        .map(remote -> remote.caDigest())
-                        .collect(Collectors.toSet()));
+        client.keep(linked.stream().flatMap(c -> c.spec().remote().stream()).toList());
         for (Resource<ClusterSpec, ClusterStatus> cluster : linked) {
             if (busy.add(cluster.id())) {
                 tasks.execute(() -> poll(cluster));
@@ -80,14 +78,20 @@ public final class LinkedClusterPoller {
 
     private void poll(Resource<ClusterSpec, ClusterStatus> cluster) {
         try {
-            LinkedClusterSnapshot snapshot =
-                    client.fetchStatus(RemoteClusterAccess.of(cluster, seals));
+            RemoteClusterAccess access = RemoteClusterAccess.of(cluster, seals);
+            LinkedClusterSnapshot snapshot = status(access);
             if (!snapshot.cluster().equals(cluster.id())) {
                 throw new ProblemException(
                         new Problem.Failed("another_cluster", "Another cluster answers there."));
             }
             cache.seen(cluster.id(), snapshot);
-            snapshot.tombstone().ifPresent(tombstone -> archive(cluster, tombstone));
+            snapshot.tombstone()
+                    .ifPresentOrElse(
+                            tombstone ->
+                                    store(
+                                            cluster,
+                                            new ArchiveDeletedCluster(cluster.id(), tombstone)),
+                            () -> discover(cluster, access));
         } catch (ProblemException e) {
             cache.missed(cluster.id(), e.problem().message(), time.instant());
         } finally {
@@ -95,13 +99,53 @@ public final class LinkedClusterPoller {
         }
     }
 
+    /** Looks for another master if the usual ones are gone, refuse, or have no quorum. */
+    private LinkedClusterSnapshot status(RemoteClusterAccess access) {
+        try {
+            LinkedClusterSnapshot snapshot = client.fetchStatus(access);
+            return hasQuorum(snapshot) ? snapshot : statusElsewhere(access).orElse(snapshot);
+        } catch (ProblemException e) {
+            return statusElsewhere(access).orElseThrow(() -> e);
+        }
+    }
+
+    private Optional<LinkedClusterSnapshot> statusElsewhere(RemoteClusterAccess access) {
+        Optional<LinkedClusterSnapshot> found = Optional.empty();
+        for (HostPort master : client.locate(access)) {
+            try {
+                found = Optional.of(client.fetchStatus(access, master));
+            } catch (ProblemException e) {
+                continue;
+            }
+            if (hasQuorum(found.get())) {
+                break;
+            }
+        }
+        return found;
+    }
+
+    private static boolean hasQuorum(LinkedClusterSnapshot snapshot) {
+        return snapshot.status().state() != ClusterStatus.State.UNAVAILABLE;
+    }
+
+    private void discover(Resource<?, ?> cluster, RemoteClusterAccess access) {
+        client.discover(access)
+                .filter(found -> !access.discovered().equals(Optional.of(found)))
+                .ifPresent(
+                        found ->
+                                store(
+                                        cluster,
+                                        new RecordClusterAddresses(
+                                                cluster.id(), cluster.revision(), found)));
+    }
+
     /** Succeeds only on the active master. After a failure, the next poll tries again. */
-    private void archive(Resource<?, ?> cluster, ClusterTombstone tombstone) {
-        var key = new IdempotencyKey("archive " + cluster.revision(), Json.bytes(tombstone));
+    private void store(Resource<?, ?> cluster, Command command) {
+        String id = "%s %s %d".formatted(command.verb(), cluster.id(), cluster.revision());
         var _ =
                 commands.run(
                         new CommandActor("cluster:" + cluster.name(), AccessRole.ADMIN),
-                        key,
-                        new ArchiveDeletedCluster(cluster.id(), tombstone));
+                        new IdempotencyKey(id, Json.utf8(id)),
+                        command);
     }
 }

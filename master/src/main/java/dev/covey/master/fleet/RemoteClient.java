@@ -1,9 +1,19 @@
 package dev.covey.master.fleet;
 
+import dev.covey.master.platform.api.ApiEndpoint;
+import java.security.cert.CertificateException;
+import dev.covey.pki.token.BearerTokens;
+import tools.jackson.databind.JsonNode;
+import java.net.http.HttpRequest;
+import java.util.Optional;
+import dev.covey.model.RemoteCluster;
+import java.util.stream.Stream;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.model.ClusterAddresses;
+import dev.covey.model.json.Json;
 import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.tls.PinnedTrustManager;
 import dev.covey.pki.tls.TlsContexts;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -19,7 +29,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -41,12 +50,16 @@ public final class RemoteClient {
     /** Retries once, as a pooled connection may be stale. The request id makes this safe. */
     private static final int ROUNDS = 2;
 
+    private static final Duration LOCATE = Duration.ofSeconds(5);
     private static final int MAX_REASON = 200;
 
     private final InstantSource time;
     private final Executor threads;
     private final Duration longest;
-    private final Map<String, HttpClient> byAuthority = new ConcurrentHashMap<>();
+    private final Map<RemoteTrust, HttpClient> clients = new ConcurrentHashMap<>();
+
+    /** The address that answered last, by the addresses that a cluster was linked with. */
+    private final Map<List<HostPort>, HostPort> preferred = new ConcurrentHashMap<>();
 
     /**
      * Creates a client.
@@ -67,13 +80,24 @@ public final class RemoteClient {
 
     /** Tries the cluster's masters in turn and returns the first response. */
     public RemoteResponse ask(RemoteClusterAccess access, RemoteRequest request) {
+        Stream<HostPort> last = Stream.ofNullable(preferred.get(access.addresses()));
+        return ask(
+                access,
+                Stream.concat(last, access.masters().stream()).distinct().toList(),
+                request);
+    }
+
+    private RemoteResponse ask(
+            RemoteClusterAccess access, List<HostPort> addresses, RemoteRequest request) {
         List<String> why = new ArrayList<>();
         boolean sent = false;
         for (int round = 0; round == 0 || (sent && round < ROUNDS); round++) {
             why.clear();
-            for (HostPort address : access.addresses()) {
+            for (HostPort address : addresses) {
                 try {
-                    return send(access, address, request);
+                    RemoteResponse response = send(access, address, request);
+                    preferred.put(access.addresses(), address);
+                    return response;
                 } catch (HttpConnectTimeoutException
                         | ConnectException
                         | SSLHandshakeException
@@ -95,38 +119,106 @@ public final class RemoteClient {
     /** Fetches a linked cluster's status. */
     public LinkedClusterSnapshot fetchStatus(RemoteClusterAccess access) {
         return LinkedClusterSnapshot.of(
-                ask(access, RemoteRequest.read("/v1/clusters/self")).json(), time.instant());
+                ask(access, RemoteRequest.read(ApiEndpoint.SELF)).json(), time.instant());
     }
 
-    /** Closes the clients for all CAs except these. */
-    void keep(Set<String> authorities) {
-        byAuthority
-                .entrySet()
-                .removeIf(
-                        entry -> {
-                            boolean gone = !authorities.contains(entry.getKey());
-                            if (gone) {
-                                entry.getValue().shutdown();
-                            }
-                            return gone;
-                        });
+    /** Fetches the status from one master. If it answers, later requests go there first. */
+    LinkedClusterSnapshot fetchStatus(RemoteClusterAccess access, HostPort master) {
+        return LinkedClusterSnapshot.of(
+                ask(access, List.of(master), RemoteRequest.read(ApiEndpoint.SELF)).json(),
+                time.instant());
+    }
+
+    /** Fetches a cluster's addresses and CAs; empty unless a master with a quorum gives them. */
+    Optional<ClusterAddresses> discover(RemoteClusterAccess access) {
+        try {
+            RemoteResponse response = ask(access, RemoteRequest.read(DiscoveryEndpoints.PATH));
+            ClusterAddresses found = Json.read(response.json(), ClusterAddresses.class);
+            TrustBundle _ = TrustBundle.parse(found.authorities());
+            return Optional.of(found)
+                    .filter(_ -> response.header().apply("Covey-Stale-Seconds").isEmpty());
+        } catch (ProblemException e) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Asks all known nodes at once where the masters are. They get only the token's hash, and their
+     * answers are only hints: a master must still show its certificate.
+     */
+    List<HostPort> locate(RemoteClusterAccess access) {
+        List<CompletableFuture<List<HostPort>>> answers =
+                access.nodes().stream()
+                        .map(
+                                node ->
+                                        CompletableFuture.supplyAsync(
+                                                () -> locate(access, node), threads))
+                        .toList();
+        return answers.stream()
+                .flatMap(answer -> answer.join().stream())
+                .distinct()
+                .limit(ClusterAddresses.MAX_ADDRESSES)
+                .toList();
+    }
+
+    private List<HostPort> locate(RemoteClusterAccess access, HostPort node) {
+        byte[] body =
+                Json.bytes(
+                        new DiscoveryEndpoints.LocateMastersRequest(
+                                BearerTokens.hash(access.token())));
+        try {
+            HttpRequest request =
+                    HttpRequest.newBuilder(uri(access, node, ClusterAddresses.LOCATE_PATH))
+                            .header("Content-Type", "application/json")
+                            .POST(HttpRequest.BodyPublishers.ofByteArray(body))
+                            .build();
+            JsonNode answer = send(trust(access).withAnyNode(true), request, LOCATE).json();
+            return Json.read(answer, DiscoveryEndpoints.MasterLocationsView.class).masters();
+        } catch (IOException | ProblemException e) {
+            return List.of();
+        }
+    }
+
+    /** Closes the connections to all clusters except these. */
+    void keep(List<RemoteCluster> linked) {
+        preferred.keySet().retainAll(linked.stream().map(RemoteCluster::addresses).toList());
+        List<RemoteTrust> needed =
+                linked.stream()
+                        .map(remote -> RemoteTrust.of(remote.caDigest(), remote.discovered()))
+                        .toList();
+        clients.forEach(
+                (trust, client) -> {
+                    if (!needed.contains(trust.withAnyNode(false))
+                            && clients.remove(trust, client)) {
+                        client.shutdown();
+                    }
+                });
+    }
+
+    private static RemoteTrust trust(RemoteClusterAccess access) {
+        return RemoteTrust.of(access.caDigest(), access.discovered());
     }
 
     private RemoteResponse send(RemoteClusterAccess access, HostPort address, RemoteRequest request)
             throws IOException {
+        return send(
+                trust(access),
+                request.request(uri(access, address, request.path()), access.token()),
+                longest);
+    }
+
+    private RemoteResponse send(RemoteTrust trust, HttpRequest request, Duration timeout)
+            throws IOException {
         CompletableFuture<HttpResponse<RemoteResponse.Content>> coming =
-                byAuthority
-                        .computeIfAbsent(access.caDigest(), this::client)
-                        .sendAsync(
-                                request.request(uri(address, request.path()), access.token()),
-                                RemoteResponse.handler());
+                clients.computeIfAbsent(trust, this::client)
+                        .sendAsync(request, RemoteResponse.handler());
         try {
             HttpResponse<RemoteResponse.Content> answer =
-                    coming.get(longest.toNanos(), TimeUnit.NANOSECONDS);
+                    coming.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
             return new RemoteResponse(
                     answer.statusCode(), answer.headers()::firstValue, answer.body());
         } catch (TimeoutException e) {
-            throw new HttpTimeoutException("no complete response in " + longest.toSeconds() + " s");
+            throw new HttpTimeoutException("no complete response in " + timeout.toSeconds() + " s");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new HttpTimeoutException("interrupted");
@@ -137,9 +229,9 @@ public final class RemoteClient {
         }
     }
 
-    private HttpClient client(String caDigest) {
+    private HttpClient client(RemoteTrust trust) {
         return HttpClient.newBuilder()
-                .sslContext(TlsContexts.context(null, new PinnedTrustManager(caDigest, time)))
+                .sslContext(TlsContexts.context(null, trust.manager(time)))
                 .sslParameters(TlsContexts.clusterClient())
                 .version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NEVER)
@@ -148,10 +240,24 @@ public final class RemoteClient {
                 .build();
     }
 
-    /** Uses the IP address, because a host name would override the cluster's SNI name. */
-    private static URI uri(HostPort to, String path) throws UnknownHostException {
-        String address = InetAddress.getByName(to.host()).getHostAddress();
-        return URI.create("https://" + new HostPort(address, to.port()) + path);
+    /**
+     * Uses the IP address, because a host name would override the cluster's SNI name. A cluster
+     * cannot name an address of this machine unless an administrator linked it at one.
+     */
+    private static URI uri(RemoteClusterAccess access, HostPort to, String path)
+            throws IOException {
+        InetAddress address = InetAddress.getByName(to.host());
+        if (isLocal(address)
+                && access.addresses().stream().noneMatch(given -> given.host().equals(to.host()))) {
+            throw new ConnectException("the address is local to this machine");
+        }
+        return URI.create("https://" + new HostPort(address.getHostAddress(), to.port()) + path);
+    }
+
+    private static boolean isLocal(InetAddress address) {
+        return address.isLoopbackAddress()
+                || address.isLinkLocalAddress()
+                || address.isAnyLocalAddress();
     }
 
     private static String reason(IOException e, RemoteClusterAccess access) {
@@ -161,6 +267,9 @@ public final class RemoteClient {
         }
         String text =
                 switch (e) {
+                    case SSLHandshakeException _
+                            when e.getCause() instanceof CertificateException ->
+                            "it is not a master of this cluster";
                     case UnknownHostException _ -> "its name does not resolve";
                     case HttpConnectTimeoutException _ -> "the connection timed out";
                     case IOException _ when e.getMessage() != null -> e.getMessage();
@@ -179,7 +288,7 @@ public final class RemoteClient {
     private static ProblemException unavailable(String why) {
         return new ProblemException(
                 new Problem.Unavailable(
-                        "Expected the linked cluster to answer, but it does not. " + why + ".",
+                        "No master of the linked cluster answers. " + why + ".",
                         Duration.ofSeconds(5)));
     }
 }

@@ -1,5 +1,8 @@
 package dev.covey.master.fleet;
 
+import java.util.Optional;
+import java.util.stream.Stream;
+import dev.covey.model.ClusterAddresses;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterTombstone;
@@ -15,11 +18,37 @@ import java.util.List;
  *
  * @param caDigest SHA-256 of its authority's certificate, hex
  * @param token in plain text
+ * @param discovered what the cluster said about itself; its CAs replace the digest
  */
-public record RemoteClusterAccess(List<HostPort> addresses, String caDigest, String token) {
+public record RemoteClusterAccess(
+        List<HostPort> addresses,
+        String caDigest,
+        String token,
+        Optional<ClusterAddresses> discovered) {
 
     public RemoteClusterAccess {
         addresses = List.copyOf(addresses);
+    }
+
+    /** Creates the access to a cluster that has not described itself yet. */
+    public RemoteClusterAccess(List<HostPort> addresses, String caDigest, String token) {
+        this(addresses, caDigest, token, Optional.empty());
+    }
+
+    /** Returns the addresses that may be a master's: the given ones, then the discovered ones. */
+    List<HostPort> masters() {
+        return Stream.concat(
+                        addresses.stream(), discovered.stream().flatMap(d -> d.masters().stream()))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns every known address of the cluster. */
+    List<HostPort> nodes() {
+        return Stream.concat(
+                        masters().stream(), discovered.stream().flatMap(d -> d.nodes().stream()))
+                .distinct()
+                .toList();
     }
 
     /** Unseals a linked cluster's credentials; throws if it is archived. */
@@ -29,7 +58,8 @@ public record RemoteClusterAccess(List<HostPort> addresses, String caDigest, Str
                 remote.token()
                         .map(stored -> seals.open(cluster.key().specRow(), stored))
                         .orElseThrow(() -> archived(cluster.name(), remote));
-        return new RemoteClusterAccess(remote.addresses(), remote.caDigest(), token);
+        return new RemoteClusterAccess(
+                remote.addresses(), remote.caDigest(), token, remote.discovered());
     }
 
     private static ProblemException archived(String name, RemoteCluster remote) {

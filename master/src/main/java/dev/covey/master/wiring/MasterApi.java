@@ -1,6 +1,7 @@
 package dev.covey.master.wiring;
 
 import dev.covey.master.membership.connectivity.MemberProber;
+import dev.covey.master.fleet.DiscoveryEndpoints;
 import dev.covey.master.addresses.AddressEndpoints;
 import dev.covey.master.addresses.DnsPublisher;
 import dev.covey.master.administrators.AccountEndpoints;
@@ -258,6 +259,9 @@ public final class MasterApi implements AutoCloseable {
                                     linkedClusters.forwarder(),
                                     connecting(),
                                     elastic)
+                            .endpoints());
+            all.addAll(
+                    new DiscoveryEndpoints(executor, authenticator, ports.trust().authorities())
                             .endpoints());
             all.addAll(mail().endpoints());
             all.addAll(webhook().endpoints());

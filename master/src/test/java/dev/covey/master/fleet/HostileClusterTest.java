@@ -1,6 +1,11 @@
 package dev.covey.master.fleet;
 
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.pki.x509.PeerName;
+import java.util.Optional;
+import dev.covey.model.ClusterAddresses;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.covey.model.HostPort;
@@ -148,6 +153,43 @@ final class HostileClusterTest {
                             papers.digest(),
                             TOKEN);
             assertThat(client.fetchStatus(access).cluster()).isEqualTo("c");
+        }
+    }
+
+    private RemoteClusterAccess knowing(HostPort given, HostPort master, HostPort node) {
+        String authorities = TrustBundle.of(papers.keys().authority().certificate()).pem();
+        return new RemoteClusterAccess(
+                List.of(given),
+                papers.digest(),
+                TOKEN,
+                Optional.of(new ClusterAddresses(List.of(master), List.of(node), authorities)));
+    }
+
+    @Test
+    void aWorkerSaysWhereTheMastersAreAndNeverSeesTheToken() {
+        String body = "{\"masters\":[{\"host\":\"192.0.2.7\",\"port\":8443}]}";
+        var answer =
+                HostileServer.text(
+                        "HTTP/1.1 200 OK\nContent-Length: %d\n\n%s".formatted(body.length(), body));
+        try (var worker = new HostileServer(papers.tls(PeerName.node("theirs", "w1")), answer)) {
+            var access = knowing(worker.address(), worker.address(), worker.address());
+
+            assertThatThrownBy(() -> client.fetchStatus(access))
+                    .hasMessageContaining("not a master");
+            assertThat(client.locate(access)).containsExactly(new HostPort("192.0.2.7", 8443));
+            assertThat(worker.heard).singleElement().asString().doesNotContain(TOKEN);
+        }
+    }
+
+    @Test
+    void aClusterCannotNameAnAddressOfThisMachine() {
+        try (var local = new HostileServer(papers, HostileServer.text(""))) {
+            var access = knowing(new HostPort("127.0.0.2", 1), local.address(), local.address());
+
+            assertThatThrownBy(() -> client.fetchStatus(access))
+                    .hasMessageContaining("local to this machine");
+            assertThat(client.locate(access)).isEmpty();
+            assertThat(local.heard).isEmpty();
         }
     }
 

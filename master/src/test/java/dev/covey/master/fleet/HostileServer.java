@@ -1,5 +1,6 @@
 package dev.covey.master.fleet;
 
+import javax.net.ssl.SSLContext;
 import dev.covey.model.HostPort;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,12 +28,15 @@ final class HostileServer implements AutoCloseable {
     private final Script script;
 
     HostileServer(ServerCertificates papers, Script script) {
+        this(papers.tls(), script);
+    }
+
+    HostileServer(SSLContext tls, Script script) {
         this.script = script;
         try {
             door =
                     (SSLServerSocket)
-                            papers.tls()
-                                    .getServerSocketFactory()
+                            tls.getServerSocketFactory()
                                     .createServerSocket(0, 50, InetAddress.getLoopbackAddress());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -34,14 +34,15 @@ public record ServerCertificates(String cluster, MasterKeys keys, InstantSource 
 
     /** The server's side; its clients show nothing. */
     public SSLContext tls() {
+        return tls(PeerName.server(cluster, "m1"));
+    }
+
+    /** The same for another identity, such as a worker's. */
+    SSLContext tls(PeerName name) {
         P256Key key = P256Key.generate();
         CertificateTemplate order =
                 new CertificateTemplate(
-                        PeerName.server(cluster, "m1"),
-                        key.publicKey(),
-                        Set.of(),
-                        Set.of("127.0.0.1"),
-                        Duration.ofHours(1));
+                        name, key.publicKey(), Set.of(), Set.of("127.0.0.1"), Duration.ofHours(1));
         var chain = keys.authority().issue(order, time.instant(), IdGenerator.secure()::secret);
         return TlsContexts.context(
                 new ReloadingKeyManager(

@@ -1,5 +1,6 @@
 package dev.covey.master.wiring;
 
+import dev.covey.pki.token.BearerTokens;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -145,6 +146,33 @@ final class FleetTest {
                         });
         assertThat(root.get(OTHER + "/nodes").status()).isEqualTo(503);
         assertThat(root.get("/v1/clusters/self/nodes").status()).isEqualTo(200);
+    }
+
+    @Test
+    void aLinkLearnsANewMasterAndOutlivesTheOneItWasMadeWith() {
+        link();
+        String second = other.addMaster("m2");
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(
+                        () ->
+                                assertThat(root.get(OTHER).json().at("/link/addresses").toString())
+                                        .contains(second));
+
+        other.stopOldestMaster();
+
+        assertThat(root.post(OTHER + "/users", "{\"name\":\"ann\"}").status()).isEqualTo(201);
+    }
+
+    @Test
+    void onlyTheHashOfAValidTokenLocatesTheMasters() {
+        String token = other.token("viewer");
+        assertThat(other.locate(BearerTokens.hash(token))).isEqualTo(200);
+        assertThat(List.of("0".repeat(64), "../x", "", token))
+                .allMatch(hash -> other.locate(hash) == 401);
+
+        other.root().delete("/v1/tokens/console-1");
+
+        assertThat(other.locate(BearerTokens.hash(token))).isEqualTo(401);
     }
 
     @Test

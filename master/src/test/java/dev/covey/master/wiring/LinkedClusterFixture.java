@@ -1,5 +1,13 @@
 package dev.covey.master.wiring;
 
+import java.util.Set;
+import java.util.List;
+import dev.covey.model.NodeLink;
+import java.util.ArrayList;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeSpec;
+import dev.covey.master.platform.server.EmbeddedHttpServer;
+import dev.covey.model.ClusterAddresses;
 import dev.covey.master.fleet.ServerCertificates;
 import dev.covey.master.platform.api.ActiveMasterForwarder;
 import dev.covey.master.platform.server.HttpLimits;
@@ -21,16 +29,60 @@ final class LinkedClusterFixture implements AutoCloseable {
             new ApiFixture(MemoryStore.single("m1"), "m1", _ -> ActiveMasterForwarder.NONE);
     private final ServerCertificates papers =
             new ServerCertificates(ApiFixture.CLUSTER, fixture.keys, fixture.time);
+    private final List<MasterApi> masters = new ArrayList<>();
     private final int port;
     private int tokens;
 
     LinkedClusterFixture() {
         new ResourceSeeder(fixture.store).cluster(ID).node("m1", NodeRole.MASTER, NodeRole.WORKER);
-        port = fixture.start(Optional.of(papers.tls()), HttpLimits.PUBLIC);
+        port = serve();
+    }
+
+    private int serve() {
+        var listen =
+                new EmbeddedHttpServer.Listen(
+                        "127.0.0.1", 0, Optional.of(papers.tls()), HttpLimits.PUBLIC);
+        masters.add(new MasterApi(fixture.ports(), listen, Optional.empty()));
+        return masters.getLast().port();
+    }
+
+    /** Adds a master that serves the same store on another port, and returns its address. */
+    String addMaster(String id) {
+        int https = serve();
+        new ResourceSeeder(fixture.store)
+                .create(
+                        id,
+                        new NodeSpec(
+                                Set.of(NodeRole.MASTER),
+                                "",
+                                List.of(new NodeLink(0, "127.0.0.1", 0)),
+                                "127.0.0.1",
+                                new NodePorts(https, 1, 2, 3),
+                                ResourceSeeder.pin(id),
+                                NodeSpec.Availability.ACTIVE,
+                                1000));
+        return "127.0.0.1:" + https;
+    }
+
+    void stopOldestMaster() {
+        masters.removeFirst().close();
+    }
+
+    /** The status of an anonymous request for the masters' addresses. */
+    int locate(String credentialHash) {
+        return stranger()
+                .post(
+                        ClusterAddresses.LOCATE_PATH,
+                        "{\"credentialHash\":\"%s\"}".formatted(credentialHash))
+                .status();
     }
 
     /** As root there. */
     TestApiClient root() {
+        return stranger().root();
+    }
+
+    private TestApiClient stranger() {
         HttpClient client =
                 HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
@@ -40,7 +92,7 @@ final class LinkedClusterFixture implements AutoCloseable {
                                         new PinnedTrustManager(papers.digest(), fixture.time)))
                         .sslParameters(TlsContexts.clusterClient())
                         .build();
-        return new TestApiClient(client, "https://127.0.0.1:" + port, Map.of()).root();
+        return new TestApiClient(client, "https://127.0.0.1:" + port, Map.of());
     }
 
     String token(String role) {
@@ -61,6 +113,8 @@ final class LinkedClusterFixture implements AutoCloseable {
 
     @Override
     public void close() {
+        masters.forEach(MasterApi::close);
+        masters.clear();
         fixture.close();
     }
 }

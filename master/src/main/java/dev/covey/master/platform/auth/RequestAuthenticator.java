@@ -58,6 +58,27 @@ public final class RequestAuthenticator {
                 || SessionCookies.value(request).isPresent();
     }
 
+    /** Returns the hash of the request's token or session cookie, if it has a well-formed one. */
+    public static Optional<String> credentialHash(ApiRequest request) {
+        return request.header("Authorization")
+                .filter(header -> header.regionMatches(true, 0, BEARER, 0, BEARER.length()))
+                .map(header -> header.substring(BEARER.length()).strip())
+                .filter(BearerTokens::isApi)
+                .or(() -> SessionCookies.value(request))
+                .map(BearerTokens::hash);
+    }
+
+    /** Returns whether this is the hash of an API token or a session that has not expired. */
+    public boolean isCredentialHash(String hash, Resources resources) {
+        return hash.matches("[0-9a-f]{64}")
+                && (tokenWithHash(hash, resources).isPresent()
+                        || resources
+                                .get(Type.SESSION, hash)
+                                .filter(session -> isAhead(session.spec().expiresAt()))
+                                .flatMap(session -> admin(session, resources))
+                                .isPresent());
+    }
+
     private Optional<ApiCaller> bearer(ApiRequest request, String header, Resources resources) {
         if (!header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
             return Optional.empty();
@@ -75,10 +96,12 @@ public final class RequestAuthenticator {
     }
 
     private Optional<CommandActor> token(String token, Resources resources) {
-        if (!BearerTokens.isApi(token)) {
-            return Optional.empty();
-        }
-        String hash = BearerTokens.hash(token);
+        return BearerTokens.isApi(token)
+                ? tokenWithHash(BearerTokens.hash(token), resources)
+                : Optional.empty();
+    }
+
+    private Optional<CommandActor> tokenWithHash(String hash, Resources resources) {
         return SecretIndex.TOKEN
                 .id(resources.view(), hash)
                 .flatMap(id -> resources.get(Type.TOKEN, id))
