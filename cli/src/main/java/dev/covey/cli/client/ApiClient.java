@@ -34,7 +34,8 @@ public final class ApiClient {
     private static final int LARGEST_PAGE = 5000;
     private static final int MAX_ITEMS = 1_000_000;
 
-    private final ApiTarget target;
+    private ApiTarget target;
+    private final MasterLocator locator;
     private final String cluster;
 
     /** The TLS connection of the last request; the JDK closes it when this client is collected. */
@@ -42,10 +43,16 @@ public final class ApiClient {
 
     /** Creates a client without connecting. */
     public ApiClient(ApiTarget target) {
-        this(target, SELF);
+        this(target, MasterLocator.NONE);
     }
 
-    private ApiClient(ApiTarget target, String cluster) {
+    /** Creates a client that follows the masters with this locator, without connecting. */
+    public ApiClient(ApiTarget target, MasterLocator locator) {
+        this(target, locator, SELF);
+    }
+
+    private ApiClient(ApiTarget target, MasterLocator locator, String cluster) {
+        this.locator = locator;
         this.target = target;
         this.cluster = cluster;
     }
@@ -55,7 +62,11 @@ public final class ApiClient {
      * null.
      */
     public ApiClient forCluster(@Nullable String nameOrId) {
-        return nameOrId == null ? this : new ApiClient(target, cluster(nameOrId));
+        return nameOrId == null ? this : withPath(cluster(nameOrId));
+    }
+
+    private ApiClient withPath(String path) {
+        return new ApiClient(target, locator, path);
     }
 
     /**
@@ -190,7 +201,16 @@ public final class ApiClient {
             }
             kept.close();
         }
-        return new HttpConnection(target);
+        return connect();
+    }
+
+    private HttpConnection connect() throws IOException {
+        try {
+            return new HttpConnection(target);
+        } catch (IOException e) {
+            target = locator.locate(target, e).orElseThrow(() -> e);
+            return new HttpConnection(target);
+        }
     }
 
     private ApiReply exchange(HttpConnection connection, Request request) throws IOException {
@@ -213,7 +233,7 @@ public final class ApiClient {
 
     /** Returns a copy of this client for use by another thread. */
     public ApiClient copy() {
-        return new ApiClient(target, cluster);
+        return withPath(cluster);
     }
 
     /** Opens a stream of events; the caller closes it. */
@@ -230,7 +250,7 @@ public final class ApiClient {
         Request request = request(method, path, body, "text/event-stream");
         boolean mayBeDone = false;
         try {
-            HttpConnection connection = new HttpConnection(target);
+            HttpConnection connection = connect();
             mayBeDone = body != null;
             try {
                 return successful(connection.send(request)).body();

@@ -41,6 +41,11 @@ public record ApiTarget(String server, String token, Optional<Path> caFile, Opti
         this(server, token, caFile, Optional.empty());
     }
 
+    /** Returns the same credentials for another node of the cluster. */
+    ApiTarget at(String other) {
+        return new ApiTarget(other, token, caFile);
+    }
+
     /** The server's host name or address; an IPv6 address keeps its brackets. */
     String host() {
         return parse(server).group(1);

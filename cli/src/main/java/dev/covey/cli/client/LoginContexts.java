@@ -1,6 +1,9 @@
 package dev.covey.cli.client;
 
 import dev.covey.model.disk.DurableFiles;
+import tools.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.ArrayList;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +13,7 @@ import java.util.Optional;
 /** The server and token that {@code covey login} saves, in a file that only its owner can read. */
 public final class LoginContexts {
 
-    private record Saved(String server, String token, String caFile) {}
+    private record Saved(String server, String token, String caFile, List<String> nodes) {}
 
     private final Path directory;
 
@@ -31,20 +34,62 @@ public final class LoginContexts {
 
     /** Returns the saved target, if any. */
     public Optional<ApiTarget> current() {
+        return saved().map(ApiTarget::read);
+    }
+
+    private Optional<JsonNode> saved() {
         try {
-            byte[] saved = Files.readAllBytes(directory.resolve("context.json"));
-            return Optional.of(ApiTarget.read(Json.readTree(saved)));
+            return Optional.of(
+                    Json.readTree(Files.readAllBytes(directory.resolve("context.json"))));
         } catch (IOException e) {
             return Optional.empty();
         }
     }
 
-    /** Saves a target and the CA certificates to trust for it. */
-    public void save(String server, String token, String authorities) throws IOException {
+    /** Returns the locator for a target. The saved login follows its masters when they move. */
+    public MasterLocator locator(ApiTarget target) {
+        return saved().filter(saved -> ApiTarget.read(saved).equals(target))
+                .map(saved -> saved.path("nodes").valueStream().map(JsonNode::asString).toList())
+                .map(nodes -> new MasterLocator(nodes, this::follow))
+                .orElse(MasterLocator.NONE);
+    }
+
+    private void follow(ApiTarget moved) {
+        try {
+            save(moved);
+        } catch (IOException e) {
+            // The next command looks for the masters again.
+        }
+    }
+
+    /**
+     * Saves a target. With the cluster's CA, it also asks the master for the current CAs and for
+     * the nodes that can say where the masters are.
+     */
+    public void save(ApiTarget target) throws IOException {
+        String authorities =
+                target.caFile().isEmpty() ? "" : Files.readString(target.caFile().get());
+        List<String> nodes = new ArrayList<>();
+        try {
+            if (!authorities.isEmpty()) {
+                JsonNode found =
+                        new ApiClient(target).get(ApiClient.CLUSTERS + "/self/discovery").json();
+                nodes.addAll(MasterLocator.urls(found.path("masters")));
+                nodes.addAll(MasterLocator.urls(found.path("nodes")));
+                authorities = found.path("authorities").asString(authorities);
+            }
+        } catch (CliException e) {
+            // The login works without them for as long as its server is a node.
+        }
+        save(target.server(), target.token(), authorities, nodes);
+    }
+
+    private void save(String server, String token, String authorities, List<String> nodes)
+            throws IOException {
         DurableFiles.createPrivateDirectories(directory);
         Path ca = directory.resolve("authorities.crt");
         DurableFiles.write(ca, Json.utf8(authorities));
-        Saved saved = new Saved(server, token, authorities.isEmpty() ? "" : ca.toString());
+        Saved saved = new Saved(server, token, authorities.isEmpty() ? "" : ca.toString(), nodes);
         DurableFiles.write(directory.resolve("context.json"), Json.bytes(saved));
     }
 

@@ -36,13 +36,27 @@ final class TlsDialer {
     /** Connects and completes the handshake, so a failure here means that no request was sent. */
     static Socket dial(String host, int port, Optional<Path> caFile, int readMillis)
             throws IOException {
+        SSLSocket tls = dialAnyNode(host, port, caFile, readMillis);
+        try {
+            requireMaster(tls);
+            return tls;
+        } catch (IOException e) {
+            tls.setSoTimeout(1); // TLS 1.3 waits this long for the peer when it closes
+            tls.close();
+            throw e;
+        }
+    }
+
+    /** Like {@link #dial}, but also accepts a worker, which must get no token. */
+    static SSLSocket dialAnyNode(String host, int port, Optional<Path> caFile, int readMillis)
+            throws IOException {
         SSLSocketFactory factory =
                 caFile.map(
                                 file ->
                                         TlsContexts.externalClient(certificates(file))
                                                 .getSocketFactory())
                         .orElseGet(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
-        Socket tcp = connect(host, port);
+        Socket tcp = connect(host, port, Math.min(CONNECT_MILLIS, readMillis));
         try {
             tcp.setTcpNoDelay(true);
             tcp.setSoTimeout(readMillis);
@@ -50,7 +64,6 @@ final class TlsDialer {
             tls.setSSLParameters(
                     caFile.isPresent() ? TlsContexts.clusterClient() : verifyingName(tls));
             tls.startHandshake();
-            requireMaster(tls);
             return tls;
         } catch (IOException e) {
             tcp.close();
@@ -73,7 +86,7 @@ final class TlsDialer {
     }
 
     /** A host name may resolve to several masters, some of which are down. */
-    private static Socket connect(String host, int port) throws IOException {
+    private static Socket connect(String host, int port, int timeoutMillis) throws IOException {
         InetAddress[] addresses = InetAddress.getAllByName(host);
         for (int i = 0; ; i++) {
             boolean last = i == addresses.length - 1;
@@ -81,7 +94,7 @@ final class TlsDialer {
             try {
                 socket.connect(
                         new InetSocketAddress(addresses[i], port),
-                        last ? CONNECT_MILLIS : FAILOVER_MILLIS);
+                        last ? timeoutMillis : FAILOVER_MILLIS);
                 return socket;
             } catch (IOException e) {
                 socket.close();

@@ -1,5 +1,8 @@
 package dev.covey.cli.command;
 
+import java.io.IOException;
+import dev.covey.cli.client.MasterLocator;
+import dev.covey.model.json.Json;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiTarget;
 import dev.covey.cli.client.LoginContexts;
@@ -63,11 +66,29 @@ public final class GlobalOptions {
     public ApiClient client() {
         if (client == null) {
             ApiTarget.Overrides overrides = new ApiTarget.Overrides(server, token, dataDirectory);
-            client =
-                    new ApiClient(ApiTarget.find(overrides, LoginContexts.ofUser()))
-                            .forCluster(cluster);
+            LoginContexts contexts = LoginContexts.ofUser();
+            ApiTarget target = ApiTarget.find(overrides, contexts);
+            MasterLocator locator = server == null ? contexts.locator(target) : MasterLocator.NONE;
+            client = new ApiClient(target, locator).forCluster(cluster);
         }
         return client;
+    }
+
+    /** Returns whether commands go to a master on this machine, about its own cluster. */
+    boolean usesLocalMaster() {
+        return server == null && cluster == null && ApiTarget.local(dataDirectory).isPresent();
+    }
+
+    /** Returns whether the node on this machine is known to be no master. */
+    boolean isLocalWorker() {
+        try {
+            return Json.readTree(Files.readAllBytes(dataDirectory.resolve("node.json")))
+                    .path("roles")
+                    .valueStream()
+                    .noneMatch(role -> role.asString("").equalsIgnoreCase("master"));
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** Discards the client, because a master that restarts has a new local token. */

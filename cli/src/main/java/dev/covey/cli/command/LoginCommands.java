@@ -7,7 +7,6 @@ import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.LoginContexts;
 import dev.covey.model.json.Json;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +26,7 @@ final class LoginCommands {
             ApiTarget target =
                     new ApiTarget(server, options.token, Optional.ofNullable(authorities));
             new ApiClient(target).get("/v1/session");
-            String ca = authorities == null ? "" : Files.readString(authorities);
-            LoginContexts.ofUser().save(server, options.token, ca);
+            LoginContexts.ofUser().save(target);
             options.output()
                     .done(Json.object().put("server", server), "Logged in to " + server + ".");
         } catch (IOException e) {

@@ -1,5 +1,7 @@
 package dev.covey.cli.command;
 
+import dev.covey.model.OperationSpec;
+import tools.jackson.databind.node.ObjectNode;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
@@ -17,11 +19,15 @@ import tools.jackson.databind.JsonNode;
 /** Prints an operation's stages and log until it finishes. */
 final class OperationFollower {
 
+    /** How long no master may answer while they swap places. */
+    private static final Duration SWAP_OUTAGE = Duration.ofMinutes(2);
+
     @Mixin WaitOptions patience = new WaitOptions();
 
     private final Set<String> begun = new HashSet<>();
     private List<String> logged = List.of();
     private Duration restartTimeout = Duration.ZERO;
+    private boolean replacesLocalMaster;
     private String result = "";
 
     /** Keeps following while the master is away for up to this long. */
@@ -38,10 +44,14 @@ final class OperationFollower {
             return;
         }
         logged = lines(operation.path("status"));
+        if (operation.path("type").asString("").equals(OperationSpec.MASTER_SWAP)) {
+            tolerateRestarts(SWAP_OUTAGE);
+            replacesLocalMaster = globalOptions.usesLocalMaster();
+        }
         JsonNode last =
                 restartTimeout.isZero()
                         ? follow(globalOptions, id, clock)
-                        : poll(globalOptions, id, clock);
+                        : poll(globalOptions, operation, clock);
         if (output.isMachineReadable()) {
             output.document(last);
         }
@@ -78,12 +88,17 @@ final class OperationFollower {
                 stillRunning(id));
     }
 
-    private JsonNode poll(GlobalOptions options, String id, InstantSource clock) {
+    private JsonNode poll(GlobalOptions options, JsonNode started, InstantSource clock) {
+        String id = started.path("id").asString();
+        JsonNode operation = started;
         Instant answered = clock.instant();
         Instant end = answered.plus(ApiRequests.parseDuration(patience.timeout));
         while (clock.instant().isBefore(end)) {
+            if (replacesLocalMaster && options.isLocalWorker()) {
+                return demoted(options.output(), operation);
+            }
             try {
-                JsonNode operation = options.client().get(ApiRequests.of("operations", id)).json();
+                operation = options.client().get(ApiRequests.of("operations", id)).json();
                 if (ended(options.output(), operation)) {
                     return operation;
                 }
@@ -97,6 +112,17 @@ final class OperationFollower {
             LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
         }
         throw new CliException(ExitCode.UNKNOWN, stillRunning(id));
+    }
+
+    /** The demotion is a swap's last step, and it ends root's access to the API on this machine. */
+    private static JsonNode demoted(OutputPrinter output, JsonNode last) {
+        output.note(
+                "The swap is complete, and this node is a worker. Run further commands on the new"
+                    + " master.");
+        ObjectNode done = last.deepCopy().asObject();
+        ObjectNode status = done.withObjectProperty("status").put("state", "Succeeded");
+        status.path("stages").forEach(stage -> stage.asObject().put("state", "Succeeded"));
+        return done;
     }
 
     private String stillRunning(String id) {
