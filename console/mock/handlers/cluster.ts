@@ -123,3 +123,27 @@ function masterState(world: World, node: Row): string {
 function is(node: Row, role: string): boolean {
   return (node["roles"] as string[]).includes(role);
 }
+
+export const setBalancer: Handler = ({ world, body }) =>
+  setting(world, "address", body["address"] && { balancer: body["address"] });
+
+export const setAcme: Handler = ({ world, body }) => {
+  const acme = {
+    directory: "https://acme.example.org",
+    email: body["email"] ?? "",
+    names: ["aurora.example.org"],
+    expiresAt: null,
+    problem: "",
+  };
+  return setting(world, "acme", body["agree"] && acme);
+};
+
+/** Sets one member of the cluster, or removes it. */
+function setting(world: World, name: string, value: unknown) {
+  const { [name]: _, ...rest } = world.rows("clusters")[0] as Row;
+  if (!value) {
+    world.put("clusters", rest as Row);
+    return { status: 204 };
+  }
+  return ok(view(world, "clusters", world.update("clusters", rest as Row, { [name]: value })));
+}

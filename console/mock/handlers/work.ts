@@ -14,7 +14,7 @@ export const retryOperation: Handler = ({ world, body }, id = "") => {
 export const cancelOperation: Handler = ({ world }, id = "") => {
   const row = need(world, "operations", id);
   const status = row["status"] as { state: string };
-  if (status.state !== "Running" && status.state !== "Pending") {
+  if (!["Running", "Pending", "AwaitingCode"].includes(status.state)) {
     throw new Refusal(409, "ended", "Expected the operation to be running, but it has ended.");
   }
   return ok(

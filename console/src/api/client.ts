@@ -1,8 +1,10 @@
+import { followReferral } from "./moved";
 import { paths } from "./paths";
 import { ApiProblem, problemOf, unreachable } from "./problem";
 
 export interface CallOptions {
   method?: "GET" | "POST" | "PUT" | "PATCH" | "DELETE";
+  /** Sent as JSON, unless it is a Blob. */
   body?: unknown;
   /** Refuse with `moved` when the resource is no longer at this revision. */
   ifMatch?: number;
@@ -47,6 +49,7 @@ export async function ask<T>(path: string, options: CallOptions = {}): Promise<A
   const body = await bodyOf(response);
   if (!response.ok) {
     const problem = problemOf(response.status, body);
+    followReferral(problem.status, problem.extra);
     // There it means a wrong password, not an ended session.
     if (problem.code === "unauthenticated" && !path.startsWith(paths.session)) {
       observer.unauthenticated();
@@ -98,14 +101,18 @@ async function send(
   if (options.ifMatch !== undefined) {
     headers.set("If-Match", `"${options.ifMatch}"`);
   }
-  if (options.body !== undefined) {
-    headers.set("Content-Type", "application/json");
+  const { body } = options;
+  if (body !== undefined) {
+    headers.set(
+      "Content-Type",
+      body instanceof Blob ? "application/octet-stream" : "application/json",
+    );
   }
   try {
     return await fetch(path, {
       method,
       headers,
-      body: options.body === undefined ? null : JSON.stringify(options.body),
+      body: body === undefined ? null : body instanceof Blob ? body : JSON.stringify(body),
       credentials: "same-origin",
       signal: options.signal ?? null,
     });

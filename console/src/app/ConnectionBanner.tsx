@@ -1,3 +1,7 @@
+import { useEffect, useState } from "react";
+import { moveTo } from "~/api/moved";
+import { linked } from "~/api/paths";
+import type { ApiProblem } from "~/api/problem";
 import { useItems, useLive } from "~/live/hooks";
 import { useLiveness } from "~/live/useLiveness";
 import { useMasters } from "~/live/useMasters";
@@ -5,55 +9,121 @@ import { Button } from "~/ui/Button";
 import { Notice } from "~/ui/Notice";
 import { clock, span } from "~/util/time";
 import { useNow } from "~/util/useNow";
-import { bannerOf, otherMasters } from "./banner";
+import { bannerOf, otherMasters, successorOf } from "./banner";
 import styles from "./ConnectionBanner.module.css";
+import { FleetLink } from "./FleetLink";
+
+/** Elections and master swaps are over sooner. */
+const RECOVERY_ADVICE_SECONDS = 20;
 
 /** What is wrong between this page and the cluster, and what to do about it. */
 export function ConnectionBanner() {
-  const { state, staleSeconds, retry } = useLive();
+  const { state, staleSeconds } = useLive();
   const now = useNow();
   const raft = useMasters();
   const noQuorum = staleSeconds !== undefined || raft?.quorum.ok === false;
   useLiveness(noQuorum);
-  const masters = otherMasters(useItems("nodes").items, window.location.host);
+  useFollowMaster();
+  const self = useItems("clusters").items.find((c) => c.self);
   const banner = bannerOf(state, staleSeconds ?? (noQuorum ? 0 : undefined), now);
-  if (banner === null) {
-    return null;
-  }
-  if (banner.kind === "quorum") {
-    const age = banner.seconds < 1 ? "may be old" : `is ${span(banner.seconds)} old`;
+  if (self?.deletion !== undefined) {
     return (
-      <Notice tone="bad" banner live title="The masters have no quorum.">
-        What you see {age}, and nothing can be changed; users stay connected.{" "}
-        <code>covey doctor</code> on any node names the cause. Start the masters that are down. If
-        they are lost for good, run <code>covey quorum recover</code> on one that is left.
+      <Notice tone="info" banner live title="This cluster is deleted.">
+        To restore it, run as root on {self.deletion.node}:{" "}
+        <code>{self.deletion.restoreCommand}</code>
       </Notice>
     );
   }
+  if (banner === null) {
+    return null;
+  }
+  return banner.kind === "quorum" ? (
+    <NoQuorum seconds={banner.seconds} />
+  ) : (
+    <Lost since={banner.since} problem={banner.problem} />
+  );
+}
+
+/**
+ * Moves before the former master closes its API. It would also refer the page, but it does so with
+ * another certificate, which the browser may not accept without asking.
+ */
+function useFollowMaster(): void {
+  const { items } = useItems("nodes");
+  const next = linked === undefined ? successorOf(items, window.location.host) : undefined;
+  useEffect(() => {
+    if (next !== undefined) {
+      moveTo(next);
+    }
+  }, [next]);
+}
+
+function NoQuorum({ seconds }: { seconds: number }) {
+  const now = useNow();
+  const [since] = useState(now);
+  const age = seconds < 1 ? "may be old" : `is ${span(seconds)} old`;
+  const lasting = Math.max(seconds, (now - since) / 1000) >= RECOVERY_ADVICE_SECONDS;
+  return (
+    <Notice tone={lasting ? "bad" : "warn"} banner live title="The masters have no quorum.">
+      What you see {age}, and nothing can be changed; users stay connected.{" "}
+      {lasting ? (
+        <>
+          <code>covey doctor</code> on any node names the cause. Start the masters that are down. If
+          they are lost for good, run <code>covey quorum recover</code> on one that is left.
+          <OtherMasters />
+        </>
+      ) : (
+        "They may be electing a new active master."
+      )}
+    </Notice>
+  );
+}
+
+function Lost({ since, problem }: { since: number; problem: ApiProblem }) {
+  const { retry, opened } = useLive();
+  if (problem.code === "cluster_archived") {
+    return (
+      <Notice tone="info" banner live title="This cluster is no longer linked.">
+        <FleetLink>Go to the fleet</FleetLink>
+      </Notice>
+    );
+  }
+  const answered = problem.code !== "unreachable";
   return (
     <Notice
       tone="warn"
       banner
       live
-      title="No connection to this master."
+      title={
+        linked !== undefined && answered
+          ? "This cluster is unreachable."
+          : "No connection to this master."
+      }
       action={
         <Button size="small" onClick={retry}>
           Try now
         </Button>
       }
     >
-      What you see is from {clock(banner.since)}; the page keeps trying by itself.
-      {masters.length > 0 ? (
-        <span className={styles["others"]}>
-          {" "}
-          Other masters:{" "}
-          {masters.map((m) => (
-            <a key={m.url} href={m.url}>
-              {m.name}
-            </a>
-          ))}
-        </span>
-      ) : null}
+      {answered ? `${problem.detail} ` : null}
+      {opened > 0 ? `What you see is from ${clock(since)}. ` : null}
+      The page keeps trying by itself.
+      <OtherMasters />
     </Notice>
+  );
+}
+
+function OtherMasters() {
+  const masters = otherMasters(useItems("nodes").items, window.location.host);
+  return masters.length === 0 ? null : (
+    <span className={styles["others"]}>
+      {" "}
+      {linked === undefined ? "Other masters" : "Its own consoles"}:{" "}
+      {masters.map((m) => (
+        <a key={m.url} href={m.url}>
+          {m.name}
+        </a>
+      ))}
+    </span>
   );
 }

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { ApiProblem, unreachable } from "~/api/problem";
+import type { Node } from "~/api/types/cluster";
 import { node } from "~/test/fixtures";
-import { bannerOf, otherMasters } from "./banner";
+import { bannerOf, otherMasters, successorOf } from "./banner";
 
 const live = { phase: "live", staleSeconds: undefined } as const;
 const lost = { phase: "lost", since: 1000, nextAt: 2000, problem: unreachable() } as const;
@@ -14,14 +15,37 @@ describe("the banner", () => {
   });
 
   it("says since when the connection is lost", () => {
-    expect(bannerOf(lost, undefined, 9000)).toEqual({ kind: "lost", since: 1000 });
+    expect(bannerOf(lost, undefined, 9000)).toEqual({
+      kind: "lost",
+      since: 1000,
+      problem: lost.problem,
+    });
   });
 
-  it("puts a lost quorum first", () => {
-    expect(bannerOf(lost, 30, 9000)).toEqual({ kind: "quorum", seconds: 30 });
+  it("speaks of the quorum only while a master does", () => {
+    expect(bannerOf(live, 30, 9000)).toEqual({ kind: "quorum", seconds: 30 });
+    expect(bannerOf(lost, 30, 9000)?.kind).toBe("lost");
     const refused = { ...lost, problem: new ApiProblem(503, "unavailable", "") };
-    expect(bannerOf(refused, undefined, 6000)).toEqual({ kind: "quorum", seconds: 5 });
+    expect(bannerOf(refused, undefined, 6000)?.kind).toBe("lost");
   });
+});
+
+it("leaves a former master for the active one, on the same network", () => {
+  const at = (name: string, n: number, more: Partial<Node>) =>
+    node(name, {
+      publicAddress: `192.0.2.${n}`,
+      links: [{ number: 0, address: `10.0.0.${n}`, priority: 0 }],
+      ...more,
+    });
+  const nodes = [
+    at("former", 1, { roles: ["worker"] }),
+    at("standby", 2, { roles: ["master"], active: false }),
+    at("active", 3, { roles: ["master"], active: true }),
+  ];
+  expect(successorOf(nodes, "192.0.2.1:8443")).toBe("https://192.0.2.3:8443");
+  expect(successorOf(nodes, "10.0.0.1:8443")).toBe("https://10.0.0.3:8443");
+  expect(successorOf(nodes, "192.0.2.2:8443")).toBeUndefined();
+  expect(successorOf(nodes, "stable.example.org:8443")).toBeUndefined();
 });
 
 it("names the other masters' consoles", () => {

@@ -1,26 +1,24 @@
+import type { ApiProblem } from "~/api/problem";
 import type { Node } from "~/api/types/cluster";
 import type { StreamState } from "~/live/stream";
 
-export type Banner = { kind: "lost"; since: number } | { kind: "quorum"; seconds: number };
+export type Banner =
+  | { kind: "lost"; since: number; problem: ApiProblem }
+  | { kind: "quorum"; seconds: number };
 
 /** A blink of the connection is not worth a banner. */
-const PATIENCE_MILLIS = 2500;
+export const PATIENCE_MILLIS = 2500;
 
+/** A lost quorum is only ever what a master reports. A master that is silent reports nothing. */
 export function bannerOf(
   state: StreamState,
   staleSeconds: number | undefined,
   now: number,
 ): Banner | null {
-  if (staleSeconds !== undefined) {
-    return { kind: "quorum", seconds: staleSeconds };
-  }
-  if (state.phase === "lost" && state.problem.code === "unavailable") {
-    return { kind: "quorum", seconds: Math.max(0, (now - state.since) / 1000) };
-  }
   if (state.phase === "lost" && now - state.since >= PATIENCE_MILLIS) {
-    return { kind: "lost", since: state.since };
+    return { kind: "lost", since: state.since, problem: state.problem };
   }
-  return null;
+  return staleSeconds === undefined ? null : { kind: "quorum", seconds: staleSeconds };
 }
 
 /** Consoles of the other masters, for when this one is gone. */
@@ -29,12 +27,35 @@ export function otherMasters(
   here: string,
 ): { name: string; url: string }[] {
   return nodes
-    .filter((n) => n.roles.includes("master") && n.status.state === "Ready")
-    .map((n) => ({ name: n.name, host: `${bracketed(n.publicAddress)}:${n.ports.https}` }))
-    .filter((n) => n.host !== here)
-    .map((n) => ({ name: n.name, url: `https://${n.host}/` }));
+    .filter((n) => isReadyMaster(n) && hostsOf(n)[0] !== here)
+    .map((n) => ({ name: n.name, url: `https://${hostsOf(n)[0]}/` }));
 }
 
-function bracketed(address: string): string {
-  return address.includes(":") ? `[${address}]` : address;
+/**
+ * The origin to move to once the node at this host is no longer a master. It is on the same network
+ * as this host: the public one, or that of a link. A stable address is no node's, and stays.
+ */
+export function successorOf(nodes: readonly Node[], here: string): string | undefined {
+  const serving = nodes.filter((n) => hostsOf(n).includes(here));
+  const masters = nodes.filter(isReadyMaster);
+  const next = masters.find((n) => n.active) ?? masters[0];
+  if (
+    serving[0] === undefined ||
+    next === undefined ||
+    serving.some((n) => n.roles.includes("master"))
+  ) {
+    return undefined;
+  }
+  const hosts = hostsOf(next);
+  return `https://${hosts[hostsOf(serving[0]).indexOf(here)] ?? hosts[0]}`;
+}
+
+function isReadyMaster(node: Node): boolean {
+  return node.roles.includes("master") && node.status.state === "Ready";
+}
+
+function hostsOf(node: Node): string[] {
+  return [node.publicAddress, ...node.links.map((link) => link.address)].map(
+    (address) => `${address.includes(":") ? `[${address}]` : address}:${node.ports.https}`,
+  );
 }

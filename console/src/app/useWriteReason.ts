@@ -1,15 +1,45 @@
+import { useCallback, useSyncExternalStore } from "react";
+import { linked } from "~/api/paths";
 import { useLive } from "~/live/hooks";
+import type { LiveStore } from "~/live/store";
+import { CLUSTER_DELETE, MASTER_SWAPS, hasEnded } from "~/pages/operations/words";
+import { PATIENCE_MILLIS } from "./banner";
 import { useSession } from "./session";
 
-/** Why nothing can be changed now; undefined when it can. For buttons' `reason`. */
-export function useWriteReason(): string | undefined {
+/**
+ * What a button changes. A master swap locks the `topology`: nodes, masters, inbounds, routes, join
+ * strings, upgrades and the deletion. An `operation` can be controlled under every lock.
+ */
+export type WriteScope = "topology" | "operation" | "other";
+
+/** Why such a change would be refused now; undefined when it would not. For buttons' `reason`. */
+export function useWriteReason(scope: WriteScope = "other"): string | undefined {
   const { session } = useSession();
-  const { staleSeconds } = useLive();
+  const { store, state, staleSeconds } = useLive();
+  const subscribe = useCallback((f: () => void) => store.subscribe("operations", f), [store]);
+  const lock = useSyncExternalStore(subscribe, () => lockOf(store, scope));
   if (session.role === "viewer") {
     return "You are signed in as a viewer. Ask an administrator to do this.";
+  }
+  if (state.phase === "lost" && state.nextAt - state.since >= PATIENCE_MILLIS) {
+    return `${linked === undefined ? "This master" : "The cluster"} is unreachable, so nothing can be changed now.`;
   }
   if (staleSeconds !== undefined) {
     return "The masters have no quorum, so nothing can be changed now.";
   }
-  return undefined;
+  return lock;
+}
+
+function lockOf(store: LiveStore, scope: WriteScope): string | undefined {
+  const open = [...store.list("operations").items.values()]
+    .map((entry) => entry.value)
+    .filter((operation) => scope !== "operation" && !hasEnded(operation));
+  if (open.some((o) => o.type === CLUSTER_DELETE && o.confirmation?.given)) {
+    return "The cluster is being deleted.";
+  }
+  const swap = open.find((o) => scope === "topology" && MASTER_SWAPS.includes(o.type));
+  return (
+    swap &&
+    `The master swap from ${swap.subject} locks this. Wait for it, or cancel it under Operations.`
+  );
 }

@@ -57,6 +57,7 @@ export default function AddNode(props: { onClose(): void }) {
   const cidr = fields.cidr.trim();
   return (
     <FormDialog
+      scope="topology"
       title="Add a node"
       description="Creates a command to paste on the new machine. No SSH access is needed."
       submit="Create command"

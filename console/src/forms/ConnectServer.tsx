@@ -109,6 +109,7 @@ export function Connect(props: { purpose: Purpose; onClose(): void }) {
   }
   return (
     <FormDialog
+      scope={cluster ? "other" : "topology"}
       title={props.purpose.title}
       description={props.purpose.description}
       submit={props.purpose.submit}

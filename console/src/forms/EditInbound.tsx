@@ -52,6 +52,7 @@ export default function EditInbound(props: { item: Inbound; onClose(): void }) {
 
   return (
     <FormDialog
+      scope="topology"
       title={`Edit ${item.name}`}
       description={`Inbound on ${item.nodeName}`}
       submit="Save"

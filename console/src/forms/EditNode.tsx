@@ -44,6 +44,7 @@ export default function EditNode(props: { item: Node; onClose(): void }) {
 
   return (
     <FormDialog
+      scope="topology"
       title={`Edit ${item.name}`}
       submit="Save"
       action={edit.action}

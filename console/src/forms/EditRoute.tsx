@@ -13,6 +13,7 @@ export default function EditRoute(props: { item: Route; onClose(): void }) {
   const edit = useEdit("routes", item, paths.route(item.id), props.onClose);
   return (
     <FormDialog
+      scope="topology"
       title={`Edit ${item.name}`}
       submit="Save"
       action={edit.action}

@@ -1,5 +1,5 @@
 import { type FormEvent, type ReactNode, useId } from "react";
-import { useWriteReason } from "~/app/useWriteReason";
+import { type WriteScope, useWriteReason } from "~/app/useWriteReason";
 import { Button } from "~/ui/Button";
 import { Dialog, DialogBody, DialogFooter } from "~/ui/Dialog";
 import { FieldStack } from "~/ui/Field";
@@ -21,12 +21,13 @@ export function FormDialog<I>(props: {
   /** The form shows the refusal itself. */
   shown?: boolean;
   reason?: string | undefined;
+  scope?: WriteScope;
   children: ReactNode;
   aside?: ReactNode;
 }) {
   const { action } = props;
   const id = useId();
-  const locked = useWriteReason();
+  const locked = useWriteReason(props.scope);
 
   function submit(event: FormEvent) {
     event.preventDefault();

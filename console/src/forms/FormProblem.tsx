@@ -1,4 +1,5 @@
 import type { ApiProblem } from "~/api/problem";
+import { Advice } from "~/app/Advice";
 import { Button } from "~/ui/Button";
 import { Notice } from "~/ui/Notice";
 
@@ -47,7 +48,7 @@ export function FormProblem(props: {
   }
   return (
     <Notice tone="bad" live>
-      {problem.detail}
+      <Advice text={problem.detail} />
     </Notice>
   );
 }

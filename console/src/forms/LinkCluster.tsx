@@ -43,7 +43,7 @@ export default function LinkCluster(props: { onClose(): void }) {
   return (
     <FormDialog
       title="Link a cluster"
-      description="The linked cluster keeps running independently. Run both commands on it."
+      description="The linked cluster keeps running independently."
       submit="Link"
       action={action}
       fields={FIELDS}
@@ -61,7 +61,7 @@ export default function LinkCluster(props: { onClose(): void }) {
       <TextField
         label="CA digest"
         placeholder="sha256:…"
-        hint="The line caDigest of: covey cluster show"
+        hint="In its own console under Settings, Cluster."
         mono
         value={fields.caDigest}
         onChange={set("caDigest")}
@@ -71,7 +71,7 @@ export default function LinkCluster(props: { onClose(): void }) {
         label="API token"
         type="password"
         autoComplete="new-password"
-        hint="Printed by: covey token create console --role admin"
+        hint="Create one in its own console under Settings, API tokens."
         value={fields.token}
         onChange={set("token")}
         error={fieldError(problem, "link.token")}

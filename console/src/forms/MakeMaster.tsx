@@ -16,7 +16,7 @@ import { useAction } from "./useAction";
 
 export default function MakeMaster(props: { item: Node; onClose(): void }) {
   const { item, onClose } = props;
-  const locked = useWriteReason();
+  const locked = useWriteReason("topology");
   const { show } = useDialog();
   const masters = useMasters();
   const active = masters?.items.find((m) => m.state === "active");
@@ -53,8 +53,9 @@ export default function MakeMaster(props: { item: Node; onClose(): void }) {
           </p>
           {swap ? (
             <p>
-              The swap starts when you enter a code that root on {present} can read. Servers,
-              inbounds, routes and masters are locked until it finishes.
+              The swap starts when you enter a code. It is emailed if mail is set up, and root on{" "}
+              {present} can read it. Servers, inbounds, routes and masters are locked until it
+              finishes.
             </p>
           ) : null}
           <Notice tone="info">

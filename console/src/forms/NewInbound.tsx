@@ -50,6 +50,7 @@ export default function NewInbound(props: { id: string; onClose(): void }) {
   const route = routes.find((r) => r.id === fields.route);
   return (
     <FormDialog
+      scope="topology"
       title="New inbound"
       description="An entry point into the VPN on one worker: VLESS with Reality."
       submit="Create inbound"

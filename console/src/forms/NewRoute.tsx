@@ -9,6 +9,7 @@ export default function NewRoute(props: { onClose(): void }) {
   const action = useCreate("routes", paths.routes, props.onClose);
   return (
     <FormDialog
+      scope="topology"
       title="New route"
       description="A pool of inbounds: one line in the user's app. While empty it is not shown."
       submit="Create route"

@@ -1,5 +1,6 @@
 import { CircleMinus } from "lucide-react";
 import type { Plan } from "~/api/types/shared";
+import { Advice } from "~/app/Advice";
 import { Notice } from "~/ui/Notice";
 import styles from "./PlanView.module.css";
 import { maySetAside } from "./plan";
@@ -8,7 +9,11 @@ import { maySetAside } from "./plan";
 export function PlanView(props: { plan: Plan }) {
   const { removes, effects, refusal } = props.plan;
   if (refusal !== undefined && !maySetAside(props.plan)) {
-    return <Notice tone="bad">{refusal.detail}</Notice>;
+    return (
+      <Notice tone="bad">
+        <Advice text={refusal.detail} />
+      </Notice>
+    );
   }
   return (
     <>
@@ -26,10 +31,14 @@ export function PlanView(props: { plan: Plan }) {
       </div>
       {effects.map((effect) => (
         <Notice key={effect} tone="warn">
-          {effect}
+          <Advice text={effect} />
         </Notice>
       ))}
-      {refusal === undefined ? null : <Notice tone="bad">{refusal.detail}</Notice>}
+      {refusal === undefined ? null : (
+        <Notice tone="bad">
+          <Advice text={refusal.detail} />
+        </Notice>
+      )}
     </>
   );
 }

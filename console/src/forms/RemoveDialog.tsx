@@ -18,6 +18,8 @@ import { PlanView } from "./PlanView";
 import { maySetAside } from "./plan";
 import { useAction } from "./useAction";
 
+const TOPOLOGY = new Set<KindName>(["nodes", "inbounds", "routes"]);
+
 /** Removes a resource after showing what goes with it. The focus starts on the harmless button. */
 export function RemoveDialog(props: {
   kind: KindName;
@@ -37,7 +39,7 @@ export function RemoveDialog(props: {
   const { kind, item, path, planPath, stays, onClose } = props;
   const [forced, setForced] = useState(false);
   const { store } = useLive();
-  const locked = useWriteReason();
+  const locked = useWriteReason(TOPOLOGY.has(kind) ? "topology" : "other");
   const cancel = useRef<HTMLButtonElement>(null);
   const plan = useQuery({
     queryKey: ["plan", planPath],

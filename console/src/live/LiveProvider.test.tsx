@@ -42,6 +42,27 @@ test("without quorum the page says so, shows what it has, and changes nothing", 
   await expect(create).not.toHaveAttribute("aria-disabled", "true");
 });
 
+test("masters that do not answer disable the buttons, and no recovery is advised", async ({
+  page,
+  enter,
+  bend,
+}) => {
+  await enter("/clusters/self/users");
+  await bend({ noStreams: true });
+  await expect(page.getByText("No connection to this master.")).toBeVisible();
+  await expect(page.getByRole("button", { name: "New user" })).toHaveAccessibleDescription(
+    /unreachable/,
+  );
+  await expect(page.getByText("covey quorum recover")).toBeHidden();
+});
+
+test("a short loss of the quorum advises no recovery", async ({ page, enter, bend }) => {
+  await enter("/clusters/self/users");
+  await bend({ stale: 1 });
+  await expect(page.getByText("The masters have no quorum.")).toBeVisible();
+  await expect(page.getByText("covey quorum recover")).toBeHidden();
+});
+
 test("an unknown outcome is asked for again under the same id and applied once", async ({
   page,
   network,

@@ -1,4 +1,5 @@
 import { staleOf } from "~/api/client";
+import { followReferral } from "~/api/moved";
 import { type ApiProblem, asProblem, problemOf, unreachable } from "~/api/problem";
 import { type SseMessage, SseParser } from "./sse";
 
@@ -96,6 +97,7 @@ export function openStream(options: StreamOptions): Stream {
       options.onUnauthenticated();
       return;
     }
+    followReferral(problem.status, problem.extra);
     lostSince ??= Date.now();
     const pause = pauseAfter(failures);
     failures += 1;

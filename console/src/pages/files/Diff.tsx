@@ -1,5 +1,6 @@
 import { useMemo } from "react";
 import { Notice } from "~/ui/Notice";
+import { Download } from "./Download";
 import styles from "./FilesPage.module.css";
 import { type Line, diffRows } from "./text";
 
@@ -9,8 +10,24 @@ export function Diff(props: { before: string; after: string; left: string; right
   const rows = useMemo(() => diffRows(before, after), [before, after]);
   if (rows === undefined || rows.length === 0) {
     return (
-      <Notice tone="info">
-        {rows ? "The contents are the same." : "Too many lines differ. Use covey config diff."}
+      <Notice
+        tone="info"
+        action={
+          rows ? null : (
+            <>
+              <Download name={props.left} content={() => before}>
+                {props.left}
+              </Download>{" "}
+              <Download name={props.right} content={() => after}>
+                {props.right}
+              </Download>
+            </>
+          )
+        }
+      >
+        {rows
+          ? "The contents are the same."
+          : "Too many lines differ. Download both to compare them."}
       </Notice>
     );
   }

@@ -3,6 +3,7 @@ import { asProblem } from "~/api/problem";
 import { Notice } from "~/ui/Notice";
 import { Skeleton } from "~/ui/Skeleton";
 import { type Entry, useContent } from "./api";
+import { Download } from "./Download";
 import { decode } from "./text";
 
 /** Loads the text of one version, or explains why it cannot be shown. */
@@ -14,8 +15,18 @@ export function WithText(props: { entry: Entry | undefined; children(text: strin
   }
   if (text === undefined) {
     return (
-      <Notice tone="info">
-        The console shows only UTF-8 text with Unix line endings. Use covey config cat.
+      <Notice
+        tone="info"
+        action={
+          <Download
+            name={props.entry?.path.split("/").at(-1) ?? "file"}
+            content={() => Uint8Array.from(atob(content), (c) => c.charCodeAt(0))}
+          >
+            Download
+          </Download>
+        }
+      >
+        The console shows only UTF-8 text with Unix line endings.
       </Notice>
     );
   }

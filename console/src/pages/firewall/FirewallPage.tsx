@@ -10,6 +10,7 @@ import { Skeleton } from "~/ui/Skeleton";
 import { useParam } from "~/util/useParam";
 import { ConnectionTest } from "./ConnectionTest";
 import styles from "./Firewall.module.css";
+import { Macros } from "./Macros";
 import { NodeActivity } from "./NodeActivity";
 import { NodeStates } from "./NodeStates";
 import { PendingChange } from "./PendingChange";
@@ -32,9 +33,12 @@ export default function FirewallPage() {
       title="Firewall"
       text="One set of rules for nodes, instances and elastic clusters."
       actions={
-        <Button icon={<RefreshCw size={15} />} onClick={refresh}>
-          Refresh
-        </Button>
+        <>
+          <Macros />
+          <Button icon={<RefreshCw size={15} />} onClick={refresh}>
+            Refresh
+          </Button>
+        </>
       }
     >
       {error ? <Notice tone="bad">{asProblem(error).detail}</Notice> : null}

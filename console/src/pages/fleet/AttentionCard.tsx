@@ -1,6 +1,7 @@
 import { ChevronRight, CircleCheck } from "lucide-react";
 import { useMemo } from "react";
 import { Link } from "react-router";
+import { Advice } from "~/app/Advice";
 import { useItems } from "~/live/hooks";
 import { Card, CardHead } from "~/ui/Card";
 import { Dot } from "~/ui/State";
@@ -9,6 +10,7 @@ import { concernsOf } from "./attention";
 import styles from "./AttentionCard.module.css";
 
 export function AttentionCard() {
+  const clusters = useItems("clusters").items;
   const nodes = useItems("nodes").items;
   const inbounds = useItems("inbounds").items;
   const routes = useItems("routes").items;
@@ -16,8 +18,8 @@ export function AttentionCard() {
   const { items: operations, synced } = useItems("operations");
   const now = useNow();
   const concerns = useMemo(
-    () => concernsOf({ nodes, inbounds, routes, operations, strings }, now),
-    [nodes, inbounds, routes, operations, strings, now],
+    () => concernsOf({ clusters, nodes, inbounds, routes, operations, strings }, now),
+    [clusters, nodes, inbounds, routes, operations, strings, now],
   );
   return (
     <Card>
@@ -32,10 +34,20 @@ export function AttentionCard() {
             <li key={concern.id} className={styles["concern"]}>
               <Dot tone={concern.tone} />
               <div className={styles["words"]}>
-                <Link to={concern.to} className={styles["title"]}>
-                  {concern.title}
-                </Link>
-                {concern.text ? <p className={styles["text"]}>{concern.text}</p> : null}
+                {concern.linked ? (
+                  <a href={concern.to} className={styles["title"]}>
+                    {concern.title}
+                  </a>
+                ) : (
+                  <Link to={concern.to} className={styles["title"]}>
+                    {concern.title}
+                  </Link>
+                )}
+                {concern.text ? (
+                  <p className={styles["text"]}>
+                    <Advice text={concern.text} />
+                  </p>
+                ) : null}
               </div>
               <ChevronRight size={15} aria-hidden />
             </li>

@@ -1,5 +1,6 @@
 import { Link } from "react-router";
 import type { Cluster } from "~/api/types/cluster";
+import { Advice } from "~/app/Advice";
 import { SAMPLES } from "~/live/history";
 import { Notice } from "~/ui/Notice";
 import { Sparkline } from "~/ui/Sparkline";
@@ -24,7 +25,9 @@ export function ClusterCard(props: { cluster: Cluster }) {
       </header>
       {status.why ? (
         <div className={styles["notice"]}>
-          <Notice tone="warn">{status.why}</Notice>
+          <Notice tone="warn">
+            <Advice text={status.why} />
+          </Notice>
         </div>
       ) : null}
       <dl className={styles["counts"]}>
@@ -46,7 +49,9 @@ export function ClusterCard(props: { cluster: Cluster }) {
       </div>
       {(status.warnings ?? []).map((warning) => (
         <div key={warning} className={styles["notice"]}>
-          <Notice tone="warn">{warning}</Notice>
+          <Notice tone="warn">
+            <Advice text={warning} />
+          </Notice>
         </div>
       ))}
     </article>

@@ -6,6 +6,7 @@ import { useWriteReason } from "~/app/useWriteReason";
 import { useItems } from "~/live/hooks";
 import { EventList } from "~/pages/notifications/EventList";
 import { useEvents } from "~/pages/notifications/useEvents";
+import { CLUSTER_CONNECT, hasEnded } from "~/pages/operations/words";
 import { Button } from "~/ui/Button";
 import { Card, CardHead } from "~/ui/Card";
 import { Empty } from "~/ui/Empty";
@@ -17,6 +18,7 @@ import { ClusterCard } from "./ClusterCard";
 import { ElasticCard } from "./ElasticCard";
 import styles from "./FleetPage.module.css";
 import { LinkedCard } from "./LinkedCard";
+import { ProvisioningCard } from "./ProvisioningCard";
 
 const LATEST = 7;
 
@@ -26,10 +28,16 @@ export function FleetPage() {
   const { events } = useEvents();
   const { show } = useDialog();
   const reason = useWriteReason();
+  const provisioning = useItems("operations").items.filter(
+    (o) =>
+      o.type === CLUSTER_CONNECT &&
+      !hasEnded(o) &&
+      !items.some((c) => c.name === o.parameters["name"]),
+  );
   return (
     <Page
       title="Fleet"
-      text={synced ? plural(items.length, "cluster") : "…"}
+      text={synced ? plural(items.length + provisioning.length, "cluster") : "…"}
       actions={
         <>
           <Button icon={<Link2 size={15} />} reason={reason} onClick={() => show("link-cluster")}>
@@ -57,6 +65,9 @@ export function FleetPage() {
             .map((cluster) => (
               <AnyCard key={cluster.id} cluster={cluster} />
             ))}
+          {provisioning.map((operation) => (
+            <ProvisioningCard key={operation.id} operation={operation} />
+          ))}
         </div>
         <div className={styles["attention"]}>
           <AttentionCard />

@@ -4,7 +4,7 @@ import { inbound, joinRequest, joinString, node, route } from "~/test/fixtures";
 import { concernsOf } from "./attention";
 
 const now = Date.parse("2026-05-04T12:00:00Z");
-const none = { nodes: [], inbounds: [], routes: [], operations: [], strings: [] };
+const none = { clusters: [], nodes: [], inbounds: [], routes: [], operations: [], strings: [] };
 
 function operation(id: string, state: Operation["status"]["state"], createdAt: string): Operation {
   return {

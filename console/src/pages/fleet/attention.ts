@@ -1,6 +1,7 @@
-import type { JoinString, Node } from "~/api/types/cluster";
+import type { Cluster, JoinString, Node } from "~/api/types/cluster";
 import type { Inbound, Route } from "~/api/types/vpn";
 import type { Operation } from "~/api/types/work";
+import { pagesOf } from "~/api/paths";
 import { askedWith, rolesOf, titleOf } from "~/forms/joining";
 import { operationTitle } from "~/pages/operations/words";
 import { nodeWarnings } from "~/topology/view/nodeState";
@@ -13,6 +14,8 @@ export interface Concern {
   title: string;
   text: string;
   to: string;
+  /** `to` is among the pages of a linked cluster, which the router does not know. */
+  linked?: true;
 }
 
 const MAP = "/clusters/self";
@@ -22,6 +25,7 @@ const WEIGHT: Record<Tone, number> = { bad: 0, warn: 1, busy: 2, idle: 3, ok: 4 
 /** What is not as it should be, the worst first. Pure. */
 export function concernsOf(
   of: {
+    clusters: readonly Cluster[];
     nodes: readonly Node[];
     inbounds: readonly Inbound[];
     routes: readonly Route[];
@@ -32,6 +36,7 @@ export function concernsOf(
 ): Concern[] {
   const lost = new Set(of.nodes.filter((n) => n.status.state === "Lost").map((n) => n.id));
   return [
+    ...of.clusters.flatMap(clusterConcern),
     ...of.nodes.flatMap(nodeConcerns),
     // An inbound of a lost server is no news of its own.
     ...of.inbounds.filter((i) => !lost.has(i.node)).flatMap(inboundConcern),
@@ -40,6 +45,21 @@ export function concernsOf(
     ...askingConcerns(of.strings, now),
     ...mastersConcern(of.nodes),
   ].toSorted((a, b) => WEIGHT[a.tone] - WEIGHT[b.tone]);
+}
+
+/** Linked and elastic clusters. This cluster's own troubles are listed one by one. */
+function clusterConcern(cluster: Cluster): Concern[] {
+  const { id, name, link, status } = cluster;
+  if (cluster.self || (status.state !== "Degraded" && status.state !== "Unavailable")) {
+    return [];
+  }
+  const word = link?.awaySince ? "unreachable" : status.state.toLowerCase();
+  const where =
+    link === undefined
+      ? { to: `${MAP}/instances` }
+      : { to: `${pagesOf(id)}${MAP}`, linked: true as const };
+  const tone = word === "degraded" ? "warn" : "bad";
+  return [{ id, tone, title: `Cluster ${name} is ${word}`, text: status.why, ...where }];
 }
 
 function nodeConcerns(node: Node): Concern[] {

@@ -23,7 +23,7 @@ export default function InboundsPage() {
   const { items, synced } = useItems("inbounds");
   const routes = useItems("routes").items;
   const { show } = useDialog();
-  const reason = useWriteReason();
+  const reason = useWriteReason("topology");
   const { move } = useMoveInbound();
   const [query, setQuery] = useParam("q", { replace: true });
   const found = useMemo(() => items.filter((i) => matches(i, query ?? "")), [items, query]);

@@ -1,12 +1,13 @@
 import { useEffect, useState } from "react";
+import { Link } from "react-router";
 import { paths } from "~/api/paths";
 import { asProblem } from "~/api/problem";
 import type { Instance } from "~/api/types/instance";
 import { LogLines } from "~/pages/operations/LogLines";
-import { CopyLine } from "~/ui/Copy";
 import { Dialog, DialogBody } from "~/ui/Dialog";
 import { FieldStack } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
+import { INSTANCES_PAGE } from "./guest";
 import { listen } from "./speech";
 
 /** What an instance says, live, and how to get into it. */
@@ -37,13 +38,12 @@ export default function InstanceLog(props: {
           {text === "" && end === undefined ? <p>The log is empty.</p> : null}
           {end === undefined || end === "" ? null : <Notice tone="warn">{end}</Notice>}
           {props.failed ? null : (
-            <>
-              <p>To open {guest?.vm ? "its serial console" : "a shell in it"}, run:</p>
-              <CopyLine
-                name="Copy command"
-                text={`covey instance ${guest?.vm ? "console" : "exec"} ${name}`}
-              />
-            </>
+            <Link
+              to={`${INSTANCES_PAGE}/${id}?console=${guest?.vm ? "serial" : "shell"}`}
+              className="underlined"
+            >
+              Open {guest?.vm ? "its serial console" : "a shell in it"}
+            </Link>
           )}
         </FieldStack>
       </DialogBody>

@@ -31,7 +31,7 @@ export default function InstancePage() {
       actions={<InstanceMenu instance={instance} />}
     >
       {guest?.vm && status.node !== "" ? <Emulation node={status.node} /> : null}
-      {guest?.vm ? <ConsoleCard key={instance.id} instance={instance} /> : null}
+      <ConsoleCard key={instance.id} instance={instance} />
       <div className={styles["cards"]}>
         <Overview instance={instance} />
         {guest ? <Hardware guest={guest} flavor={instance.flavorName} /> : null}

@@ -1,4 +1,5 @@
 import type { Instance } from "~/api/types/instance";
+import { Advice } from "~/app/Advice";
 import { useDialog } from "~/app/useDialog";
 import { useWriteReason } from "~/app/useWriteReason";
 import { useItem } from "~/live/hooks";
@@ -23,7 +24,11 @@ export function InstanceStatus(props: { instance: Instance }) {
   return (
     <div className={styles["lines"]}>
       <State state={state} tone={state === "Running" ? "ok" : undefined} />
-      {why === "" ? null : <div className={t["muted"]}>{why}</div>}
+      {why === "" ? null : (
+        <div className={t["muted"]}>
+          <Advice text={why} />
+        </div>
+      )}
       {migration ? (
         <div className={styles["todo"]}>
           <span>Migrating{target ? ` to ${target.name}` : ""}</span>

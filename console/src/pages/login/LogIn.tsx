@@ -1,11 +1,13 @@
 import { type FormEvent, useState } from "react";
 import { call } from "~/api/client";
+import { MOVED } from "~/api/moved";
 import { paths } from "~/api/paths";
 import type { Session } from "~/api/types/work";
 import { FormProblem } from "~/forms/FormProblem";
 import { fieldError, useAction } from "~/forms/useAction";
 import { Button } from "~/ui/Button";
 import { TextField } from "~/ui/Field";
+import { Notice } from "~/ui/Notice";
 import { Frame } from "./Frame";
 import styles from "./Frame.module.css";
 
@@ -22,6 +24,9 @@ export function LogIn(props: { onDone(session: Session): void }) {
   return (
     <Frame title="Log in" text="to this cluster's console">
       <form className={styles["form"]} onSubmit={submit}>
+        {window.location.hash === MOVED ? (
+          <Notice tone="info">The master has moved to this address. Log in to continue.</Notice>
+        ) : null}
         <TextField
           label="Administrator"
           name="username"

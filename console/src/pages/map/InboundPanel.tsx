@@ -18,7 +18,7 @@ export function InboundPanel(props: { inbound: Inbound }) {
   const { inbound } = props;
   const { choose, menuOf } = useMap();
   const { show } = useDialog();
-  const reason = useWriteReason();
+  const reason = useWriteReason("topology");
   const online = useOnlineOf(inbound);
   const { state, why } = inbound.status;
   return (

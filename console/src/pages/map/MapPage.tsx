@@ -25,7 +25,7 @@ export default function MapPage() {
   const { moves, move } = useMoveInbound();
   const masters = useMasters();
   const { topology, synced } = useTopology(moves, masters);
-  const reason = useWriteReason();
+  const reason = useWriteReason("topology");
   const { show } = useDialog();
   const [inspect, setInspect] = useParam("inspect", { replace: true });
   const [view, setView] = useParam("view", { replace: true });

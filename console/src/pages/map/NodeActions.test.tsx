@@ -42,3 +42,42 @@ test("no master goes unnoticed where the cluster survives less", async ({ page, 
   await does.click();
   await expect(page.getByText("ams-1 becomes a worker").first()).toBeVisible();
 });
+
+test("a swap disables what it locks, on every page, until it is cancelled", async ({
+  page,
+  enter,
+}) => {
+  await enter("/clusters/self?view=list");
+  await open(page, "par-1");
+  await open(page, "Make this the master…");
+  await open(page, "Request the code");
+  await expect(page).toHaveURL(/dialog=operation/);
+  const operation = location.search;
+  const locked = {
+    "/clusters/self": ["New route", "New inbound", "Add a node", "Connect a server"],
+    "/clusters/self/inbounds": ["New inbound"],
+    "/clusters/self/routes": ["New route"],
+    "/clusters/self/routes?dialog=new-route": ["Create route"],
+    "/settings/cluster": ["Delete cluster…"],
+  };
+  for (const [path, names] of Object.entries(locked)) {
+    await page.goto(path);
+    for (const name of names) {
+      await expect(page.getByRole("button", { name }).first()).toHaveAccessibleDescription(
+        /master swap/,
+      );
+    }
+  }
+  await page.goto("/clusters/self/users");
+  await expect(page.getByRole("button", { name: "New user" })).not.toHaveAttribute(
+    "aria-disabled",
+    "true",
+  );
+  await page.goto(`/clusters/self${operation}`);
+  await open(page, "Cancel the operation");
+  await open(page, "Done");
+  await expect(page.getByRole("button", { name: "New route" })).not.toHaveAttribute(
+    "aria-disabled",
+    "true",
+  );
+});

@@ -52,7 +52,7 @@ export function NodeActions(props: { node: Node }) {
   const { node } = props;
   const { store } = useLive();
   const { show } = useDialog();
-  const reason = useWriteReason();
+  const reason = useWriteReason("topology");
   const active = node.availability === "active";
   const send = useCallback(
     (verb: "drain" | "resume", requestId: string) =>

@@ -17,7 +17,7 @@ export function RoutePanel(props: { item: RouteItem }) {
   const online = useOnline(inbounds);
   const { choose } = useMap();
   const { show } = useDialog();
-  const reason = useWriteReason();
+  const reason = useWriteReason("topology");
   return (
     <>
       <h2 className={styles["title"]}>

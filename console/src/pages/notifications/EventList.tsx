@@ -1,6 +1,7 @@
 import { Bell, CircleAlert, Info, TriangleAlert } from "lucide-react";
 import type { Node } from "~/api/types/cluster";
 import type { Event, Operation } from "~/api/types/work";
+import { Advice } from "~/app/Advice";
 import { useItems } from "~/live/hooks";
 import { operationTitle } from "~/pages/operations/words";
 import { Empty } from "~/ui/Empty";
@@ -30,7 +31,9 @@ export function EventList(props: { events: readonly Event[]; newerThan?: string 
         return (
           <li key={event.id} className={cx(styles["event"], fresh && styles["fresh"])}>
             <Icon size={15} className={styles[event.severity]} aria-label={event.severity} />
-            <p className={styles["text"]}>{textOf(event, operations, nodes)}</p>
+            <p className={styles["text"]}>
+              <Advice text={textOf(event, operations, nodes)} />
+            </p>
             <time
               className={styles["time"]}
               dateTime={event.createdAt}

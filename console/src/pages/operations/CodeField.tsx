@@ -14,7 +14,7 @@ import { exact } from "~/util/time";
 export function CodeField(props: { item: Operation }) {
   const { item } = props;
   const { store } = useLive();
-  const reason = useWriteReason();
+  const reason = useWriteReason("operation");
   const [code, setCode] = useState("");
   const send = useCallback(
     (given: string, requestId: string) =>

@@ -1,4 +1,5 @@
 import type { Operation } from "~/api/types/work";
+import { Advice } from "~/app/Advice";
 import { Dialog, DialogBody } from "~/ui/Dialog";
 import { FieldStack } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
@@ -37,7 +38,7 @@ export default function OperationDialog(props: { item: Operation; onClose(): voi
           </div>
           {status.state === "Failed" && !status.stages.some((s) => s.state === "Failed") ? (
             <Notice tone="bad" title="It failed.">
-              {status.result}
+              <Advice text={status.result} />
             </Notice>
           ) : null}
           {status.state === "Succeeded" && status.result ? (

@@ -14,15 +14,13 @@ import { Button } from "~/ui/Button";
 import { DialogFooter } from "~/ui/Dialog";
 import { FieldStack } from "~/ui/Field";
 import styles from "./OperationDialog.module.css";
-import { NODE_CONNECT } from "./words";
-
-const ENDED = new Set(["Succeeded", "Failed", "Cancelled"]);
+import { CLUSTER_CONNECT, NODE_CONNECT, hasEnded } from "./words";
 
 /** Cancel while it runs; retry when it failed, with the login asked for again where it is gone. */
 export function OperationFooter(props: { item: Operation; onClose(): void }) {
   const { item, onClose } = props;
   const { store } = useLive();
-  const reason = useWriteReason();
+  const reason = useWriteReason("operation");
   const [login, set] = useFields({
     way: "password" as "password" | "key",
     password: "",
@@ -48,7 +46,7 @@ export function OperationFooter(props: { item: Operation; onClose(): void }) {
   const action = useAction(send, done);
 
   function retry() {
-    if (item.type !== NODE_CONNECT) {
+    if (item.type !== NODE_CONNECT && item.type !== CLUSTER_CONNECT) {
       void action.run({ verb: "retry", body: {} });
     } else if (asking) {
       const { way, password, privateKey } = login;
@@ -76,7 +74,7 @@ export function OperationFooter(props: { item: Operation; onClose(): void }) {
         </div>
       ) : null}
       <DialogFooter>
-        {ENDED.has(item.status.state) ? null : (
+        {hasEnded(item) ? null : (
           <Button
             look="danger"
             busy={action.busy}
@@ -91,8 +89,8 @@ export function OperationFooter(props: { item: Operation; onClose(): void }) {
             {asking ? "Try again now" : "Retry"}
           </Button>
         ) : null}
-        <Button look={ENDED.has(item.status.state) ? "primary" : "plain"} onClick={onClose}>
-          {ENDED.has(item.status.state) ? "Done" : "Continue in background"}
+        <Button look={hasEnded(item) ? "primary" : "plain"} onClick={onClose}>
+          {hasEnded(item) ? "Done" : "Continue in background"}
         </Button>
       </DialogFooter>
     </>

@@ -19,7 +19,7 @@ import { operationTitle, resultText } from "./words";
 export default function OperationsPage() {
   const { items, synced } = useItems("operations");
   const { show } = useDialog();
-  const reason = useWriteReason();
+  const reason = useWriteReason("topology");
   const sorted = useMemo(
     () => items.toSorted((a, b) => (a.createdAt < b.createdAt ? 1 : -1)),
     [items],

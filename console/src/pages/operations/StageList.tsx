@@ -1,6 +1,7 @@
 import { Check, CircleSlash, X } from "lucide-react";
 import type { ReactNode } from "react";
 import type { OperationState, Stage } from "~/api/types/work";
+import { Advice } from "~/app/Advice";
 import { Spinner } from "~/ui/Spinner";
 import { cx } from "~/util/cx";
 import { span } from "~/util/time";
@@ -28,7 +29,11 @@ export function StageList(props: { stages: readonly Stage[] }) {
           <div className={styles["words"]}>
             <span className={styles["name"]}>{stage.name}</span>
             <span className="visually-hidden">: {sentence(stage.state)}</span>
-            {stage.message ? <p className={styles["message"]}>{stage.message}</p> : null}
+            {stage.message ? (
+              <p className={styles["message"]}>
+                <Advice text={stage.message} />
+              </p>
+            ) : null}
           </div>
           <span className={styles["took"]}>{took(stage, now)}</span>
         </li>

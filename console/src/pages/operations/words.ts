@@ -3,6 +3,13 @@ import { sentence } from "~/util/words";
 
 export const NODE_CONNECT = "node-connect";
 export const MIGRATION = "instance-migrate";
+export const CLUSTER_CONNECT = "cluster-connect";
+export const CLUSTER_DELETE = "cluster-delete";
+export const MASTER_SWAPS: readonly string[] = ["master-swap", "master-stand-in"];
+
+export function hasEnded(operation: Pick<Operation, "status">): boolean {
+  return ["Succeeded", "Failed", "Cancelled"].includes(operation.status.state);
+}
 
 /** "Connect fra-1": what an operation does, in words. */
 export function operationTitle(
@@ -12,22 +19,34 @@ export function operationTitle(
   if (type === NODE_CONNECT) {
     return `Connect ${parameters["name"] || parameters["host"] || subjectName(subject)}`;
   }
+  if (type === CLUSTER_CONNECT) {
+    return `Create cluster ${parameters["name"] ?? subject}`;
+  }
   if (type === MIGRATION) {
     return `Migrate ${subject}`;
   }
-  if (type === "cluster-delete") {
+  if (type === CLUSTER_DELETE) {
     return `Delete cluster ${subject}`;
   }
   return `${sentence(type.replaceAll("-", " "))} ${subjectName(subject)}`.trim();
 }
 
-/** How an operation ended, in words; a node that was connected is told by its name, not its id. */
-export function resultText(operation: Pick<Operation, "type" | "parameters" | "status">): string {
+/** How an operation ended, in words; nodes and clusters are told by their names, not their ids. */
+export function resultText(
+  operation: Pick<Operation, "type" | "subject" | "parameters" | "status">,
+): string {
   const { type, parameters = {}, status } = operation;
   const name = parameters["name"] || parameters["host"];
-  return type === NODE_CONNECT && status.state === "Succeeded" && name !== undefined
-    ? `${name} is Ready.`
-    : status.result;
+  if (status.state !== "Succeeded") {
+    return status.result;
+  }
+  if (MASTER_SWAPS.includes(type) && status.result === parameters["node"]) {
+    return `The master has moved from ${operation.subject}.`;
+  }
+  if (type === CLUSTER_CONNECT && name !== undefined) {
+    return `${name} is created and linked.`;
+  }
+  return type === NODE_CONNECT && name !== undefined ? `${name} is Ready.` : status.result;
 }
 
 /** "node/fra-1" or "fra-1" → "fra-1". */

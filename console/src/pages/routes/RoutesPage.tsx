@@ -21,7 +21,7 @@ export default function RoutesPage() {
   const routes = useItems("routes");
   const inbounds = useItems("inbounds");
   const { show } = useDialog();
-  const reason = useWriteReason();
+  const reason = useWriteReason("topology");
   const items = useMemo(
     () => topologyOf([], inbounds.items, routes.items).routes,
     [inbounds.items, routes.items],

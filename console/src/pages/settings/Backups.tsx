@@ -1,5 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
 import { Archive } from "lucide-react";
+import { useState } from "react";
 import { call } from "~/api/client";
 import { paths } from "~/api/paths";
 import { asProblem } from "~/api/problem";
@@ -17,9 +18,10 @@ import { tell } from "~/ui/toasts";
 import { bytes } from "~/util/bytes";
 import { exact, relative } from "~/util/time";
 import { useNow } from "~/util/useNow";
+import { BackupSchedule } from "./BackupSchedule";
 import styles from "./SettingsPage.module.css";
 
-const UNSET = "No destination is set. On a master, run: covey backup schedule --to …";
+const UNSET = "No destination is set. Choose one in the schedule.";
 
 /** When the cluster was saved, when it will be, and a button for now. */
 export function Backups() {
@@ -34,6 +36,7 @@ export function Backups() {
   });
   const save = useAction(start, () => tell("Backup started"));
   const reason = useWriteReason();
+  const [editing, setEditing] = useState(false);
   const shown = asked.data;
   const unset = shown?.to === undefined ? UNSET : undefined;
   const running = made.some((o) => o.status.state === "Running");
@@ -43,14 +46,19 @@ export function Backups() {
         title="Backups"
         text="The whole cluster in one encrypted file."
         action={
-          <Button
-            icon={<Archive size={15} />}
-            busy={save.busy || running}
-            reason={reason ?? unset}
-            onClick={() => void save.run(undefined)}
-          >
-            Back up now
-          </Button>
+          <div className={styles["buttons"]}>
+            <Button reason={reason} onClick={() => setEditing(true)}>
+              Schedule…
+            </Button>
+            <Button
+              icon={<Archive size={15} />}
+              busy={save.busy || running}
+              reason={reason ?? unset}
+              onClick={() => void save.run(undefined)}
+            >
+              Back up now
+            </Button>
+          </div>
         }
       />
       <div className={styles["pad"]}>
@@ -65,6 +73,13 @@ export function Backups() {
         )}
         <FormProblem problem={save.problem} fields={[]} onAgain={() => void save.again()} />
       </div>
+      {editing && shown ? (
+        <BackupSchedule
+          saved={shown}
+          onSaved={() => void asked.refetch()}
+          onClose={() => setEditing(false)}
+        />
+      ) : null}
     </Card>
   );
 }

@@ -1,11 +1,13 @@
 import { KeyRound } from "lucide-react";
+import { useState } from "react";
 import { call } from "~/api/client";
 import { paths } from "~/api/paths";
 import type { Certificate, Operation } from "~/api/types/work";
 import { useWriteReason } from "~/app/useWriteReason";
+import { FormDialog } from "~/forms/FormDialog";
 import { FormProblem } from "~/forms/FormProblem";
 import { useAction } from "~/forms/useAction";
-import { useItems } from "~/live/hooks";
+import { useOperation } from "~/forms/useOperation";
 import { Button } from "~/ui/Button";
 import { Card, CardHead } from "~/ui/Card";
 import { Notice } from "~/ui/Notice";
@@ -33,23 +35,30 @@ const STATES = {
 export function Certificates() {
   const { items, error } = useList<Certificate>(paths.certificates);
   const rotate = useAction(start, () => tell("The nodes replace their keys"));
+  const [rotating, setRotating] = useState(false);
+  const reason = useWriteReason();
   return (
     <Card>
       <CardHead
         title="Certificates"
-        text="Certificates renew automatically. To rotate the CA, run: covey cert rotate --ca"
+        text="Certificates renew automatically."
         action={
-          <Button
-            icon={<KeyRound size={15} />}
-            busy={rotate.busy}
-            reason={useWriteReason()}
-            onClick={() => void rotate.run(undefined)}
-          >
-            Replace all keys
-          </Button>
+          <div className={styles["buttons"]}>
+            <Button reason={reason} onClick={() => setRotating(true)}>
+              Rotate the CA…
+            </Button>
+            <Button
+              icon={<KeyRound size={15} />}
+              busy={rotate.busy}
+              reason={reason}
+              onClick={() => void rotate.run(undefined)}
+            >
+              Replace all keys
+            </Button>
+          </div>
         }
       />
-      <Public />
+      {rotating ? <RotateAuthority onClose={() => setRotating(false)} /> : null}
       <FormProblem problem={rotate.problem} fields={[]} onAgain={() => void rotate.again()} />
       <ListState items={items} error={error} empty="No node has shown its certificate yet.">
         {(all) => (
@@ -77,22 +86,20 @@ export function Certificates() {
   );
 }
 
-/** Whether browsers trust what masters show them. */
-function Public() {
-  const acme = useItems("clusters").items.find((c) => c.self)?.acme;
-  if (acme === undefined) {
-    return null;
-  }
-  const names = acme.names.join(", ");
+function RotateAuthority({ onClose }: { onClose(): void }) {
+  const action = useOperation(paths.certificatesRotate, { onStarted: onClose });
   return (
-    <div className={styles["pad"]}>
-      {acme.problem === "" ? null : <Notice tone="warn">{acme.problem}</Notice>}
-      <Notice tone="info">
-        {acme.expiresAt === null
-          ? `A certificate that browsers trust is ordered for ${names}.`
-          : `Browsers trust the one for ${names}. It is renewed before ${exact(acme.expiresAt)}.`}
-      </Notice>
-    </div>
+    <FormDialog
+      title="Rotate the CA"
+      description="Every node gets a certificate from a new CA, without downtime."
+      submit="Rotate"
+      action={action}
+      fields={[]}
+      onSubmit={() => void action.run({ what: "authority" })}
+      onClose={onClose}
+    >
+      <Notice tone="warn">Existing join strings stop working.</Notice>
+    </FormDialog>
   );
 }
 

@@ -9,7 +9,8 @@ import { changed, useFields } from "~/forms/useFields";
 import { useItems } from "~/live/hooks";
 import { Button } from "~/ui/Button";
 import { Card, CardHead } from "~/ui/Card";
-import { TextField } from "~/ui/Field";
+import { CopyLine } from "~/ui/Copy";
+import { FieldFrame, TextField } from "~/ui/Field";
 import { Skeleton } from "~/ui/Skeleton";
 import styles from "./SettingsPage.module.css";
 
@@ -91,6 +92,13 @@ function Form(props: { self: Cluster }) {
           onChange={set("nodeTimeout")}
           error={fieldError(problem, "nodeTimeoutMillis")}
         />
+        <FieldFrame
+          label="CA digest"
+          hint="Another console needs it to link this cluster."
+          optional={false}
+        >
+          {() => <CopyLine text={`sha256:${self.caDigest}`} name="Copy the CA digest" wrap />}
+        </FieldFrame>
         <FormProblem
           problem={problem}
           fields={[

@@ -1,4 +1,4 @@
-import { useQuery } from "@tanstack/react-query";
+import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { call } from "~/api/client";
 import { paths } from "~/api/paths";
@@ -15,13 +15,16 @@ import { Card, CardHead } from "~/ui/Card";
 import { Notice } from "~/ui/Notice";
 import { Skeleton } from "~/ui/Skeleton";
 import { Switch } from "~/ui/Switch";
+import { BackupSchedule } from "./BackupSchedule";
 import styles from "./SettingsPage.module.css";
+
+const NO_BACKUP = "The final backup needs a destination and a passphrase.";
 
 /** The button that deletes the cluster these pages belong to. */
 export function DeleteCluster() {
   const self = useItems("clusters").items.find((c) => c.self);
   const [open, setOpen] = useState(false);
-  const reason = useWriteReason();
+  const reason = useWriteReason("topology");
   return (
     <Card>
       <CardHead
@@ -47,6 +50,8 @@ export function DeleteCluster() {
 function PlanDialog(props: { name: string; onClose(): void }) {
   const { show } = useDialog();
   const [force, setForce] = useState(false);
+  const [scheduling, setScheduling] = useState(false);
+  const queries = useQueryClient();
   const path = `${paths.cluster}?force=${force}`;
   const plan = useQuery({
     queryKey: ["plan", path],
@@ -62,20 +67,43 @@ function PlanDialog(props: { name: string; onClose(): void }) {
     },
   );
   const refusal = plan.data?.refusal;
+  const noBackup = refusal?.code === "no_backup_place";
+  if (scheduling) {
+    return (
+      <BackupSchedule
+        saved={undefined}
+        onSaved={() => void queries.invalidateQueries()}
+        onClose={() => setScheduling(false)}
+      />
+    );
+  }
   return (
     <FormDialog
+      scope="topology"
       title={`Delete ${props.name}`}
       description="Nothing is deleted until you enter the confirmation code."
       submit="Request the code"
       action={action}
       fields={[]}
-      reason={plan.data ? refusal?.detail : "The plan has not loaded."}
+      reason={noBackup ? NO_BACKUP : plan.data ? refusal?.detail : "The plan has not loaded."}
       onSubmit={() => void action.run(undefined)}
       onClose={props.onClose}
     >
       {plan.isPending ? <Skeleton rows={2} /> : null}
       {plan.isError ? <Notice tone="bad">{asProblem(plan.error).detail}</Notice> : null}
-      {plan.data ? <PlanView plan={plan.data} /> : null}
+      {plan.data && !noBackup ? <PlanView plan={plan.data} /> : null}
+      {noBackup ? (
+        <Notice
+          tone="warn"
+          action={
+            <Button size="small" onClick={() => setScheduling(true)}>
+              Set up backups…
+            </Button>
+          }
+        >
+          {NO_BACKUP}
+        </Notice>
+      ) : null}
       {force || refusal?.code === "nodes_unreachable" ? (
         <Switch label="Proceed without the unreachable nodes" checked={force} onChange={setForce} />
       ) : null}

@@ -1,4 +1,4 @@
-import { useCallback } from "react";
+import { useCallback, useState } from "react";
 import { call } from "~/api/client";
 import { paths } from "~/api/paths";
 import type { Image } from "~/api/types/instance";
@@ -11,9 +11,11 @@ import { useFields } from "~/forms/useFields";
 import { useLive } from "~/live/hooks";
 import { useStreamed } from "~/live/useList";
 import { IMAGE_TYPES } from "~/pages/instances/guest";
+import { Button } from "~/ui/Button";
 import { TextField } from "~/ui/Field";
 import { binary } from "~/util/bytes";
 import { type Column, type Ends, Parts } from "./Parts";
+import { UploadImage } from "./UploadImage";
 
 const COLUMNS: readonly Column<Image>[] = [
   { name: "Type", of: ({ layout }) => IMAGE_TYPES[layout] },
@@ -28,7 +30,7 @@ export function Images() {
       title="Images"
       text="Masters store images and distribute them to workers."
       add="Get an image"
-      empty="There is none yet. Get one from a registry or a URL, or bring a file: covey image import."
+      empty="There is none yet. Get one from a registry, a URL or a file."
       list={useStreamed("images")}
       one={paths.image}
       columns={COLUMNS}
@@ -93,11 +95,16 @@ function PullImage(props: Ends) {
     [store, show, onDone],
   );
   const action = useAction(send, done);
+  const [uploading, setUploading] = useState(false);
+  if (uploading) {
+    return <UploadImage {...props} />;
+  }
   return (
     <FormDialog
       title="Get an image"
       description="The cluster gets the image once, for all its workers."
       submit="Get image"
+      aside={<Button onClick={() => setUploading(true)}>Upload a file…</Button>}
       action={action}
       fields={["name", "reference", "url", "checksum"]}
       onSubmit={() => void action.run(wish(fields))}

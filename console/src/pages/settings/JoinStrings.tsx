@@ -24,6 +24,7 @@ export function JoinStrings() {
   const { store } = useLive();
   const { show } = useDialog();
   const reason = useWriteReason();
+  const locked = useWriteReason("topology");
   const now = useNow();
   const strings = items.toSorted((a, b) => (a.createdAt < b.createdAt ? 1 : -1));
   const asked = askedWith(strings, now);
@@ -44,7 +45,7 @@ export function JoinStrings() {
         title="Join strings"
         text="Each join string has a use limit and an expiry. Its secret is not stored."
         action={
-          <Button icon={<Plus size={15} />} reason={reason} onClick={() => show("join")}>
+          <Button icon={<Plus size={15} />} reason={locked} onClick={() => show("join")}>
             Add a node
           </Button>
         }

@@ -20,6 +20,7 @@ import { Networks } from "./Networks";
 import { Password } from "./Password";
 import styles from "./SettingsPage.module.css";
 import { Pools } from "./Pools";
+import { PublicCertificate } from "./PublicCertificate";
 import { Tokens } from "./Tokens";
 import { Upgrade } from "./Upgrade";
 import { Webhook } from "./Webhook";
@@ -93,7 +94,15 @@ export default function SettingsPage() {
         <Route path="administrators" element={<Administrators me={session.admin} />} />
         <Route path="tokens" element={<Tokens />} />
         <Route path="join-strings" element={<JoinStrings />} />
-        <Route path="certificates" element={<Certificates />} />
+        <Route
+          path="certificates"
+          element={
+            <>
+              <PublicCertificate />
+              <Certificates />
+            </>
+          }
+        />
         <Route
           path="instances"
           element={

@@ -31,7 +31,7 @@ export function Upgrade() {
     staleTime: 0,
   });
   const running = data?.operation === undefined ? undefined : "An upgrade is running.";
-  const reason = useWriteReason() ?? running;
+  const reason = useWriteReason("topology") ?? running;
   return (
     <>
       <Card>

@@ -8,24 +8,34 @@ import { IconButton } from "~/ui/IconButton";
 import { useParam } from "~/util/useParam";
 import styles from "./Console.module.css";
 
-const CONSOLES = [
+const Serial = lazy(() => import("./Serial"));
+const OF_CONTAINERS = [{ type: "shell", label: "Shell", icon: SquareTerminal, view: Serial }];
+const OF_MACHINES = [
   { type: "vnc", label: "Display", icon: Monitor, view: lazy(() => import("./Display")) },
-  { type: "serial", label: "Serial", icon: SquareTerminal, view: lazy(() => import("./Serial")) },
+  { type: "serial", label: "Serial", icon: SquareTerminal, view: Serial },
 ];
 
-/** The consoles of a virtual machine. Opening one is audited, so none is open by default. */
+/** The consoles of an instance. Opening one is audited, so none is open by default. */
 export function ConsoleCard(props: { instance: Instance }) {
   const [type, setType] = useParam("console");
   const reason = useWriteReason();
-  const shown = CONSOLES.find((each) => each.type === type);
+  const vm = props.instance.guest?.vm;
+  const consoles = vm ? OF_MACHINES : OF_CONTAINERS;
+  const shown = consoles.find((each) => each.type === type);
   return (
     <Card>
       <CardHead
         title="Console"
-        text={shown ? undefined : "Use its display and keyboard, or its serial port."}
+        text={
+          shown
+            ? undefined
+            : vm
+              ? "Use its display and keyboard, or its serial port."
+              : "Run /bin/sh in the container."
+        }
         action={
           <div className={styles["buttons"]}>
-            {CONSOLES.map((each) => (
+            {consoles.map((each) => (
               <Button
                 key={each.type}
                 look={each === shown ? "primary" : "plain"}

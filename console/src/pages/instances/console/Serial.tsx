@@ -8,7 +8,7 @@ import type { ConsoleChannel } from "./channel";
 import { styledDocument } from "./styledDocument";
 import { useConnection } from "./useConnection";
 
-/** The serial console of a virtual machine. Its text stays when it reconnects. */
+/** The serial console of a virtual machine, or a shell in a container. Its text stays when it reconnects. */
 export default function Serial(props: { instance: Instance }) {
   const screen = useRef<HTMLDivElement>(null);
   const terminal = useRef<Terminal>(null);
@@ -40,16 +40,28 @@ export default function Serial(props: { instance: Instance }) {
 
   const attach = useCallback((channel: ConsoleChannel) => {
     const typing = terminal.current?.onData((text) => channel.send(new TextEncoder().encode(text)));
-    channel.onopen = () => isKeyboardFree() && terminal.current?.focus();
+    const sizing = terminal.current?.onResize(({ cols, rows }) => channel.resize(cols, rows));
+    channel.onopen = () => {
+      if (terminal.current !== null) {
+        channel.resize(terminal.current.cols, terminal.current.rows);
+      }
+      if (isKeyboardFree()) {
+        terminal.current?.focus();
+      }
+    };
     channel.onmessage = ({ data }) => terminal.current?.write(new Uint8Array(data));
-    return () => typing?.dispose();
+    return () => {
+      typing?.dispose();
+      sizing?.dispose();
+    };
   }, []);
 
+  const type = props.instance.guest?.vm ? "serial" : "shell";
   return (
     <Frame
-      label="Serial terminal"
+      label={type === "serial" ? "Serial terminal" : "Shell"}
       screen={screen}
-      connection={useConnection(props.instance, "serial", attach)}
+      connection={useConnection(props.instance, type, attach)}
       hint="Press Enter for a prompt."
     />
   );

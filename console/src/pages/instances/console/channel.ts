@@ -3,7 +3,7 @@ import { paths } from "~/api/paths";
 import { asProblem } from "~/api/problem";
 import { SseParser } from "~/live/sse";
 
-export type ConsoleType = "serial" | "vnc";
+export type ConsoleType = "serial" | "vnc" | "shell";
 
 /** Why a console closed, and whether connecting again can help. */
 export interface Ending {
@@ -16,7 +16,7 @@ const MOST_WAITING_BYTES = 1024 * 1024;
 const TAKEN_OVER_CODE = 1;
 
 /**
- * One connection to a virtual machine's console: an event stream down, requests up. It has the
+ * One connection to an instance's console: an event stream down, requests up. It has the
  * members of a WebSocket that noVNC needs.
  */
 export class ConsoleChannel {
@@ -36,10 +36,10 @@ export class ConsoleChannel {
 
   constructor(
     private readonly instance: string,
-    type: ConsoleType,
+    private readonly type: ConsoleType,
     private readonly observer: { opened(): void; ended(ending: Ending): void },
   ) {
-    this.read(type).then(
+    this.read().then(
       () => this.end({ why: "The connection was interrupted.", retry: true }),
       (error: unknown) => {
         const { status, detail } = asProblem(error);
@@ -63,6 +63,14 @@ export class ConsoleChannel {
     }
   }
 
+  /** Tells a shell the size of its terminal. A serial port has none. */
+  resize(columns: number, rows: number): void {
+    if (this.type === "shell" && this.readyState === "open") {
+      const path = paths.instanceInput(this.instance, this.session);
+      call(path, { method: "POST", body: { columns, rows } }).catch(() => {});
+    }
+  }
+
   /** Called by noVNC when it cannot go on, and by the owner. */
   close(): void {
     this.end({ why: "The connection was closed.", retry: true });
@@ -80,9 +88,12 @@ export class ConsoleChannel {
     this.sending = false;
   }
 
-  private async read(type: ConsoleType): Promise<void> {
-    const path = paths.instanceConsole(this.instance);
-    const reader = (await openStream(path, { type }, this.abort.signal)).getReader();
+  private async read(): Promise<void> {
+    const [path, body] =
+      this.type === "shell"
+        ? [paths.instanceCommands(this.instance), { command: ["/bin/sh"], columns: 80, rows: 24 }]
+        : [paths.instanceConsole(this.instance), { type: this.type }];
+    const reader = (await openStream(path, body, this.abort.signal)).getReader();
     const parser = new SseParser();
     const decoder = new TextDecoder();
     for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
@@ -104,7 +115,9 @@ export class ConsoleChannel {
     } else if (event === "output") {
       this.onmessage?.({ data: Uint8Array.from(atob(item.data), (c) => c.charCodeAt(0)).buffer });
     } else if (event === "failure") {
-      this.end({ why: item.why, retry: true });
+      this.end({ why: item.why, retry: this.type !== "shell" });
+    } else if (event === "end" && this.type === "shell") {
+      this.end({ why: `The shell exited with code ${item.code}.`, retry: false });
     } else if (event === "end" && item.code === TAKEN_OVER_CODE) {
       // Two viewers that both retried would displace each other for ever.
       this.end({ why: "Another viewer has taken over the serial console.", retry: false });

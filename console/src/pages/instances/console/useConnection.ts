@@ -61,7 +61,10 @@ export function useConnection(
     return { open: false, text: refusal, reconnect };
   }
   if (wanted === undefined) {
-    return { open: false, text: "The console connects when the virtual machine runs." };
+    return {
+      open: false,
+      text: `The console connects when the ${type === "shell" ? "container" : "virtual machine"} runs.`,
+    };
   }
   return last
     ? { open: last.open, text: last.text, reconnect: last.spent && reconnect }

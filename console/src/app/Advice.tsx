@@ -1,0 +1,22 @@
+import { Link } from "react-router";
+import { PLACES, commandsIn } from "./places";
+
+/** A message of the API. If it recommends a command, a link leads to the page that does the same. */
+export function Advice({ text }: { text: string }) {
+  const places = new Set(commandsIn(text).flatMap((command) => PLACES.get(command) ?? []));
+  return (
+    <>
+      {text}
+      {[...places].map(({ name, to }) => (
+        <span key={to}>
+          {" "}
+          In the console:{" "}
+          <Link to={to} className="underlined">
+            {name}
+          </Link>
+          .
+        </span>
+      ))}
+    </>
+  );
+}

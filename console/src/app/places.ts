@@ -1,0 +1,49 @@
+const MAP = "/clusters/self";
+
+/** A page of the console. */
+export interface Place {
+  name: string;
+  to: string;
+}
+
+/**
+ * The page that does what a command does, by the command's first one or two words. Null for the
+ * commands that need root on a machine or run against another cluster.
+ */
+export const PLACES: ReadonlyMap<string, Place | null> = new Map([
+  ...at("Map", MAP, "node", "nodes", "master", "masters"),
+  ...at("Fleet", "/", "cluster", "loadbalancer"),
+  ...at("Instances", `${MAP}/instances`, "instance"),
+  ...at("Volumes", `${MAP}/volumes`, "volume"),
+  ...at("Files", `${MAP}/files`, "config"),
+  ...at("Firewall", `${MAP}/firewall`, "firewall"),
+  ...at("Operations", `${MAP}/operations`, "operation", "operations"),
+  ...at("Notifications", `${MAP}/notifications`, "events"),
+  ...at("Cluster settings", "/settings/cluster", "address", "backup", "cluster delete"),
+  ...at("Alert settings", "/settings/alerts", "mail", "webhook"),
+  ...at("Join strings", "/settings/join-strings", "join-info"),
+  ...at("Certificates", "/settings/certificates", "cert"),
+  ...at("Upgrade", "/settings/upgrade", "upgrade"),
+  ...[
+    "backup restore",
+    "cluster show",
+    "doctor",
+    "node readdress",
+    "operation show",
+    "quorum",
+    "token",
+    "uninstall",
+  ].map((command) => [command, null] as const),
+]);
+
+function at(name: string, to: string, ...commands: string[]): (readonly [string, Place])[] {
+  const place = { name, to };
+  return commands.map((command) => [command, place]);
+}
+
+/** The keys in {@link PLACES} of the commands that a message of the API quotes. */
+export function commandsIn(message: string): string[] {
+  return [...message.matchAll(/'covey ([a-z-]+)( [a-z-]+)?/g)].map(([, first = "", second = ""]) =>
+    PLACES.has(first + second) ? first + second : first,
+  );
+}

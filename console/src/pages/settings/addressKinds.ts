@@ -1,0 +1,64 @@
+import type { StableAddress } from "~/api/types/cluster";
+
+/** One field of a request, named as in the API. */
+export interface AddressField {
+  name: string;
+  label: string;
+  placeholder?: string;
+  hint?: string;
+  optional?: boolean;
+  type?: "password" | "number";
+}
+
+/** One way to reach the cluster whichever master is active. */
+export interface AddressKind {
+  path: string;
+  name: string;
+  text: string;
+  fields: readonly AddressField[];
+  /** The saved values by field; undefined if it is not set. */
+  saved(address: StableAddress): Readonly<Record<string, unknown>> | undefined;
+}
+
+export const ADDRESS_KINDS: readonly AddressKind[] = [
+  {
+    path: "virtual-ip",
+    name: "Virtual IP",
+    text: "The active master holds this address. All masters must be on its network.",
+    fields: [
+      { name: "address", label: "Address", placeholder: "192.0.2.10/24" },
+      { name: "interface", label: "Interface", placeholder: "eth0", optional: true },
+    ],
+    saved: (address) => address.virtualIp,
+  },
+  {
+    path: "dns-name",
+    name: "DNS name",
+    text: "Covey keeps this name pointed at the masters with dynamic updates (RFC 2136).",
+    fields: [
+      { name: "name", label: "Name", placeholder: "covey.example.org" },
+      { name: "server", label: "DNS server", placeholder: "ns1.example.org" },
+      { name: "keyName", label: "TSIG key name" },
+      { name: "secret", label: "TSIG secret", hint: "In base64.", type: "password" },
+      { name: "algorithm", label: "Algorithm", placeholder: "hmac-sha256", optional: true },
+    ],
+    saved: (address) => address.dnsName,
+  },
+  {
+    path: "dns-zone",
+    name: "DNS zone",
+    text: "Every master serves this zone. Delegate it to them in its parent zone.",
+    fields: [
+      { name: "name", label: "Zone", placeholder: "covey.example.org" },
+      { name: "port", label: "Port", placeholder: "53", optional: true, type: "number" },
+    ],
+    saved: (address) => address.dnsZone,
+  },
+  {
+    path: "balancer",
+    name: "Load balancer",
+    text: "Your own load balancer, which passes TCP to the masters' HTTPS port.",
+    fields: [{ name: "address", label: "Address", placeholder: "lb.example.org:8443" }],
+    saved: ({ balancer }) => (balancer === undefined ? undefined : { address: balancer }),
+  },
+];

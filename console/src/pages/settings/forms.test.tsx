@@ -1,0 +1,56 @@
+import { dialogOf, expect, test } from "~/test/harness";
+
+test("a stable address is set and removed", async ({ page, enter }) => {
+  await enter("/settings/cluster");
+  await page.getByRole("button", { name: "Set Load balancer" }).click();
+  await dialogOf(page).getByLabel("Address").fill("lb.example.org:8443");
+  await dialogOf(page).getByRole("button", { name: "Save" }).click();
+  await expect(page.getByText("lb.example.org:8443")).toBeVisible();
+  await page.getByRole("button", { name: "Change Load balancer" }).click();
+  await dialogOf(page).getByRole("button", { name: "Remove" }).click();
+  await expect(page.getByText("lb.example.org:8443")).toBeHidden();
+});
+
+test("a changed backup schedule keeps the saved secrets", async ({ page, network, enter }) => {
+  await enter("/settings/cluster");
+  await page.getByRole("button", { name: "Schedule…" }).click();
+  await dialogOf(page).getByLabel("Backups to keep").fill("30");
+  await dialogOf(page).getByRole("button", { name: "Save" }).click();
+  await expect(page.getByText("The backup schedule is saved")).toBeVisible();
+  expect(network.bodies("PATCH")).toEqual([
+    {
+      to: "s3://aurora-backups/covey",
+      endpoint: "https://s3.example.org",
+      region: "us-east-1",
+      everyHours: 24,
+      keep: 30,
+    },
+  ]);
+});
+
+test("a public certificate is ordered once the terms are accepted", async ({ page, enter }) => {
+  await enter("/settings/certificates");
+  await page.getByRole("button", { name: /^(Order|Change)…/ }).click();
+  const order = dialogOf(page).getByRole("button", { name: "Order" });
+  await expect(order).toHaveAccessibleDescription(/terms/);
+  await dialogOf(page).getByRole("switch").click();
+  await order.click();
+  await expect(page.getByText(/is ordered for aurora.example.org/)).toBeVisible();
+});
+
+test("a refusal that recommends a command links to the page for it", async ({
+  page,
+  network,
+  enter,
+}) => {
+  await enter("/clusters/self/routes?dialog=new-route");
+  const problem = { code: "x", status: 409, detail: "Run 'covey cert rotate --ca' first." };
+  network.answer = (path, init) =>
+    init?.method === "POST"
+      ? Promise.resolve(Response.json(problem, { status: 409 }))
+      : network.api(path, init);
+  await page.getByLabel("Name").fill("Asia");
+  await page.getByRole("button", { name: "Create route" }).click();
+  await dialogOf(page).getByRole("link", { name: "Certificates" }).click();
+  await expect(page).toHaveURL(/settings\/certificates/);
+});
