@@ -9,7 +9,7 @@ export function row(page: Page, name: string) {
   return page.getByRole("row").filter({ has: page.getByRole("button", { name, exact: true }) });
 }
 
-export async function choose(page: Page, label: string, option: string): Promise<void> {
+export async function choose(page: Page, label: string, option: string | RegExp): Promise<void> {
   await page.getByRole("combobox", { name: label }).click();
   await page.getByRole("option", { name: option }).click();
 }

@@ -14,6 +14,7 @@ export default defineConfig({
   expect: { timeout: 60_000 },
   use: {
     baseURL: told("COVEY_URL"),
+    actionTimeout: 60_000,
     viewport: WIDE,
     reducedMotion: "reduce",
     // The cluster's certificates are its own.

@@ -47,6 +47,17 @@ final class TestMailbox {
         return Optional.of(new TestMailbox(host));
     }
 
+    /** Serves all letters as one text to the lab's other hosts, and returns its URL. */
+    String serve() {
+        String script =
+                "http.createServer((_, out) => child_process.exec(`cat /srv/mail/new/*`,"
+                        + " (_, letters) => out.end(letters))).listen(8025)";
+        host.start(
+                "letters",
+                "%s -e '%s'".formatted(TestMachines.program("node", "COVEY_NODE"), script));
+        return "http://" + host.address() + ":8025";
+    }
+
     /** The code in the letter about an operation; waits until it is there. */
     String code(String operation) {
         until("the code of " + operation, () -> find(operation).isPresent());
