@@ -1,14 +1,14 @@
 package dev.covey.cli.client;
 
 import dev.covey.model.disk.DurableFiles;
-import tools.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.ArrayList;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** The server and token that {@code covey login} saves, in a file that only its owner can read. */
 public final class LoginContexts {

@@ -1,18 +1,18 @@
 package dev.covey.cli.client;
 
+import dev.covey.model.ClusterAddresses;
+import dev.covey.model.HostPort;
+import dev.covey.model.ProblemException;
+import dev.covey.model.json.Json;
+import dev.covey.pki.token.BearerTokens;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
-import dev.covey.model.ProblemException;
-import dev.covey.model.ClusterAddresses;
-import java.util.function.Consumer;
-import dev.covey.pki.token.BearerTokens;
-import javax.net.ssl.SSLPeerUnverifiedException;
-import dev.covey.model.json.Json;
-import tools.jackson.databind.JsonNode;
 import java.util.Optional;
-import dev.covey.model.HostPort;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Finds a cluster's masters when the usual server is gone or has become a worker. It asks nodes

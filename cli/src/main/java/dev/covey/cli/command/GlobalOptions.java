@@ -1,13 +1,13 @@
 package dev.covey.cli.command;
 
-import java.io.IOException;
-import dev.covey.cli.client.MasterLocator;
-import dev.covey.model.json.Json;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiTarget;
 import dev.covey.cli.client.LoginContexts;
+import dev.covey.cli.client.MasterLocator;
 import dev.covey.cli.output.OutputFormat;
 import dev.covey.cli.output.OutputPrinter;
+import dev.covey.model.json.Json;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,11 +1,10 @@
 package dev.covey.cli.command;
 
-import dev.covey.model.OperationSpec;
-import tools.jackson.databind.node.ObjectNode;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
+import dev.covey.model.OperationSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -15,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Mixin;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Prints an operation's stages and log until it finishes. */
 final class OperationFollower {

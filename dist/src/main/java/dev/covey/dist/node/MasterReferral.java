@@ -1,21 +1,21 @@
 package dev.covey.dist.node;
 
-import dev.covey.master.platform.http.ProblemResponses;
 import dev.covey.master.fleet.DiscoveryEndpoints;
-import dev.covey.master.platform.http.RequestTarget;
-import java.util.concurrent.Semaphore;
-import dev.covey.model.ProblemException;
-import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.model.ClusterAddresses;
-import dev.covey.master.platform.http.ApiRequest;
-import dev.covey.model.json.Json;
-import dev.covey.master.vpn.subscription.relay.MasterChannel;
 import dev.covey.master.platform.auth.RequestAuthenticator;
-import java.util.Optional;
-import tools.jackson.databind.node.ObjectNode;
-import dev.covey.model.HostPort;
-import java.io.UncheckedIOException;
+import dev.covey.master.platform.http.ApiRequest;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.ProblemResponses;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.http.RequestTarget;
+import dev.covey.master.vpn.subscription.relay.MasterChannel;
+import dev.covey.model.ClusterAddresses;
+import dev.covey.model.HostPort;
+import dev.covey.model.ProblemException;
+import dev.covey.model.json.Json;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Sends administrators who ask a worker or a witness to the masters. A master must first recognize

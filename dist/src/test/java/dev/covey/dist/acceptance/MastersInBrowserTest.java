@@ -2,16 +2,16 @@ package dev.covey.dist.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import dev.covey.dist.lab.LabHost;
-import java.util.Map;
-import java.util.List;
-import dev.covey.model.json.Json;
-import org.junit.jupiter.api.Test;
-import java.util.stream.Collectors;
 import dev.covey.dist.lab.RunningProcess;
-import java.util.stream.Stream;
+import dev.covey.model.json.Json;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * A console follows the masters of a linked cluster and of its own through swaps. The browser's

@@ -1,27 +1,27 @@
 package dev.covey.master.fleet;
 
-import java.util.List;
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
-import java.util.stream.Stream;
-import dev.covey.model.ProblemException;
-import dev.covey.model.StableAddress;
-import dev.covey.model.Problem;
-import java.util.Comparator;
-import dev.covey.pki.x509.TrustBundle;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.auth.RequestAuthenticator;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.model.ClusterAddresses;
-import dev.covey.master.platform.api.ReadResult;
-import dev.covey.master.platform.api.EndpointDoc;
-import dev.covey.runtime.resource.Resources;
-import dev.covey.model.Resource;
-import dev.covey.model.Type;
-import dev.covey.master.platform.api.CommandExecutor;
-import dev.covey.master.platform.auth.RequestAuthenticator;
-import dev.covey.model.NodeSpec;
-import dev.covey.master.platform.api.ApiCall;
 import dev.covey.model.HostPort;
-import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.StableAddress;
+import dev.covey.model.Type;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.runtime.resource.Resources;
+import java.util.Comparator;
+import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Tells clients where this cluster's masters are, so that they can follow them. Thread-safe. */
 public record DiscoveryEndpoints(

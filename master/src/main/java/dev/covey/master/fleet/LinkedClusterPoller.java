@@ -1,7 +1,5 @@
 package dev.covey.master.fleet;
 
-import java.util.Optional;
-import dev.covey.model.HostPort;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandRunner;
@@ -10,6 +8,7 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.AccessRole;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
+import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -20,6 +19,7 @@ import dev.covey.runtime.task.TaskRunner;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;

@@ -1,19 +1,19 @@
 package dev.covey.master.fleet;
 
-import dev.covey.model.ClusterStatus;
-import dev.covey.master.platform.command.CommandPlan;
-import java.util.OptionalLong;
-import dev.covey.model.Kind;
-import dev.covey.pki.x509.TrustBundle;
-import dev.covey.model.ClusterAddresses;
 import dev.covey.master.platform.command.Command;
-import dev.covey.model.Resource;
-import dev.covey.pki.x509.X509Fingerprint;
-import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.model.LinkedClusterSpec;
-import dev.covey.model.ClusterSpec;
-import dev.covey.model.Type;
 import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.model.ClusterAddresses;
+import dev.covey.model.ClusterSpec;
+import dev.covey.model.ClusterStatus;
+import dev.covey.model.Kind;
+import dev.covey.model.LinkedClusterSpec;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.pki.x509.X509Fingerprint;
+import java.util.OptionalLong;
 
 /** Stores the addresses and CAs that a linked cluster reports, so that they survive a restart. */
 record RecordClusterAddresses(String cluster, long revision, ClusterAddresses found)

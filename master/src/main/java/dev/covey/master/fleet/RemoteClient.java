@@ -1,20 +1,15 @@
 package dev.covey.master.fleet;
 
 import dev.covey.master.platform.api.ApiEndpoint;
-import java.security.cert.CertificateException;
-import dev.covey.pki.token.BearerTokens;
-import tools.jackson.databind.JsonNode;
-import java.net.http.HttpRequest;
-import java.util.Optional;
-import dev.covey.model.RemoteCluster;
-import java.util.stream.Stream;
-import dev.covey.pki.x509.TrustBundle;
 import dev.covey.model.ClusterAddresses;
-import dev.covey.model.json.Json;
 import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.RemoteCluster;
+import dev.covey.model.json.Json;
 import dev.covey.pki.tls.TlsContexts;
+import dev.covey.pki.token.BearerTokens;
+import dev.covey.pki.x509.TrustBundle;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -22,20 +17,25 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The HTTPS client for linked clusters. Nothing is sent before the server has shown a certificate

@@ -1,9 +1,7 @@
 package dev.covey.master.fleet;
 
-import java.util.Optional;
-import java.util.stream.Stream;
-import dev.covey.model.ClusterAddresses;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.model.ClusterAddresses;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterTombstone;
 import dev.covey.model.HostPort;
@@ -12,6 +10,8 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.RemoteCluster;
 import dev.covey.model.Resource;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The addresses and credentials of a linked cluster.

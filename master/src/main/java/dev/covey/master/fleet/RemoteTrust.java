@@ -1,15 +1,15 @@
 package dev.covey.master.fleet;
 
-import java.time.InstantSource;
-import dev.covey.pki.tls.PinnedTrustManager;
-import dev.covey.pki.tls.MemberPolicy;
+import dev.covey.model.ClusterAddresses;
 import dev.covey.pki.tls.ChainTrustManager;
-import java.util.Optional;
-import java.util.EnumSet;
+import dev.covey.pki.tls.HttpsTrustManager;
+import dev.covey.pki.tls.MemberPolicy;
+import dev.covey.pki.tls.PinnedTrustManager;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.pki.x509.TrustBundle;
-import dev.covey.model.ClusterAddresses;
-import dev.covey.pki.tls.HttpsTrustManager;
+import java.time.InstantSource;
+import java.util.EnumSet;
+import java.util.Optional;
 
 /**
  * Decides which servers a connection to a linked cluster accepts.

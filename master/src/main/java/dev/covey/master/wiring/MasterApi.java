@@ -25,6 +25,7 @@ import dev.covey.master.elastic.LoadBalancerEndpoints;
 import dev.covey.master.files.ConfigEndpoints;
 import dev.covey.master.firewall.FirewallEndpoints;
 import dev.covey.master.firewall.FirewallInspector;
+import dev.covey.master.fleet.DiscoveryEndpoints;
 import dev.covey.master.instances.ImageEndpoints;
 import dev.covey.master.instances.InstanceConsoleEndpoints;
 import dev.covey.master.instances.InstanceDependencyEndpoints;

@@ -1,21 +1,21 @@
 package dev.covey.master.fleet;
 
-import dev.covey.pki.x509.TrustBundle;
-import dev.covey.pki.x509.PeerName;
-import java.util.Optional;
-import dev.covey.model.ClusterAddresses;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.covey.model.ClusterAddresses;
 import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.pki.x509.PeerName;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

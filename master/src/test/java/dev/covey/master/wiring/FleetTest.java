@@ -1,9 +1,9 @@
 package dev.covey.master.wiring;
 
-import dev.covey.pki.token.BearerTokens;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.covey.pki.token.BearerTokens;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

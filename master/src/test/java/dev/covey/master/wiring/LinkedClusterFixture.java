@@ -1,24 +1,24 @@
 package dev.covey.master.wiring;
 
-import java.util.Set;
-import java.util.List;
-import dev.covey.model.NodeLink;
-import java.util.ArrayList;
-import dev.covey.model.NodePorts;
-import dev.covey.model.NodeSpec;
-import dev.covey.master.platform.server.EmbeddedHttpServer;
-import dev.covey.model.ClusterAddresses;
 import dev.covey.master.fleet.ServerCertificates;
 import dev.covey.master.platform.api.ActiveMasterForwarder;
+import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
+import dev.covey.model.ClusterAddresses;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
 import dev.covey.model.NodeRole;
+import dev.covey.model.NodeSpec;
 import dev.covey.pki.tls.PinnedTrustManager;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.store.memory.MemoryStore;
 import java.net.http.HttpClient;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** A cluster that lives elsewhere: another store, another authority, served over TLS. */
 final class LinkedClusterFixture implements AutoCloseable {
