@@ -1,7 +1,7 @@
 import { Link } from "react-router";
 import { PLACES, commandsIn } from "./places";
 
-/** A message of the API. If it recommends a command, a link leads to the page that does the same. */
+/** A message of the API. It links to the page for each command that it recommends. */
 export function Advice({ text }: { text: string }) {
   const places = new Set(commandsIn(text).flatMap((command) => PLACES.get(command) ?? []));
   return (

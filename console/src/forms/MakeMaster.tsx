@@ -53,9 +53,9 @@ export default function MakeMaster(props: { item: Node; onClose(): void }) {
           </p>
           {swap ? (
             <p>
-              The swap starts when you enter a code. It is emailed if mail is set up, and root on{" "}
-              {present} can read it. Servers, inbounds, routes and masters are locked until it
-              finishes.
+              The swap starts when you enter a code, which is sent by email if that is set up. Root
+              on {present} can also read it. Servers, inbounds, routes and masters are locked until
+              it finishes.
             </p>
           ) : null}
           <Notice tone="info">

@@ -8,7 +8,7 @@ import type { ConsoleChannel } from "./channel";
 import { styledDocument } from "./styledDocument";
 import { useConnection } from "./useConnection";
 
-/** The serial console of a virtual machine, or a shell in a container. Its text stays when it reconnects. */
+/** A virtual machine's serial console or a container's shell. Its text stays when it reconnects. */
 export default function Serial(props: { instance: Instance }) {
   const screen = useRef<HTMLDivElement>(null);
   const terminal = useRef<Terminal>(null);

@@ -118,7 +118,7 @@ final class OperationFollower {
     private static JsonNode demoted(OutputPrinter output, JsonNode last) {
         output.note(
                 "The swap is complete, and this node is a worker. Run further commands on the new"
-                    + " master.");
+                        + " master.");
         ObjectNode done = last.deepCopy().asObject();
         ObjectNode status = done.withObjectProperty("status").put("state", "Succeeded");
         status.path("stages").forEach(stage -> stage.asObject().put("state", "Succeeded"));

@@ -57,7 +57,7 @@ public record DiscoveryEndpoints(
                         EndpointDoc.reads(
                                 TAG,
                                 "Returns the addresses and CAs with which a client finds this"
-                                    + " cluster again.",
+                                        + " cluster again.",
                                 ClusterAddresses.class),
                         this::show),
                 ApiEndpoint.queries(
@@ -66,7 +66,7 @@ public record DiscoveryEndpoints(
                         EndpointDoc.takes(
                                 TAG,
                                 "Returns the masters' addresses to the holder of a credential."
-                                    + " Workers and witnesses answer this too.",
+                                        + " Workers and witnesses answer this too.",
                                 LocateMastersRequest.class,
                                 MasterLocationsView.class),
                         this::locate));

@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
@@ -147,18 +148,27 @@ public final class RemoteClient {
      * answers are only hints: a master must still show its certificate.
      */
     List<HostPort> locate(RemoteClusterAccess access) {
-        List<CompletableFuture<List<HostPort>>> answers =
+        List<FutureTask<List<HostPort>>> answers =
                 access.nodes().stream()
-                        .map(
-                                node ->
-                                        CompletableFuture.supplyAsync(
-                                                () -> locate(access, node), threads))
+                        .map(node -> new FutureTask<>(() -> locate(access, node)))
                         .toList();
+        answers.forEach(threads::execute);
         return answers.stream()
-                .flatMap(answer -> answer.join().stream())
+                .flatMap(answer -> await(answer).stream())
                 .distinct()
                 .limit(ClusterAddresses.MAX_ADDRESSES)
                 .toList();
+    }
+
+    private static List<HostPort> await(FutureTask<List<HostPort>> answer) {
+        try {
+            return answer.get(LOCATE.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return List.of();
+        } catch (ExecutionException | TimeoutException e) {
+            return List.of();
+        }
     }
 
     private List<HostPort> locate(RemoteClusterAccess access, HostPort node) {
