@@ -187,9 +187,7 @@ test.describe.serial("a linked cluster", () => {
     await press("Request the code");
     await enterMailedCode();
     await finish("/root/backups/");
-    await expect(
-      page.getByText(/This cluster is (deleted|no longer linked)/).first(),
-    ).toBeVisible();
+    await expect(page.getByText("This cluster is deleted.")).toBeVisible();
     await shoot("deleted");
     await page.goto(OFFICE);
     await expect(fleetCard()).toContainText("Archived");

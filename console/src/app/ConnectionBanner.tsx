@@ -5,6 +5,7 @@ import type { ApiProblem } from "~/api/problem";
 import { useItems, useLive } from "~/live/hooks";
 import { useLiveness } from "~/live/useLiveness";
 import { useMasters } from "~/live/useMasters";
+import { CLUSTER_DELETE } from "~/pages/operations/words";
 import { Button } from "~/ui/Button";
 import { Notice } from "~/ui/Notice";
 import { clock, span } from "~/util/time";
@@ -24,13 +25,14 @@ export function ConnectionBanner() {
   const noQuorum = staleSeconds !== undefined || raft?.quorum.ok === false;
   useLiveness(noQuorum);
   useFollowMaster();
-  const self = useItems("clusters").items.find((c) => c.self);
+  const deletion = useItems("operations").items.find(
+    (o) => o.type === CLUSTER_DELETE && o.status.state === "Succeeded",
+  );
   const banner = bannerOf(state, staleSeconds ?? (noQuorum ? 0 : undefined), now);
-  if (self?.deletion !== undefined) {
+  if (deletion !== undefined) {
     return (
       <Notice tone="info" banner live title="This cluster is deleted.">
-        To restore it, run as root on {self.deletion.node}:{" "}
-        <code>{self.deletion.restoreCommand}</code>
+        {deletion.status.result}
       </Notice>
     );
   }

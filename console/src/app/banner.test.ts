@@ -34,7 +34,7 @@ it("leaves a former master for the active one, on the same network", () => {
   const at = (name: string, n: number, more: Partial<Node>) =>
     node(name, {
       publicAddress: `192.0.2.${n}`,
-      links: [{ number: 0, address: `10.0.0.${n}`, priority: 0 }],
+      links: [{ number: 0, address: `10.0.0.${n}`, priority: 0, local: null, ipv6: null }],
       ...more,
     });
   const nodes = [

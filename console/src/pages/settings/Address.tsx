@@ -13,6 +13,7 @@ import { Notice } from "~/ui/Notice";
 import { Head, TableFrame, tableStyles as t } from "~/ui/Table";
 import { tell } from "~/ui/toasts";
 import { ADDRESS_KINDS, type AddressKind } from "./addressKinds";
+import styles from "./SettingsPage.module.css";
 
 /** What leads to the cluster whichever master is active. */
 export function Address() {
@@ -22,40 +23,42 @@ export function Address() {
   return (
     <Card>
       <CardHead title="Stable address" text="Reaches the cluster whichever master is active." />
-      <TableFrame label="Stable addresses">
-        <Head columns={["Kind", "Address", { name: "Actions", hidden: true }]} />
-        <tbody>
-          {ADDRESS_KINDS.map((kind) => {
-            const saved = kind.saved(address);
-            const verb = saved ? "Change" : "Set";
-            return (
-              <tr key={kind.path}>
-                <td className={t["name"]}>{kind.name}</td>
-                <td data-label="Address">
-                  {saved ? (
-                    <code>{String(saved["address"] ?? saved["name"])}</code>
-                  ) : (
-                    <span className={t["muted"]}>Not set</span>
-                  )}
-                  {saved?.["problem"] ? (
-                    <Notice tone="warn">{String(saved["problem"])}</Notice>
-                  ) : null}
-                </td>
-                <td className={t["actions"]}>
-                  <Button
-                    size="small"
-                    aria-label={`${verb} ${kind.name}`}
-                    reason={reason}
-                    onClick={() => setEditing(kind)}
-                  >
-                    {verb}…
-                  </Button>
-                </td>
-              </tr>
-            );
-          })}
-        </tbody>
-      </TableFrame>
+      <div className={styles["table"]}>
+        <TableFrame label="Stable addresses">
+          <Head columns={["Kind", "Address", { name: "Actions", hidden: true }]} />
+          <tbody>
+            {ADDRESS_KINDS.map((kind) => {
+              const saved = kind.saved(address);
+              const verb = saved ? "Change" : "Set";
+              return (
+                <tr key={kind.path}>
+                  <td className={t["name"]}>{kind.name}</td>
+                  <td data-label="Address">
+                    {saved ? (
+                      <code>{String(saved["address"] ?? saved["name"])}</code>
+                    ) : (
+                      <span className={t["muted"]}>Not set</span>
+                    )}
+                    {saved?.["problem"] ? (
+                      <Notice tone="warn">{String(saved["problem"])}</Notice>
+                    ) : null}
+                  </td>
+                  <td className={t["actions"]}>
+                    <Button
+                      size="small"
+                      aria-label={`${verb} ${kind.name}`}
+                      reason={reason}
+                      onClick={() => setEditing(kind)}
+                    >
+                      {verb}…
+                    </Button>
+                  </td>
+                </tr>
+              );
+            })}
+          </tbody>
+        </TableFrame>
+      </div>
       {editing ? (
         <AddressForm
           kind={editing}

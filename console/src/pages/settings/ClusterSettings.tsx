@@ -1,4 +1,6 @@
+import { useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
+import { call } from "~/api/client";
 import { paths } from "~/api/paths";
 import type { Cluster } from "~/api/types/cluster";
 import { useWriteReason } from "~/app/useWriteReason";
@@ -92,13 +94,7 @@ function Form(props: { self: Cluster }) {
           onChange={set("nodeTimeout")}
           error={fieldError(problem, "nodeTimeoutMillis")}
         />
-        <FieldFrame
-          label="CA digest"
-          hint="Another console needs it to link this cluster."
-          optional={false}
-        >
-          {() => <CopyLine text={`sha256:${self.caDigest}`} name="Copy the CA digest" wrap />}
-        </FieldFrame>
+        <CaDigest />
         <FormProblem
           problem={problem}
           fields={[
@@ -122,6 +118,24 @@ function Form(props: { self: Cluster }) {
         </Button>
       </form>
     </Card>
+  );
+}
+
+/** No stream reports a new CA, so this asks whenever it is shown. */
+function CaDigest() {
+  const { data } = useQuery({
+    queryKey: ["ca-digest"],
+    queryFn: ({ signal }) => call<Cluster>(paths.cluster, { signal }),
+    gcTime: 0,
+  });
+  return data === undefined ? null : (
+    <FieldFrame
+      label="CA digest"
+      hint="Another console needs it to link this cluster."
+      optional={false}
+    >
+      {() => <CopyLine text={`sha256:${data.caDigest}`} name="Copy the CA digest" wrap />}
+    </FieldFrame>
   );
 }
 

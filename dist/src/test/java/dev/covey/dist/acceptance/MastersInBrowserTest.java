@@ -68,10 +68,9 @@ final class MastersInBrowserTest {
                                     "COVEY_SERVER_B", b.address(),
                                     "COVEY_SSH_PASSWORD", ROOT_PASSWORD,
                                     "COVEY_MAILBOXES", mailboxes);
-                    int exit = story.run(machines, told);
+                    assertThat(story.run(machines, told)).as("exit code of Playwright").isZero();
 
                     theCommandLineFollows(machines, office, branch, site);
-                    assertThat(exit).as("exit code of Playwright").isZero();
                 });
     }
 

@@ -115,7 +115,7 @@ public record DiscoveryEndpoints(
     private static Stream<HostPort> addresses(Stream<NodeSpec> nodes) {
         return nodes.flatMap(
                 node ->
-                        Stream.of(node.publicAddress(), node.address())
+                        node.hosts().stream()
                                 .map(host -> new HostPort(host, node.ports().https())));
     }
 
