@@ -60,12 +60,13 @@ export function MountFields(props: {
   return free.map(({ id, name, bytes }) => {
     const mount = mounts.find(({ volume }) => volume === id);
     const others = mounts.filter((each) => each !== mount);
+    const path = /^[\w.@+-]+$/.test(name) ? `/${name}` : "/data";
     return (
       <div key={id}>
         <Check
           label={`Attach volume ${name} (${binary(bytes)})`}
           checked={mount !== undefined}
-          onChange={(on) => onChange(on ? [...others, { volume: id, path: `/${name}` }] : others)}
+          onChange={(on) => onChange(on ? [...others, { volume: id, path }] : others)}
         />
         {mount && !props.vm ? (
           <TextField

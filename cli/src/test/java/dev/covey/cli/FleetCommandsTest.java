@@ -43,7 +43,7 @@ final class FleetCommandsTest {
             CliRunner.Ended ended =
                     CliRunner.run(directory, "user", "show", "ann", "--cluster", name);
             assertThat(ended.exit()).as(ended.err()).isZero();
-            assertThat(last()).isEqualTo("/v1/clusters/b%20c/b/users/ann");
+            assertThat(last()).isEqualTo("/v1/clusters/linked/b/users/ann");
         }
         assertThat(CliRunner.run(directory, "user", "show", "ann", "--cluster", "own").exit())
                 .isZero();

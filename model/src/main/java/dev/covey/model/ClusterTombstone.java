@@ -31,8 +31,9 @@ public record ClusterTombstone(
         String bucket =
                 endpoint.isEmpty()
                         ? ""
-                        : " --endpoint %s --region %s".formatted(quote(endpoint), quote(region));
-        return "covey backup restore %s%s --service".formatted(quote(backup), bucket);
+                        : " --endpoint %s --region %s"
+                                .formatted(ShellWords.quote(endpoint), ShellWords.quote(region));
+        return "covey backup restore %s%s --service".formatted(ShellWords.quote(backup), bucket);
     }
 
     /** Says when the cluster was deleted and where its backup is. */
@@ -48,9 +49,5 @@ public record ClusterTombstone(
     /** Returns the summary, followed by the command that restores the cluster. */
     public String notice() {
         return summary() + " To restore it, run: " + restoreCommand();
-    }
-
-    private static String quote(String word) {
-        return word.matches("[A-Za-z0-9_./:-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

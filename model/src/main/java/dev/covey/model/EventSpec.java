@@ -16,8 +16,12 @@ public record EventSpec(Severity severity, String reason, String subject, String
         ALARM
     }
 
+    private static final int MAX_TEXT = 1000;
+
     public EventSpec {
+        // Long names must not make the controller fail that reports about them.
+        text = DisplayNames.abbreviated(text, MAX_TEXT);
         FieldChecks.text("reason", reason, 1, 63);
-        FieldChecks.text("text", text, 1, 1000);
+        FieldChecks.text("text", text, 1, MAX_TEXT);
     }
 }

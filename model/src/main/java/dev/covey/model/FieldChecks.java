@@ -11,9 +11,8 @@ public final class FieldChecks {
     /** Maximum length of an id. */
     public static final int MAX_ID = 64;
 
+    private static final int MAX_SHOWN = 80;
     private static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9-]{0,63}");
-    private static final Pattern NAME =
-            Pattern.compile("[\\p{L}\\p{N}\\p{So}][\\p{L}\\p{N}\\p{So} ._@-]*");
     private static final Pattern HOST =
             Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.-]{0,251}[A-Za-z0-9])?|[0-9A-Fa-f:.]{2,45}");
 
@@ -31,24 +30,36 @@ public final class FieldChecks {
         that(ID.matcher(value).matches(), field, "1-64 characters of a-z, 0-9 and -", value);
     }
 
-    /**
-     * Validates a display name: 1-63 letters, digits, symbols such as flags, spaces or {@code
-     * ._@-}.
-     */
+    /** Validates a name that people read; see {@link DisplayNames}. */
     public static void name(String field, String value) {
+        String name = DisplayNames.normalized(value);
         that(
-                value.length() <= 63 && NAME.matcher(value).matches() && !value.endsWith(" "),
+                !name.isEmpty() && length(name) <= DisplayNames.MAX_LENGTH,
                 field,
-                "1-63 letters, digits, symbols, spaces or ._@-, starting with a letter, digit or"
-                        + " symbol",
+                "1-" + DisplayNames.MAX_LENGTH + " characters",
+                value);
+        that(
+                name.codePoints().allMatch(DisplayNames::isPrintable),
+                field,
+                "printable UTF-8 text, without control characters or direction overrides",
+                value);
+        that(
+                name.codePoints().anyMatch(DisplayNames::isVisible) && name.equals(name.strip()),
+                field,
+                "visible text that neither starts nor ends with a space",
+                value);
+        that(
+                !name.equals(".") && !name.equals(".."),
+                field,
+                "more than one or two dots, which a URL cannot hold",
                 value);
     }
 
-    /** Validates that a string is within length bounds and has no control characters. */
+    /** Validates that a string has no control characters and a length, in code points. */
     public static void text(String field, String value, int least, int most) {
         that(
-                value.length() >= least
-                        && value.length() <= most
+                length(value) >= least
+                        && length(value) <= most
                         && value.chars().noneMatch(Character::isISOControl),
                 field,
                 least + "-" + most + " characters without control characters",
@@ -79,9 +90,16 @@ public final class FieldChecks {
         that(count <= most, field, "at most " + most + " entries", count);
     }
 
+    private static int length(String text) {
+        return text.codePointCount(0, text.length());
+    }
+
     private static String shown(Object found) {
-        String text = String.valueOf(found);
-        String clean = text.replaceAll("\\p{Cntrl}", "?");
-        return clean.length() <= 80 ? clean : clean.substring(0, 80) + "…";
+        StringBuilder clean = new StringBuilder();
+        String.valueOf(found)
+                .codePoints()
+                .limit(MAX_SHOWN + 2)
+                .forEach(c -> clean.appendCodePoint(DisplayNames.isPrintable(c) ? c : '?'));
+        return DisplayNames.abbreviated(clean.toString(), MAX_SHOWN + 1);
     }
 }

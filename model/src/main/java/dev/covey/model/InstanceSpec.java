@@ -28,11 +28,11 @@ public sealed interface InstanceSpec extends ResourceSpec
         }
 
         public Placement {
-            FieldChecks.text("node", node, 0, 64);
-            FieldChecks.text("zone", zone, 0, 63);
-            FieldChecks.text("apart", apart, 0, 63);
-            FieldChecks.text("together", together, 0, 63);
-            FieldChecks.text("prefer", prefer, 0, 64);
+            FieldChecks.text("node", node, 0, DisplayNames.MAX_LENGTH);
+            FieldChecks.text("zone", zone, 0, DisplayNames.MAX_LENGTH);
+            FieldChecks.text("apart", apart, 0, DisplayNames.MAX_LENGTH);
+            FieldChecks.text("together", together, 0, DisplayNames.MAX_LENGTH);
+            FieldChecks.text("prefer", prefer, 0, DisplayNames.MAX_LENGTH);
         }
     }
 

@@ -39,7 +39,7 @@ public record JoinRequest(
 
     public JoinRequest {
         FieldChecks.id("id", id);
-        FieldChecks.text("name", name, 0, 63);
+        FieldChecks.text("name", name, 0, DisplayNames.MAX_LENGTH);
         roles = Set.copyOf(roles);
         links = List.copyOf(links);
         FieldChecks.text("from", from, 1, 64);

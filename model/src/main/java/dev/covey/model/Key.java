@@ -30,7 +30,7 @@ public record Key(Kind kind, String id) implements Comparable<Key> {
 
     /** The store key of the row that holds the id of the resource with this name. */
     public static String nameRow(Kind kind, String name) {
-        return "n/" + kind.word() + "/" + name;
+        return "n/" + kind.word() + "/" + DisplayNames.normalized(name);
     }
 
     @Override

@@ -51,7 +51,7 @@ public record NodeSpec(
                 "roles",
                 "master as well if the node is an observer",
                 roles);
-        FieldChecks.text("zone", zone, 0, 63);
+        FieldChecks.text("zone", zone, 0, DisplayNames.MAX_LENGTH);
         links = List.copyOf(links);
         FieldChecks.that(!links.isEmpty(), "links", "at least one address", "none");
         FieldChecks.maxCount("links", links.size(), 8);

@@ -41,7 +41,7 @@ public record OwnClusterSpec(
     public static final int SLOW_NODE_FACTOR = 5;
 
     public OwnClusterSpec {
-        FieldChecks.text("profileTitle", profileTitle, 0, 63);
+        FieldChecks.text("profileTitle", profileTitle, 0, DisplayNames.MAX_LENGTH);
         FieldChecks.text("supportUrl", supportUrl, 0, 255);
         electionTimeoutMillis.ifPresent(
                 millis -> FieldChecks.range("electionTimeoutMillis", millis, 500, 30_000));

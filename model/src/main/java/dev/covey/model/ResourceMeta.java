@@ -7,7 +7,7 @@ import java.util.Map;
  * The metadata that every resource has.
  *
  * @param id unique within its kind and never reused
- * @param name display name; unique within its kind, may change
+ * @param name see {@link DisplayNames}; unique within its kind, may change
  * @param generation starts at 1 and is incremented on every change of the spec
  * @param createdAt cluster time
  * @param labels at most 32, keys and values at most 63 characters
@@ -20,6 +20,7 @@ public record ResourceMeta(
     public ResourceMeta {
         FieldChecks.id("id", id);
         FieldChecks.name("name", name);
+        name = DisplayNames.normalized(name);
         labels = Map.copyOf(labels);
         FieldChecks.maxCount("labels", labels.size(), MAX_LABELS);
         labels.forEach(

@@ -36,7 +36,7 @@ public record UserSpec(
         FieldChecks.range("usedOffsetBytes", usedOffsetBytes, 0, Long.MAX_VALUE);
         routes = List.copyOf(routes);
         FieldChecks.maxCount("routes", routes.size(), 64);
-        FieldChecks.text("note", note, 0, 255);
+        FieldChecks.text("note", note, 0, 1000);
     }
 
     /** Returns a copy with the given usage offset. */

@@ -14,7 +14,7 @@ public record VolumeMount(String volume, String path, String serial) {
 
     public VolumeMount {
         FieldChecks.id("volume", volume);
-        FieldChecks.that(serial.length() <= 100, "serial", "at most 100 characters", "longer");
+        FieldChecks.text("serial", serial, 0, DisplayNames.MAX_LENGTH);
         boolean plain =
                 path.length() <= 255
                         && path.matches("/?|(/[A-Za-z0-9_.@+-]+)+")

@@ -10,14 +10,26 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class FieldChecksTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"", " a", "a ", "a\nb", "\u0000", "a/b", "<b>", "-a"})
+    @ValueSource(strings = {"", " a", "a ", "a\nb", "\u0000", "..", "a\u202eb", "a\ud83c"})
     void aNameThatWouldConfuseIsRefused(String name) {
         assertThatThrownBy(() -> FieldChecks.name("name", name))
                 .isInstanceOf(ProblemException.class);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a", "Anna", "vpn-1", "Köln 🇩🇪", "🇩🇪 Köln", "日本", "a.b@c_d"})
+    @ValueSource(
+            strings = {
+                "a",
+                "Anna",
+                "vpn-1",
+                "Köln 🇩🇪",
+                "🇩🇪 Köln",
+                "日本",
+                "a.b@c_d",
+                "a/b",
+                "<b>",
+                "-a"
+            })
     void aNameThatPeopleUseIsTaken(String name) {
         FieldChecks.name("name", name);
     }

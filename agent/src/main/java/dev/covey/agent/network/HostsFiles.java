@@ -1,5 +1,6 @@
 package dev.covey.agent.network;
 
+import dev.covey.model.DisplayNames;
 import dev.covey.wire.v1.NeighbourItem;
 import dev.covey.wire.v1.SegmentItem;
 import java.io.IOException;
@@ -28,6 +29,8 @@ public final class HostsFiles {
             ::1 localhost ip6-localhost ip6-loopback
             """;
 
+    private static final int MAX_HOST_LENGTH = 63;
+
     private final String node;
     private final Path directory;
     private Map<String, String> known = Map.of();
@@ -46,8 +49,10 @@ public final class HostsFiles {
     /** Converts an instance's name to a host name. */
     public static String host(String name) {
         String plain = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9-]+", "-");
-        String trimmed = plain.replaceAll("^-+|-+$", "");
-        return trimmed.isEmpty() ? "instance" : trimmed;
+        // A resolver would read a name without letters as an address.
+        String named = plain.matches("[0-9-]*") ? "instance-" + plain.replaceAll("^-+", "") : plain;
+        return DisplayNames.prefix(named.replaceAll("^-+", ""), MAX_HOST_LENGTH)
+                .replaceAll("-+$", "");
     }
 
     /** Returns the hosts file of a bridge, creating it if necessary. */

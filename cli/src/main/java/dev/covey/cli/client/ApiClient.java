@@ -3,6 +3,7 @@ package dev.covey.cli.client;
 import dev.covey.cli.client.HttpConnection.Request;
 import dev.covey.cli.client.HttpConnection.Response;
 import dev.covey.cli.output.CellFormatter;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import java.io.IOException;
@@ -76,15 +77,13 @@ public final class ApiClient {
     public String cluster(String nameOrId) {
         for (JsonNode each : list(CLUSTERS).path("items")) {
             String id = each.path("id").asString("");
-            if (id.equals(nameOrId) || each.path("name").asString("").equals(nameOrId)) {
+            if (id.equals(nameOrId)
+                    || each.path("name").asString("").equals(DisplayNames.normalized(nameOrId))) {
                 // With --cluster, the alias would lead to that cluster instead of the named one.
+                // Only the id decides; the name stays out of the path because it may be "self".
                 return each.path("self").asBoolean(false) && cluster.equals(SELF)
                         ? SELF
-                        : CLUSTERS
-                                + "/"
-                                + encodeSegment(each.path("name").asString(""))
-                                + "/"
-                                + encodeSegment(id);
+                        : CLUSTERS + "/linked/" + encodeSegment(id);
             }
         }
         throw new CliException(

@@ -2,6 +2,7 @@ package dev.covey.cli.command;
 
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
+import dev.covey.model.ShellWords;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -70,7 +71,7 @@ public final class CloudCommands {
                 .done(
                         options.client().post(ApiRequests.of(ALL), body).json(),
                         "Cloud '%s' added. List its resources with: covey cloud show %s"
-                                .formatted(name, name));
+                                .formatted(name, ShellWords.lastArgument(name)));
     }
 
     @Command(name = "show", description = "Shows a cloud and its available resources.")

@@ -51,8 +51,27 @@ final class CompletionParser {
 
     CompletionParser(CommandSpec root, List<String> words) {
         command = root;
-        last = words.getLast();
-        words.subList(0, words.size() - 1).forEach(this::read);
+        last = unquoted(words.getLast());
+        words.subList(0, words.size() - 1).forEach(word -> read(unquoted(word)));
+    }
+
+    /** Shells pass words as they were typed: with quotes, of which the last may still be open. */
+    private static String unquoted(String word) {
+        StringBuilder plain = new StringBuilder();
+        char quote = 0;
+        for (int i = 0; i < word.length(); i++) {
+            char c = word.charAt(i);
+            if (c == '\\' && quote != '\'' && i + 1 < word.length()) {
+                plain.append(word.charAt(++i));
+            } else if (c == quote) {
+                quote = 0;
+            } else if (quote == 0 && (c == '\'' || c == '"')) {
+                quote = c;
+            } else {
+                plain.append(c);
+            }
+        }
+        return plain.toString();
     }
 
     private void read(String word) {

@@ -83,7 +83,6 @@ final class ConfigRuleCommands {
             @Option(
                             names = "--nodes",
                             paramLabel = "NODE",
-                            split = ",",
                             description =
                                     "Where --on-change runs: node names, masters, workers or"
                                             + " LABEL=VALUE. Defaults to all nodes.")
@@ -103,7 +102,7 @@ final class ConfigRuleCommands {
                         "onChange",
                         onChange,
                         "nodes",
-                        nodes);
+                        new NameArguments(options, "nodes").split(nodes));
         options.client().post(RULES, rule);
         options.output()
                 .done(

@@ -3,6 +3,7 @@ package dev.covey.cli.command;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
+import dev.covey.model.ShellWords;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -97,7 +98,7 @@ public final class DomainCommands {
                         made,
                         agree
                                 ? "The certificate of '%s' is ordered. Check it with 'covey cluster domain list %s'."
-                                        .formatted(domain, cluster)
+                                        .formatted(domain, ShellWords.lastArgument(cluster))
                                 : "Domain '%s' added to cluster '%s'. Point its DNS record at the load balancers."
                                         .formatted(domain, cluster));
     }

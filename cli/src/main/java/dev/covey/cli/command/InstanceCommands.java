@@ -182,7 +182,7 @@ public final class InstanceCommands {
                         volumes == null
                                 ? null
                                 : volumes.stream()
-                                        .map(text -> text.split(":", 2))
+                                        .map(new NameArguments(globalOptions, "volumes")::splitPath)
                                         .map(
                                                 parts ->
                                                         ApiRequests.body(

@@ -3,6 +3,7 @@ package dev.covey.cli.command;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
+import dev.covey.model.ShellWords;
 import java.time.InstantSource;
 import java.util.Locale;
 import java.util.function.Predicate;
@@ -69,7 +70,7 @@ record InstanceWaiter(GlobalOptions options, WaitOptions patience, InstantSource
                 afterRestart(instance).isEmpty()
                         ? ""
                         : " After restart: %s. Run 'covey instance restart %s'."
-                                .formatted(afterRestart(instance), name);
+                                .formatted(afterRestart(instance), ShellWords.lastArgument(name));
         options.output()
                 .done(
                         instance,

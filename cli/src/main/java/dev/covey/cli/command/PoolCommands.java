@@ -59,7 +59,7 @@ public final class PoolCommands {
                             paramLabel = "SOURCE",
                             description = "A directory, VG/THINPOOL, or a ZFS dataset.")
                     String source,
-            @Option(names = "--on", split = ",", paramLabel = "NODE", description = NODES)
+            @Option(names = "--on", paramLabel = "NODE", description = NODES)
                     @Nullable List<String> nodes) {
         follow.awaitResult(
                 options,
@@ -67,8 +67,14 @@ public final class PoolCommands {
                         .post(
                                 ApiRequests.of(ALL),
                                 ApiRequests.body(
-                                        "name", name, "driver", driver, "source", source, "nodes",
-                                        nodes))
+                                        "name",
+                                        name,
+                                        "driver",
+                                        driver,
+                                        "source",
+                                        source,
+                                        "nodes",
+                                        new NameArguments(options, "nodes").split(nodes)))
                         .json(),
                 clock,
                 "Created");
@@ -79,14 +85,15 @@ public final class PoolCommands {
             @Mixin GlobalOptions options,
             @Mixin OperationFollower follow,
             @Parameters(paramLabel = "POOL", description = "The pool's name or id.") String name,
-            @Option(names = "--on", split = ",", paramLabel = "NODE", description = NODES)
+            @Option(names = "--on", paramLabel = "NODE", description = NODES)
                     @Nullable List<String> nodes) {
         follow.awaitResult(
                 options,
                 options.client()
                         .post(
                                 ApiRequests.of(ALL, name) + ":extend",
-                                ApiRequests.body("nodes", nodes))
+                                ApiRequests.body(
+                                        "nodes", new NameArguments(options, "nodes").split(nodes)))
                         .json(),
                 clock,
                 "Extended");

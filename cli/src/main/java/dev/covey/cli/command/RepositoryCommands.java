@@ -166,12 +166,12 @@ public final class RepositoryCommands {
                     @Nullable String verifyEvery,
             @Option(
                             names = "--instance",
-                            split = ",",
                             paramLabel = "INSTANCE",
                             description =
                                     "Instance to back up. Defaults to all; --instance= returns to"
                                             + " that.")
-                    @Nullable List<String> instances) {
+                    @Nullable List<String> named) {
+        List<String> instances = new NameArguments(options, "instances").split(named);
         ObjectNode body =
                 ApiRequests.body(
                         "everyHours",

@@ -4,6 +4,7 @@ import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TerminalQrCode;
 import dev.covey.cli.output.TextTable;
+import dev.covey.model.ShellWords;
 import dev.covey.model.json.Json;
 import java.time.InstantSource;
 import java.util.List;
@@ -88,7 +89,7 @@ public final class UserCommands {
                 .done(
                         options.client().post(ApiRequests.of(ALL), body).json(),
                         "User '%s' created. Get their link with: covey user link %s"
-                                .formatted(name, name));
+                                .formatted(name, ShellWords.lastArgument(name)));
     }
 
     @Command(name = "update", description = "Updates a user.")
@@ -203,7 +204,8 @@ public final class UserCommands {
         options.output()
                 .done(
                         changed.json(),
-                        "User '%s' has a new link: covey user link %s".formatted(name, name));
+                        "User '%s' has a new link: covey user link %s"
+                                .formatted(name, ShellWords.lastArgument(name)));
     }
 
     private ObjectNode body(

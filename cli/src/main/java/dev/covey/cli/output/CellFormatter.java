@@ -1,5 +1,6 @@
 package dev.covey.cli.output;
 
+import dev.covey.model.DisplayNames;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -34,7 +35,7 @@ public final class CellFormatter {
     /** Sanitizes and truncates user input for quoting in a one-line message. */
     public static String quoted(String text) {
         String line = safe(text).replace('\n', '?');
-        return line.length() <= MAX_QUOTE ? line : line.substring(0, MAX_QUOTE) + "…";
+        return DisplayNames.abbreviated(line, MAX_QUOTE + 1);
     }
 
     /** Formats a time to the second, such as {@code 2031-01-31T12:00:00Z}. */

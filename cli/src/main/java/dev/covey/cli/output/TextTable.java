@@ -2,10 +2,21 @@ package dev.covey.cli.output;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /** Renders rows as a text table with aligned columns. */
 public final class TextTable {
+
+    private static final Pattern GRAPHEME = Pattern.compile("\\X");
+    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}\\p{Mn}]+");
+
+    /** Emoji, flags and East Asian scripts. */
+    private static final Pattern WIDE =
+            Pattern.compile(
+                    "[\\p{IsEmoji_Presentation}\\x{FE0F}\\x{1100}-\\x{115F}\\x{2E80}-\\x{A4CF}"
+                        + "\\x{AC00}-\\x{D7A3}\\x{F900}-\\x{FAFF}\\x{FE30}-\\x{FE6F}\\x{FF01}-\\x{FF60}"
+                        + "\\x{FFE0}-\\x{FFE6}\\x{20000}-\\x{3FFFD}]");
 
     private final List<TableColumn> columns;
 
@@ -42,7 +53,15 @@ public final class TextTable {
         return line.toString().stripTrailing();
     }
 
+    /** Returns how many columns a text takes in a terminal (Unicode annexes 11 and 29). */
     private static int width(String text) {
-        return text.codePointCount(0, text.length());
+        return GRAPHEME.matcher(text).results().mapToInt(each -> graphemeWidth(each.group())).sum();
+    }
+
+    private static int graphemeWidth(String grapheme) {
+        if (INVISIBLE.matcher(grapheme).matches()) {
+            return 0;
+        }
+        return WIDE.matcher(grapheme).find() ? 2 : 1;
     }
 }

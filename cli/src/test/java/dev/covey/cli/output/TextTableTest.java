@@ -3,7 +3,9 @@ package dev.covey.cli.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.json.Json;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 final class TextTableTest {
 
@@ -28,6 +30,18 @@ final class TextTableTest {
                         Köln    1.5 kB  a,b
                         x?[31m  5 B\
                         """);
+    }
+
+    @Test
+    void columnsLineUpInEveryScript() {
+        var items =
+                Stream.of("🇩🇪", "👩\u200d👩\u200d👧", "東", "e\u0301x", "a\u200cb")
+                        .map(name -> (JsonNode) Json.object().put("name", name))
+                        .toList();
+        TextTable table =
+                new TextTable(TableColumn.at("NAME", "/name"), new TableColumn("X", _ -> "x"));
+
+        assertThat(table.lines(items).stream().skip(1)).allMatch(line -> line.matches("\\S+ {4}x"));
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.covey.model.NodeLink;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.ShellWords;
 import dev.covey.model.json.Json;
 import dev.covey.pki.ca.SigningRequest;
 import dev.covey.pki.identity.IdentityDirectory;
@@ -236,7 +237,7 @@ public final class NodeJoiner {
         Compare it with what 'covey join-info --pending' shows on a master, then approve it there \
         with 'covey node approve %s'.\
         """
-                .formatted(X509Fingerprint.brief(key.pin()), plan.name());
+                .formatted(X509Fingerprint.brief(key.pin()), ShellWords.lastArgument(plan.name()));
     }
 
     private ObjectNode request(JoinString string, NodePlan plan, P256Key key) {

@@ -1,5 +1,6 @@
 package dev.covey.dist.command;
 
+import dev.covey.model.ShellWords;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.GlobalOptions;
@@ -100,7 +101,7 @@ final class LeaveCommand implements Runnable {
                             "Expected this machine to vote in no other cluster, but it votes in '%s', too. Run 'covey leave --yes --data-dir %s' first."
                                     .formatted(
                                             NodeRunner.requireNode(other).clusterName(),
-                                            other.root())));
+                                            ShellWords.quote(other.root().toString()))));
         }
     }
 

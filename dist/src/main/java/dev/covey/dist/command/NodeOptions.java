@@ -13,8 +13,10 @@ import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.preflight.AddressDetector;
 import dev.covey.dist.preflight.PreflightChecks;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
+import dev.covey.model.ShellWords;
 import dev.covey.model.json.Json;
 import dev.covey.pki.x509.IpAddress;
 import dev.covey.runtime.time.Clock;
@@ -240,10 +242,14 @@ final class NodeOptions {
             @Nullable String asked,
             String there,
             String remedy) {
-        if (asked != null && !asked.equals(there)) {
+        if (asked != null && !DisplayNames.normalized(asked).equals(there)) {
             refusals.add(
                     "Expected %s '%s', but this worker joined with '%s'. Run 'covey node %s' on a master instead."
-                            .formatted(option, asked, there, remedy.formatted("NODE", asked)));
+                            .formatted(
+                                    option,
+                                    asked,
+                                    there,
+                                    remedy.formatted("NODE", ShellWords.quote(asked))));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.covey.dist.command;
 
+import dev.covey.model.DisplayNames;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.model.Problem;
@@ -28,7 +29,8 @@ final class RepeatedJoin {
         boolean sameString =
                 SecretFile.readText(directory.joinedWith(), 256)
                         .equals(Optional.of(string.secretId()));
-        if (sameString && (name == null || name.equals(node.get().name()))) {
+        if (sameString
+                && (name == null || DisplayNames.normalized(name).equals(node.get().name()))) {
             return node;
         }
         throw new ProblemException(

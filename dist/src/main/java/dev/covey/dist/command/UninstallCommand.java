@@ -9,6 +9,7 @@ import dev.covey.dist.node.NodeRetirement;
 import dev.covey.dist.program.InstallDirectory;
 import dev.covey.dist.program.InstalledProgram;
 import dev.covey.dist.service.SystemService;
+import dev.covey.model.ShellWords;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -49,10 +50,9 @@ final class UninstallCommand implements Runnable {
                             connection
                                     .output()
                                     .note(
-                                            "The cluster still lists this machine: 'covey node"
-                                                    + " remove"
-                                                    + " %s' on a master removes it there."
-                                                            .formatted(node.name()));
+                                            "The cluster still lists this machine: 'covey node remove %s' on a master removes it there."
+                                                    .formatted(
+                                                            ShellWords.lastArgument(node.name())));
                             if (!keepData) {
                                 erase(directory);
                             }

@@ -7,6 +7,7 @@ import dev.covey.cli.output.OutputPrinter;
 import dev.covey.dist.bootstrap.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.secretfile.SecretFile;
@@ -89,7 +90,7 @@ final class UpCommand implements Runnable {
     /** Rejects or warns about bootstrap options that cannot change an existing cluster. */
     private void checkCluster(DataDirectory directory, OutputPrinter output) {
         String there = NodeRunner.requireNode(directory).clusterName();
-        if (name != null && !name.equals(there)) {
+        if (name != null && !DisplayNames.normalized(name).equals(there)) {
             throw new ProblemException(
                     new Problem.Conflict(
                             "other_cluster",

@@ -1,5 +1,6 @@
 package dev.covey.dist.directory;
 
+import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeLink;
@@ -37,7 +38,9 @@ public record NodeFile(
         FieldChecks.id("nodeId", nodeId);
         FieldChecks.name("name", name);
         FieldChecks.name("clusterName", clusterName);
-        FieldChecks.text("zone", zone, 0, 63);
+        name = DisplayNames.normalized(name);
+        clusterName = DisplayNames.normalized(clusterName);
+        FieldChecks.text("zone", zone, 0, DisplayNames.MAX_LENGTH);
         FieldChecks.host("publicAddress", publicAddress);
         FieldChecks.host("listen", listen);
         roles = Set.copyOf(roles);

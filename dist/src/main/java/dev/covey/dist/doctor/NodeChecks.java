@@ -10,6 +10,7 @@ import dev.covey.dist.preflight.AddressDetector;
 import dev.covey.master.membership.connectivity.PortProbe;
 import dev.covey.model.HostAlert;
 import dev.covey.model.NodeLink;
+import dev.covey.model.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -169,7 +170,9 @@ record NodeChecks(ClusterObservation seen) {
                     found,
                     "Bring its interface up again; 'ip address' shows the interfaces.");
         }
-        String name = seen.name(self.id());
+        // Options follow the name, so one that looks like an option gives way to the id.
+        String known = seen.name(self.id());
+        String name = known.startsWith("-") ? self.id() : ShellWords.quote(known);
         String options =
                 links().stream()
                         .map(link -> link.equals(gone) ? link.onInterface(self.address()) : link)

@@ -45,7 +45,7 @@ final class OldLinkChapter {
 
         // Only a refreshed profile works from here on.
         machines.covey(
-                third, "inbound delete on-%s --yes".formatted(cluster.worker(oldServer).name()));
+                third, "inbound delete --yes " + VpnTestCluster.inbound(cluster.worker(oldServer)));
         VpnTestCluster.until(
                 "the profile changes",
                 () -> !new VpnSubscriber(phone, link).worker().equals(oldServer));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.dist.lab.LabHost;
 import dev.covey.dist.lab.RunningProcess;
+import dev.covey.model.ShellWords;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -74,11 +75,13 @@ final class VpnScenario {
         LabHost elsewhere = cluster.outsider("other", 11);
         for (int n = 2; users.size() < 2; n++) {
             assertThat(n).as("users, all on one worker").isLessThan(20);
-            cluster.covey("user create user-" + n);
+            String name = "a+b@example.org (東京) user>>>" + n;
+            cluster.covey("user create " + ShellWords.quote(name));
             VpnSubscriber other =
-                    new VpnSubscriber(elsewhere, cluster.value("user link user-" + n));
+                    new VpnSubscriber(
+                            elsewhere, cluster.value("user link " + ShellWords.quote(name)));
             if (!other.worker().equals(first.worker())) {
-                users.put("user-" + n, other);
+                users.put(name, other);
             }
         }
         for (VpnSubscriber user : users.values()) {

@@ -5,6 +5,7 @@ import static org.awaitility.pollinterval.IterativePollInterval.iterative;
 
 import dev.covey.dist.lab.LabHost;
 import dev.covey.dist.lab.RunningProcess;
+import dev.covey.model.ShellWords;
 import dev.covey.model.json.Json;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -135,13 +136,18 @@ final class VpnTestCluster {
         workers.forEach(worker -> connect(worker, key));
         for (LabHost worker : workers) {
             covey(
-                    "inbound create on-%1$s --node %1$s --masquerade %2$s --port 443 --route default"
-                            .formatted(worker.name(), SITE));
+                    "inbound create %s --node %s --masquerade %s --port 443 --route default"
+                            .formatted(inbound(worker), worker.name(), SITE));
         }
         covey("inbound delete inbound-1 --yes");
         until(
                 "both inbounds are active",
                 () -> TestMachines.asked(one, "routes").toString().contains("\"live\":2"));
+    }
+
+    /** Returns the name of a worker's inbound as a shell word. Apps use the name as a tag. */
+    static String inbound(LabHost worker) {
+        return ShellWords.quote("🇩🇪 \"Frankfurt\" | a/b?#%, " + worker.name());
     }
 
     private void connect(LabHost host, String key) {

@@ -127,7 +127,7 @@ public final class DnsNameController implements Controller {
         return resources
                 .get(Type.CLUSTER, cluster(key))
                 .map(ElasticNames::label)
-                .filter(label -> label.matches("[a-z0-9]([a-z0-9-]*[a-z0-9])?"))
+                .filter(label -> label.matches("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"))
                 .flatMap(label -> own.of(label + "." + own.name()));
     }
 

@@ -8,6 +8,7 @@ import dev.covey.master.platform.auth.PasswordHashingPool;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.model.AdminSpec;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -23,8 +24,6 @@ import java.util.function.Consumer;
  * Verifies and hashes administrators' passwords, throttled against guessing. Thread-safe; blocks.
  */
 public final class LoginService {
-
-    private static final int MAX_NAME = 63;
 
     private final StoreReader reader;
     private final PasswordHasher passwords;
@@ -58,10 +57,12 @@ public final class LoginService {
      * password.
      */
     Resource<AdminSpec, NoStatus> check(ApiRequest request, String name, String password) {
-        String key = name.substring(0, Math.min(name.length(), MAX_NAME));
+        // One form, so that another spelling of a name does not get attempts of its own.
+        String normalized = DisplayNames.normalized(name);
+        String key = DisplayNames.prefix(normalized, DisplayNames.MAX_LENGTH);
         ClientNetwork network = ClientNetwork.of(ForwardedHeaders.origin(request, reader.local()));
         Optional<Resource<AdminSpec, NoStatus>> admin =
-                reader.local().named(Type.ADMIN, key).filter(_ -> key.equals(name));
+                reader.local().named(Type.ADMIN, key).filter(_ -> key.equals(normalized));
         try {
             throttle.check(key, network);
             return pool.run(

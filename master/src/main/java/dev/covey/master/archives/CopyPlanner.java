@@ -9,6 +9,7 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.volumes.state.PlacedVolume;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -53,7 +54,7 @@ record CopyPlanner(
 
     /** Returns the name of the image that a container's own files become. */
     String image() {
-        return "%.50s-%.8s".formatted(target.name(), volumes.getFirst());
+        return "%s-%.8s".formatted(DisplayNames.prefix(target.name(), 50), volumes.getFirst());
     }
 
     Command createVolumes(InstanceManifest manifest) {
@@ -88,8 +89,10 @@ record CopyPlanner(
         boolean root = disk.path().equals(VolumeMount.ROOT);
         String prefixed =
                 root
-                        ? "%.45s-root".formatted(target.name())
-                        : "%.25s-%.25s".formatted(target.name(), disk.name());
+                        ? DisplayNames.prefix(target.name(), 45) + "-root"
+                        : DisplayNames.prefix(target.name(), 25)
+                                + "-"
+                                + DisplayNames.prefix(disk.name(), 25);
         String name =
                 Stream.of(root ? prefixed : disk.name(), prefixed)
                         .filter(

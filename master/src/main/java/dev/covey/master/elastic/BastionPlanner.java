@@ -4,6 +4,7 @@ import dev.covey.master.elastic.ElasticController.OwnedResources;
 import dev.covey.master.instances.IpAddressAllocator;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.ElasticSpec.Bastion;
 import dev.covey.model.InstanceClass;
@@ -34,7 +35,7 @@ record BastionPlanner(
         Resources resources,
         ReconcileContext situation) {
 
-    private static final int MAX_BASE = 50;
+    private static final int MAX_BASE = DisplayNames.MAX_LENGTH - "-bastion".length();
 
     /** Works with any image that has sshd: creates its run directory and host keys first. */
     private static final List<String> COMMAND =
@@ -95,8 +96,7 @@ record BastionPlanner(
                         InstanceClass.REPLICA,
                         new LaunchSettings(
                                 "", setting.network(), "", setting.keypair(), Optional.empty()));
-        String name = cluster.name();
-        String base = name.substring(0, Math.min(name.length(), MAX_BASE)).strip();
+        String base = DisplayNames.prefix(cluster.name(), MAX_BASE);
         builder.expectUnchanged(Key.specPrefix(Kind.INSTANCE))
                 .create(
                         ResourceMeta.first(id, base + "-bastion", situation.time()),

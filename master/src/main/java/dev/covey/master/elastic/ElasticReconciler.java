@@ -1,5 +1,6 @@
 package dev.covey.master.elastic;
 
+import dev.covey.model.DisplayNames;
 import dev.covey.master.elastic.ElasticController.OwnedResources;
 import dev.covey.master.elastic.autoscaler.Autoscaler;
 import dev.covey.master.elastic.state.ElasticState;
@@ -250,8 +251,7 @@ final class ElasticReconciler {
         if (count == 0) {
             return last;
         }
-        String name = cluster.name();
-        String base = name.substring(0, Math.min(name.length(), MAX_BASE)).strip();
+        String base = DisplayNames.prefix(cluster.name(), MAX_BASE);
         NodePortAllocator ports = new NodePortAllocator(resources, all.instances());
         Optional<IpAddressAllocator> addresses = addresses(wanted);
         int number = last;

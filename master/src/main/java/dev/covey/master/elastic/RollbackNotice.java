@@ -5,6 +5,7 @@ import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Resource;
+import dev.covey.model.ShellWords;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
@@ -56,7 +57,9 @@ final class RollbackNotice {
         String cause = why.isEmpty() ? "" : " %s: %s".formatted(instance.name(), why);
         return instance.spec().runsInCloud()
                 ? cause
-                : cause + " See 'covey instance logs %s'.".formatted(instance.name());
+                : cause
+                        + " See 'covey instance logs %s'."
+                                .formatted(ShellWords.lastArgument(instance.name()));
     }
 
     private static String image(Resources resources, InstanceSpec member) {

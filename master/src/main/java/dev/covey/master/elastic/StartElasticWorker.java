@@ -14,6 +14,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
+import dev.covey.model.ShellWords;
 import dev.covey.model.Type;
 import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.pki.join.JoinSecret;
@@ -72,8 +73,8 @@ public record StartElasticWorker(String instance, Writer writer, StoreSealer sea
             String line =
                     QUICKLY
                             + writer.line(context.resources(), id, string, secret.text())
-                            + " --node-name '%s' --public-address \"$COVEY_HOST\""
-                                    .formatted(old.name());
+                            + " --node-name=%s --public-address \"$COVEY_HOST\""
+                                    .formatted(ShellWords.quote(old.name()));
             String row =
                     new Key(Kind.CLUSTER, old.spec().owner().orElseThrow().cluster()).specRow();
             InstanceSpec invited =

@@ -85,7 +85,7 @@ record ConfigRule(
                         .anyMatch(label -> nodes.contains(label.getKey() + "=" + label.getValue()));
     }
 
-    /** Translates the selectors that name a single node, which are stored as ids. */
+    /** Translates the selectors other than roles. Single nodes are stored as ids. */
     ConfigRule mapNodes(UnaryOperator<String> mapping) {
         return new ConfigRule(
                 path,
@@ -95,11 +95,7 @@ record ConfigRule(
                 check,
                 onChange,
                 nodes.stream()
-                        .map(
-                                node ->
-                                        node.matches("masters|workers|.+=.*")
-                                                ? node
-                                                : mapping.apply(node))
+                        .map(node -> node.matches("masters|workers") ? node : mapping.apply(node))
                         .toList(),
                 version);
     }

@@ -43,12 +43,20 @@ record SetConfigRule(String path, Optional<ConfigRuleRequest> request) implement
                 wanted ->
                         rules.add(
                                 wanted.toRule(transaction.version())
-                                        .mapNodes(name -> resources.find(Type.NODE, name).id())));
+                                        .mapNodes(name -> selector(resources, name))));
         FieldChecks.maxCount("rules", rules.size(), ConfigPolicy.MAX_RULES);
         rules.sort(Comparator.comparing(ConfigRule::path));
         return CommandPlan.of(
                 transaction.finish().put(ConfigTree.RULES, Json.bytes(new ConfigPolicy(rules))),
                 resources.needOwnCluster().key(),
                 "/" + path);
+    }
+
+    /**
+     * Returns a node's id. A text with an equals sign selects a label, unless a node has that name.
+     */
+    private static String selector(Resources resources, String text) {
+        boolean label = text.matches(".+=.*") && resources.named(Type.NODE, text).isEmpty();
+        return label ? text : resources.find(Type.NODE, text).id();
     }
 }

@@ -3,6 +3,7 @@ package dev.covey.master.fleet;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ClusterStatus.State;
 import dev.covey.model.ClusterTombstone;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.EnumNames;
@@ -87,6 +88,6 @@ public record LinkedClusterSnapshot(
 
     private static String text(JsonNode node) {
         String text = node.asString("").replaceAll("\\p{Cntrl}", " ");
-        return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "…";
+        return DisplayNames.abbreviated(text, LONGEST + 1);
     }
 }

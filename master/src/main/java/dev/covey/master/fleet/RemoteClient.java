@@ -2,6 +2,7 @@ package dev.covey.master.fleet;
 
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.model.ClusterAddresses;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -286,7 +287,7 @@ public final class RemoteClient {
                     default -> "no connection";
                 };
         String whole = TlsContexts.problem(e).map(Problem::message).orElse(text);
-        return whole.length() <= MAX_REASON ? whole : whole.substring(0, MAX_REASON);
+        return DisplayNames.prefix(whole, MAX_REASON);
     }
 
     private static ProblemException silent(RemoteRequest request, HostPort address) {

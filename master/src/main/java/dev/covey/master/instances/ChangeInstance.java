@@ -15,6 +15,7 @@ import dev.covey.master.platform.http.RequestBinder;
 import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.volumes.state.PlacedVolume;
 import dev.covey.model.CloudServerSpec;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
@@ -181,10 +182,10 @@ public record ChangeInstance(
                         || (request.settings().flavor().isPresent() && bytes > root.spec().bytes());
         Optional<String> name =
                 request.name()
-                        .map("%.45s-root"::formatted)
+                        .map(each -> DisplayNames.prefix(each, 45) + "-root")
                         .filter(
                                 other ->
-                                        root.name().startsWith("%.45s".formatted(oldName))
+                                        root.name().startsWith(DisplayNames.prefix(oldName, 45))
                                                 && resources.named(Type.VOLUME, other).isEmpty());
         if (grows || name.isPresent()) {
             builder.update(

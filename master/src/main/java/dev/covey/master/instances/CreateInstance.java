@@ -8,6 +8,7 @@ import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.volumes.state.PlacedVolume;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceClass;
@@ -155,7 +156,7 @@ public record CreateInstance(CreateInstanceRequest request, StoreSealer seals) i
         var origin =
                 new VolumeSpec.Origin("", image.spec().layout().isDisk() ? image.id() : "", "");
         String id = context.ids().id();
-        String name = "%.49s-root".formatted(instance.name());
+        String name = DisplayNames.prefix(instance.name(), 49) + "-root";
         // A renamed instance keeps the name of its root volume.
         String free =
                 context.resources().named(Type.VOLUME, name).isEmpty()

@@ -22,6 +22,7 @@ import dev.covey.model.InstanceStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
+import dev.covey.model.ShellWords;
 import dev.covey.model.Type;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
@@ -217,7 +218,9 @@ public final class InstanceConsoleEndpoints {
                     new Problem.Conflict(
                             "not_placed",
                             "Instance '%s' is not scheduled on a worker yet. See 'covey instance explain %s'."
-                                    .formatted(instance.name(), instance.name())));
+                                    .formatted(
+                                            instance.name(),
+                                            ShellWords.lastArgument(instance.name()))));
         }
         return broker.ask(node, errand.setInstance(instance.id()));
     }

@@ -7,6 +7,7 @@ import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.EventSpec;
 import dev.covey.model.Kind;
+import dev.covey.model.ShellWords;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.TimeOrderedIds;
 
@@ -35,8 +36,8 @@ record RecordConsoleAccess(String instance, boolean vnc) implements Command {
         if (!InstanceShape.isMachine(context.resources(), found.spec().onWorker().orElseThrow())) {
             throw CommandPreconditions.conflict(
                     "not_a_machine",
-                    "Expected a virtual machine, but '%1$s' is a container. Use 'covey instance exec %1$s'."
-                            .formatted(found.name()));
+                    "Expected a virtual machine, but '%1$s' is a container. Use 'covey instance exec %2$s'."
+                            .formatted(found.name(), ShellWords.lastArgument(found.name())));
         }
         String console = vnc ? "graphical" : "serial";
         EventSpec event =

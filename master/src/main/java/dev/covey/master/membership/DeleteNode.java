@@ -15,6 +15,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
+import dev.covey.model.ShellWords;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -120,8 +121,8 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
         if (guests.size() < all.size()) {
             throw CommandPreconditions.conflict(
                     "has_instances",
-                    "Expected no instance on '%1$s', but it runs instances of elastic clusters. Run 'covey node drain %1$s' and try again after they have moved."
-                            .formatted(node.name()));
+                    "Expected no instance on '%1$s', but it runs instances of elastic clusters. Run 'covey node drain %2$s' and try again after they have moved."
+                            .formatted(node.name(), ShellWords.lastArgument(node.name())));
         }
         if (!guests.isEmpty()) {
             throw CommandPreconditions.conflict(

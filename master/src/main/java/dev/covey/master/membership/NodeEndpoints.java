@@ -20,6 +20,7 @@ import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
+import dev.covey.model.ShellWords;
 import dev.covey.model.Type;
 import java.util.List;
 import java.util.Map;
@@ -169,7 +170,8 @@ public final class NodeEndpoints {
         }
     }
 
-    private static String way(String name, Set<NodeRole> from, Set<NodeRole> to) {
+    private static String way(String node, Set<NodeRole> from, Set<NodeRole> to) {
+        String name = ShellWords.lastArgument(node);
         if (to.equals(Set.of(NodeRole.MASTER, NodeRole.WORKER))
                 && !from.contains(NodeRole.WITNESS)) {
             return " Use 'covey master add %s'.".formatted(name);

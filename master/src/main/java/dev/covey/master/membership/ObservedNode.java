@@ -1,6 +1,7 @@
 package dev.covey.master.membership;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.HostAlert;
 import dev.covey.model.MachineSettings;
 import dev.covey.model.json.Json;
@@ -111,7 +112,7 @@ public record ObservedNode(
     /** Truncates untrusted text to 300 characters and blanks control characters. */
     public static String cut(String text) {
         String clean = text.replaceAll("\\p{Cntrl}", " ");
-        return clean.length() <= LONGEST ? clean : clean.substring(0, LONGEST - 1) + "…";
+        return DisplayNames.abbreviated(clean, LONGEST);
     }
 
     /** The key of a node's row. */

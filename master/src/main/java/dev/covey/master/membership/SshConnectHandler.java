@@ -6,6 +6,7 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.ProblemResponses;
 import dev.covey.master.platform.operations.StartOperation;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeRole;
@@ -47,7 +48,7 @@ public final class SshConnectHandler {
         if (!name.isEmpty()) {
             FieldChecks.name("name", name);
         }
-        FieldChecks.text("zone", zone, 0, 63);
+        FieldChecks.text("zone", zone, 0, DisplayNames.MAX_LENGTH);
         CommandPreconditions.unlocked(executor.reader().local());
         Map<String, String> node =
                 Map.of("name", name, "zone", zone, "roles", NodeInputParser.words(roles));
@@ -65,7 +66,7 @@ public final class SshConnectHandler {
         var server = body.server();
         ServerProvisioner.Access access = NodeInputParser.access(server);
         FieldChecks.name("name", name);
-        FieldChecks.text("zone", zone, 0, 63);
+        FieldChecks.text("zone", zone, 0, DisplayNames.MAX_LENGTH);
         if (executor.reader().local().named(Type.CLUSTER, name).isPresent()) {
             throw new ProblemException(new Problem.AlreadyExists(Kind.CLUSTER, name));
         }

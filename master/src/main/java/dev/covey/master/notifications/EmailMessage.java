@@ -1,5 +1,6 @@
 package dev.covey.master.notifications;
 
+import dev.covey.model.DisplayNames;
 import dev.covey.model.SealedSecret;
 import java.time.Instant;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import java.util.Optional;
 public record EmailMessage(
         String id, Instant at, String subject, String text, Optional<Code> code) {
 
-    private static final int MAX_SUBJECT = 150;
+    private static final int MAX_SUBJECT = 300;
 
     /**
      * A secret that is unsealed only when the email is sent.
@@ -26,6 +27,6 @@ public record EmailMessage(
 
     public EmailMessage {
         String line = subject.replaceAll("\\p{Cntrl}", " ").strip();
-        subject = line.substring(0, Math.min(line.length(), MAX_SUBJECT));
+        subject = DisplayNames.abbreviated(line, MAX_SUBJECT);
     }
 }

@@ -10,7 +10,7 @@ final class StackName {
 
     /** Returns the name for a new stack. Renaming the cluster later does not change it. */
     static String of(String cluster, String id) {
-        if (cluster.matches("[A-Za-z][A-Za-z0-9_.-]*")) {
+        if (cluster.length() <= LONGEST && cluster.matches("[A-Za-z][A-Za-z0-9_.-]*")) {
             return cluster;
         }
         String plain = "covey-" + cluster.replaceAll("[^A-Za-z0-9_.-]+", "-");

@@ -19,6 +19,7 @@ import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.http.ResourceList;
 import dev.covey.model.BackupSchedule;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Kind;
@@ -65,6 +66,11 @@ public record RepositoryEndpoints(
             Optional<String> region,
             Optional<String> accessKey,
             Optional<String> secretKey) {
+
+        AddRepositoryRequest {
+            name = DisplayNames.normalized(name);
+        }
+
         @Override
         public String toString() {
             return "AddRepositoryRequest[redacted]";
@@ -270,11 +276,7 @@ public record RepositoryEndpoints(
     }
 
     private BackupRepository describe(Resources resources, AddRepositoryRequest body) {
-        FieldChecks.that(
-                body.name().matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}"),
-                "name",
-                "up to 63 letters, digits, dots, dashes and underscores",
-                body.name());
+        FieldChecks.name("name", body.name());
         BackupSchedule.checkDestination("to", body.to());
         FieldChecks.that(
                 InstanceSpec.isText(body.to()) && !body.to().matches(UNFIT_PLACES),

@@ -10,6 +10,7 @@ import dev.covey.model.InstanceOptions;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
+import dev.covey.model.ShellWords;
 import dev.covey.model.Type;
 import dev.covey.model.VolumeMount;
 import dev.covey.model.WorkerInstanceSpec;
@@ -79,8 +80,8 @@ public record DetachVolume(String volume) implements Command {
         if (mayRun && instance.spec().options().machine().isEmpty()) {
             throw CommandPreconditions.conflict(
                     "not_stopped",
-                    "Expected container '%1$s' to be stopped, because it has the volume mounted. Run 'covey instance stop %1$s'."
-                            .formatted(instance.name()));
+                    "Expected container '%1$s' to be stopped, because it has the volume mounted. Run 'covey instance stop %2$s'."
+                            .formatted(instance.name(), ShellWords.lastArgument(instance.name())));
         }
     }
 }

@@ -2,8 +2,10 @@ package dev.covey.master.volumes;
 
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.volumes.state.PlacedVolume;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.InstanceStatus;
+import dev.covey.model.ShellWords;
 import dev.covey.model.Type;
 import dev.covey.model.VolumeSpec;
 import dev.covey.runtime.resource.Resources;
@@ -71,8 +73,11 @@ public enum VolumeAction {
                                 instance -> {
                                     throw CommandPreconditions.conflict(
                                             "not_stopped",
-                                            "Expected instance '%1$s' to be stopped for a rollback. Run 'covey instance stop %1$s'."
-                                                    .formatted(instance.name()));
+                                            "Expected instance '%1$s' to be stopped for a rollback. Run 'covey instance stop %2$s'."
+                                                    .formatted(
+                                                            instance.name(),
+                                                            ShellWords.lastArgument(
+                                                                    instance.name())));
                                 });
             }
             case DELETE_SNAPSHOT -> {
@@ -95,7 +100,11 @@ public enum VolumeAction {
                         () ->
                                 CommandPreconditions.conflict(
                                         "no_snapshot",
-                                        "Volume '%1$s' has no snapshot '%2$.63s'. See 'covey volume snapshots %1$s'."
-                                                .formatted(volume.name(), name)));
+                                        "Volume '%s' has no snapshot '%s'. See 'covey volume snapshots %s'."
+                                                .formatted(
+                                                        volume.name(),
+                                                        DisplayNames.abbreviated(
+                                                                name, DisplayNames.MAX_LENGTH),
+                                                        ShellWords.lastArgument(volume.name()))));
     }
 }

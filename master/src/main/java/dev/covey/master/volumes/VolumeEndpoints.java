@@ -11,6 +11,7 @@ import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.operations.OperationView;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import dev.covey.runtime.ids.IdGenerator;
@@ -164,7 +165,10 @@ public record VolumeEndpoints(CommandExecutor executor, ListHandler lists, IdGen
     }
 
     private ApiResponse snapshot(ApiCall call) {
-        return start(call, VolumeAction.SNAPSHOT, call.body(VolumeSnapshotRequest.class).name());
+        return start(
+                call,
+                VolumeAction.SNAPSHOT,
+                DisplayNames.normalized(call.body(VolumeSnapshotRequest.class).name()));
     }
 
     private ApiResponse start(ApiCall call, VolumeAction action, String snapshot) {

@@ -146,7 +146,7 @@ final class ClusterDeletionTest {
     void theRestoreCommandQuotesWhatALinkedClusterReports() {
         var tombstone = new ClusterTombstone(Instant.EPOCH, "eve", "/a'; reboot", "m", "", "");
         assertThat(tombstone.restoreCommand())
-                .isEqualTo("covey backup restore '/a'\\''; reboot' --service");
+                .isEqualTo("covey backup restore \"/a'; reboot\" --service");
     }
 
     private TestApiClient.Answer createUser(String name) {

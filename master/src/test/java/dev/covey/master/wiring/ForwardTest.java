@@ -148,6 +148,23 @@ final class ForwardTest {
     }
 
     @Test
+    void anyNameComesThroughAsACallerAndInAPath() {
+        TestApiClient root = start();
+        for (String name : HostileNamesTest.NAMES) {
+            String wish = HostileNamesTest.body(name, ",\"role\":\"admin\"");
+            String token = root.post("/v1/tokens", wish).json().path("token").asString();
+            TestApiClient caller = root.with("Authorization", "Bearer " + token);
+            caller.post(USERS, HostileNamesTest.body(name, ""));
+
+            assertThat(caller.delete(HostileNamesTest.at(USERS, name)).status())
+                    .as(name)
+                    .isEqualTo(204);
+            assertThat(root.get("/v1/audit").json().findValuesAsString("actor"))
+                    .contains("token:" + name);
+        }
+    }
+
+    @Test
     void streamsComeThrough() throws IOException {
         TestApiClient root = start();
         try (EventReader events = root.events("/v1/clusters/self/watch?kinds=users,metrics")) {

@@ -56,9 +56,9 @@ final class HostileApiInputTest {
                 "{\"name\":\"a\",\"routes\":[1]}",
                 "{\"name\":\"a\",\"labels\":[]}",
                 "{\"name\":\"a\\u0000b\"}",
-                "{\"name\":\"a/b\"}",
-                "{\"name\":\"../../etc\"}",
-                "{\"name\":\"<script>\"}",
+                "{\"name\":\"..\"}",
+                "{\"name\":\"a\\u202eb\"}",
+                "{\"name\":\"a\\ud83c\"}",
             })
     void aBodyThatIsWrongIsRefusedAndChangesNothing(String body) {
         long before = fixture.store.view().revision();

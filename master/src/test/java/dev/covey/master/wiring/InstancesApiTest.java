@@ -138,7 +138,7 @@ final class InstancesApiTest {
                         ""
                     },
                     {",\"command\":[7]", "command"},
-                    {",\"zone\":\"%s\"".formatted("z".repeat(64)), "zone"},
+                    {",\"zone\":\"%s\"".formatted("z".repeat(129)), "zone"},
                     {",\"class\":\"twin\"", "keep, replica, singleton"},
                     {",\"prefer\":\"w\",\"together\":\"shop\"", "none with node or together"},
                     {",\"sice\":1", "sice"}

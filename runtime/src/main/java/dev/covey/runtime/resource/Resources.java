@@ -1,6 +1,7 @@
 package dev.covey.runtime.resource;
 
 import dev.covey.model.ClusterStatus;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.OwnClusterSpec;
@@ -106,7 +107,8 @@ public final class Resources {
 
     private static ProblemException missing(Kind kind, String name) {
         return new ProblemException(
-                new Problem.NotFound(kind, name.length() > 80 ? name.substring(0, 80) : name));
+                new Problem.NotFound(
+                        kind, DisplayNames.abbreviated(name, DisplayNames.MAX_LENGTH)));
     }
 
     /** Decodes one row pair without a view. */

@@ -31,7 +31,7 @@ final class FirewallConfigParser {
             Pattern.compile(
                     "(?i)\\[(OPTIONS|RULES|ALIASES|(?:IPSET|GROUP) "
                             + NAME
-                            + "|(?:NODE|INSTANCE|CLUSTER) [^\\]]{1,64})]");
+                            + "|(?:NODE|INSTANCE|CLUSTER) .{1,128})]");
     private static final Pattern OPTION = Pattern.compile("(\\w+) ?: ?(.*)");
     private static final Pattern RATE =
             Pattern.compile("rate=([1-9][0-9]?|100)/(second|minute|hour)");

@@ -108,7 +108,7 @@ public final class FirewallInventory {
     }
 
     static boolean isReference(String word) {
-        return word.matches("(node|instance|cluster):.{1,64}");
+        return word.matches("(node|instance|cluster):.{1,128}");
     }
 
     List<String> allNodeAddresses() {

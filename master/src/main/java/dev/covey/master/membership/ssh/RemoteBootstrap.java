@@ -1,5 +1,6 @@
 package dev.covey.master.membership.ssh;
 
+import dev.covey.model.DisplayNames;
 import dev.covey.model.json.Json;
 import java.time.Duration;
 
@@ -21,7 +22,6 @@ record RemoteBootstrap(
 
     private static final Duration SHORT = Duration.ofSeconds(60);
     private static final Duration LONG = Duration.ofMinutes(5);
-    private static final int MAX_NAME = 63;
 
     /** Checks nothing: the new cluster dials no one, and linking tests its reachability. */
     @Override
@@ -30,7 +30,7 @@ record RemoteBootstrap(
     @Override
     public String execute(RootShell root) {
         progress.started(InstallStage.CREATE);
-        String place = zone.isEmpty() ? "" : " --zone " + RootShell.quote(zone);
+        String place = zone.isEmpty() ? "" : " --zone=" + RootShell.quote(zone);
         root.runChecked(
                 "create the cluster",
                 InstallSteps.PROGRAM
@@ -71,8 +71,7 @@ record RemoteBootstrap(
     }
 
     private String tokenName() {
-        String whole = "console " + console;
-        return whole.substring(0, Math.min(whole.length(), MAX_NAME)).strip();
+        return DisplayNames.prefix("console " + console, DisplayNames.MAX_LENGTH);
     }
 
     /** Shows only the name and host. */

@@ -69,10 +69,10 @@ record RemoteJoin(
         StringBuilder command = new StringBuilder(InstallSteps.PROGRAM + " join - --service");
         command.append(" --public-address ").append(RootShell.quote(host));
         if (!name.isEmpty()) {
-            command.append(" --node-name ").append(RootShell.quote(name));
+            command.append(" --node-name=").append(RootShell.quote(name));
         }
         if (!zone.isEmpty()) {
-            command.append(" --zone ").append(RootShell.quote(zone));
+            command.append(" --zone=").append(RootShell.quote(zone));
         }
         String output =
                 root.runChecked(

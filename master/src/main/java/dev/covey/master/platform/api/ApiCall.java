@@ -45,7 +45,8 @@ public record ApiCall(
     /** Whether its id makes a repetition safe. The database does not record what instances run. */
     boolean isRepeatable() {
         return request.header(REQUEST_ID).isPresent()
-                && !String.join("/", request.target().segments())
+                && !request.target()
+                        .path()
                         .matches(".*/instances/[^/]+(:restart|/console|/commands.*)");
     }
 

@@ -83,7 +83,7 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
 
     private ApiResponse enter(ApiRequest request) {
         ClusterPathResolver.ResolvedPath resolvedPath =
-                ClusterPathResolver.resolve(request.target().segments(), reader.local());
+                ClusterPathResolver.resolve(request.target().rawSegments(), reader.local());
         if (resolvedPath.linked().isPresent()) {
             AccessLevel access = request.method().safe() ? AccessLevel.VIEWER : AccessLevel.ADMIN;
             return delegates

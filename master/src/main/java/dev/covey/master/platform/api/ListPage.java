@@ -5,6 +5,7 @@ import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeyValue;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.RequestTarget;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -32,8 +33,9 @@ record ListPage(List<String> ids, Optional<String> next) {
     static ListPage of(StoreView view, Kind kind, RequestTarget target) {
         int limit = limit(target);
         Optional<String> after = target.parameter("continue").map(ListPage::decode);
-        String sought = target.parameter("q").orElse("").toLowerCase(Locale.ROOT);
-        FieldChecks.text("q", sought, 0, 63);
+        String sought =
+                DisplayNames.normalized(target.parameter("q").orElse("")).toLowerCase(Locale.ROOT);
+        FieldChecks.text("q", sought, 0, 2 * DisplayNames.MAX_LENGTH);
         return kind.named()
                 ? byName(view, kind, new Query(limit, sought), after.orElse(""))
                 : newestFirst(view, kind, limit, after);

@@ -4,6 +4,7 @@ import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.model.AccessRole;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.json.EnumNames;
 import java.net.URLDecoder;
@@ -22,14 +23,13 @@ public final class OnBehalfHeaders {
     /** The header that names someone for the audit list, percent-encoded. */
     public static final String WHO = "Covey-For";
 
-    private static final int LONGEST = 60;
+    private static final int LONGEST = "admin:".length() + DisplayNames.MAX_LENGTH;
 
     private OnBehalfHeaders() {}
 
     /** Returns the header value for a name, truncated to the maximum length. */
     public static String header(String name) {
-        return URLEncoder.encode(
-                name.substring(0, Math.min(name.length(), LONGEST)), StandardCharsets.UTF_8);
+        return URLEncoder.encode(DisplayNames.prefix(name, LONGEST), StandardCharsets.UTF_8);
     }
 
     static CommandActor of(ApiRequest request, CommandActor actor) {

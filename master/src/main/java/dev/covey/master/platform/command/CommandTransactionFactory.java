@@ -1,6 +1,7 @@
 package dev.covey.master.platform.command;
 
 import dev.covey.model.AuditSpec;
+import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -23,7 +24,6 @@ import java.util.List;
 record CommandTransactionFactory(InstantSource time, IdGenerator ids, ResourceCache cache) {
 
     private static final String NAMES = "n/";
-    private static final int MAX_DETAIL = 500;
 
     CommandContext newContext(StoreView view, CommandActor actor) {
         return new CommandContext(new Resources(view, cache), time.instant(), ids, actor);
@@ -34,11 +34,23 @@ record CommandTransactionFactory(InstantSource time, IdGenerator ids, ResourceCa
         for (CommitCondition condition : builder.conditions()) {
             if (condition instanceof CommitCondition.RowAt(String key, long at)
                     && at == 0
-                    && key.startsWith(NAMES)
-                    && view.get(key).isPresent()) {
+                    && key.startsWith(NAMES)) {
                 String[] parts = key.substring(NAMES.length()).split("/", 2);
-                throw new ProblemException(new Problem.AlreadyExists(kind(parts[0]), parts[1]));
+                checkName(view, kind(parts[0]), parts[1]);
             }
+        }
+    }
+
+    private static void checkName(StoreView view, Kind kind, String name) {
+        if (view.get(Key.nameRow(kind, name)).isPresent()) {
+            throw new ProblemException(new Problem.AlreadyExists(kind, name));
+        }
+        // Ids are looked up first, so commands with this name would act on the other resource.
+        if (view.get(new Key(kind, name).specRow()).isPresent()) {
+            throw CommandPreconditions.conflict(
+                    "name_is_an_id",
+                    "'%s' is the id of an existing %s. Choose another name."
+                            .formatted(name, kind.word()));
         }
     }
 
@@ -58,17 +70,10 @@ record CommandTransactionFactory(InstantSource time, IdGenerator ids, ResourceCa
                     TimeOrderedIds.id(context.now(), ids),
                     context.now(),
                     new AuditSpec(
-                            actor,
-                            command.action(),
-                            plan.subject().toString(),
-                            cut(plan.detail())));
+                            actor, command.action(), plan.subject().toString(), plan.detail()));
         }
         List<RowMutation> changes = new ArrayList<>(builder.changes());
         changes.add(ClusterTime.row(context.now()));
         return StoreTransaction.of(builder.conditions(), changes, actor, command.action());
-    }
-
-    private static String cut(String detail) {
-        return detail.length() <= MAX_DETAIL ? detail : detail.substring(0, MAX_DETAIL);
     }
 }

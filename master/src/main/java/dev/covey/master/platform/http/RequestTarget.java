@@ -22,7 +22,7 @@ import java.util.Optional;
 public record RequestTarget(
         String path, String rawQuery, List<String> segments, Map<String, String> query) {
 
-    private static final int MAX_LENGTH = 4096;
+    private static final int MAX_LENGTH = 8192;
     private static final int MAX_PARAMETERS = 32;
 
     /** Copies the collections. */
@@ -40,6 +40,18 @@ public record RequestTarget(
             throw bad("Expected the path to start with '/'.");
         }
         return new RequestTarget(path, query, segments(path), parameters(query));
+    }
+
+    /**
+     * Returns the path segments as they were sent, where {@code %3A} still differs from a colon.
+     */
+    public List<String> rawSegments() {
+        return segments.isEmpty() ? List.of() : List.of(path.substring(1).split("/"));
+    }
+
+    /** Decodes one of the {@link #rawSegments}, or a part of one. */
+    static String decodeSegment(String raw) {
+        return decode(raw, false);
     }
 
     /** The value of a query parameter, if it was sent. */
@@ -65,7 +77,7 @@ public record RequestTarget(
         }
         List<String> segments = new ArrayList<>();
         for (String raw : inner.split("/", -1)) {
-            String segment = decode(raw, false);
+            String segment = decodeSegment(raw);
             if (segment.isEmpty() || segment.equals(".") || segment.equals("..")) {
                 throw HttpErrors.noSuchPath();
             }

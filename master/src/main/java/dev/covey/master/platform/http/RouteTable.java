@@ -1,5 +1,6 @@
 package dev.covey.master.platform.http;
 
+import dev.covey.model.DisplayNames;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -12,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Matches HTTP requests to routes, using a tree of path segments in which literals win over
- * variables. Thread-safe once built.
+ * variables. Segments are given percent-encoded: only a plain colon starts a verb, so a name may
+ * contain one. Thread-safe once built.
  *
  * @param <T> the value attached to a route
  */
@@ -76,7 +78,7 @@ public final class RouteTable<T> {
             return tree.leaves.isEmpty() ? null : tree;
         }
         String segment = segments.get(at);
-        Tree literal = tree.literals.get(segment);
+        Tree literal = tree.literals.get(RequestTarget.decodeSegment(segment));
         Tree found = literal == null ? null : descend(literal, segments, at + 1);
         int colon = segment.lastIndexOf(':');
         if (found == null && colon > 0) {
@@ -96,7 +98,10 @@ public final class RouteTable<T> {
                 String segment = segments.get(i);
                 variables.put(
                         part.variable(),
-                        segment.substring(0, segment.length() - part.verb().length()));
+                        DisplayNames.normalized(
+                                RequestTarget.decodeSegment(
+                                        segment.substring(
+                                                0, segment.length() - part.verb().length()))));
             }
         }
         return Map.copyOf(variables);

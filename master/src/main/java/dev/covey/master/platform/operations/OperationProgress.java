@@ -1,5 +1,6 @@
 package dev.covey.master.platform.operations;
 
+import dev.covey.model.DisplayNames;
 import dev.covey.model.OperationStatus;
 import dev.covey.model.OperationStatus.Stage;
 import dev.covey.model.OperationStatus.State;
@@ -54,7 +55,7 @@ public record OperationProgress(OperationStatus status, Instant now) {
     /** Truncates text to a single short line. */
     private static String brief(String text) {
         String clean = text.replaceAll("\\p{Cntrl}", " ");
-        return clean.substring(0, Math.min(clean.length(), MAX_LINE));
+        return DisplayNames.prefix(clean, MAX_LINE);
     }
 
     /** Applies an update from the running effect. */

@@ -1,5 +1,6 @@
 package dev.covey.master.volumes.state;
 
+import dev.covey.model.DisplayNames;
 import dev.covey.model.EventSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.NodeStatus;
@@ -112,7 +113,10 @@ public final class VolumeStatusPlanner {
         VolumeStatus.Location old = volume.location();
         String id = context.id("before failover " + volume.id());
         String name =
-                "%.36s-before-failover-%s".formatted(volume.name(), id.substring(id.length() - 8));
+                "%s-before-failover-%s"
+                        .formatted(
+                                DisplayNames.prefix(volume.name(), 36),
+                                id.substring(id.length() - 8));
         VolumeSpec kept =
                 VolumeSpec.of(
                                 volume.spec().bytes(),

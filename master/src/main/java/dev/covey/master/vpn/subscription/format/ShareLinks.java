@@ -67,6 +67,8 @@ public final class ShareLinks {
 
     /** Percent-encoded for any part of a URL (RFC 3986, 2.1): a blank is %20, never a plus. */
     public static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+        return URLEncoder.encode(text, StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("*", "%2A");
     }
 }

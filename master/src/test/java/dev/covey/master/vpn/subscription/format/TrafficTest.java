@@ -73,7 +73,8 @@ class TrafficTest {
         entries =
                 List.of(
                         new ProfileEntry.Server(
-                                "🇩🇪 Berlin", endpoint, SubscriptionFormatTest.USER));
+                                "🇩🇪 Frankfurt | 1, <\"it's\"> $(id) a/b?c#d 100% user>>>1",
+                                endpoint, SubscriptionFormatTest.USER));
     }
 
     @AfterEach
