@@ -11,6 +11,7 @@ import { Dialog, DialogBody, DialogFooter } from "~/ui/Dialog";
 import { FieldStack } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
 import { tell } from "~/ui/toasts";
+import { plural } from "~/util/words";
 import { FormProblem } from "./FormProblem";
 import { useAction } from "./useAction";
 
@@ -64,7 +65,7 @@ export default function MakeMaster(props: { item: Node; onClose(): void }) {
           </Notice>
           {lag !== undefined && lag > 1000 ? (
             <Notice tone="warn">
-              {item.name} is {lag.toLocaleString("en")} entries behind and catches up first.
+              {item.name} is {plural(lag, "entry", "entries")} behind and catches up first.
             </Notice>
           ) : null}
           <FormProblem problem={action.problem} onAgain={() => void action.again()} />

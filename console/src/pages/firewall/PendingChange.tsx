@@ -8,6 +8,7 @@ import { FormProblem } from "~/forms/FormProblem";
 import { useAction } from "~/forms/useAction";
 import { Button } from "~/ui/Button";
 import { Notice } from "~/ui/Notice";
+import { plural } from "~/util/words";
 import styles from "./Firewall.module.css";
 import { useRefresh } from "./useFirewall";
 
@@ -38,7 +39,7 @@ export function PendingChange({ change, readAt }: { change: PendingFirewall; rea
     <div ref={frame} className={styles["stack"]}>
       <Notice
         tone="warn"
-        title={`The change by ${change.author} is rolled back in ${seconds} seconds.`}
+        title={`The change by ${change.author} is rolled back in ${plural(seconds, "second")}.`}
       >
         Confirming opens a new connection, to prove that you can still reach the console.
       </Notice>

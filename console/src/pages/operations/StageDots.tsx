@@ -1,6 +1,6 @@
 import type { Stage } from "~/api/types/work";
 import { cx } from "~/util/cx";
-import { sentence } from "~/util/words";
+import { plural, sentence } from "~/util/words";
 import styles from "./Stages.module.css";
 
 /** The stages of an operation as a row of dots. */
@@ -10,7 +10,7 @@ export function StageDots(props: { stages: readonly Stage[] }) {
     <span
       className={styles["dots"]}
       role="img"
-      aria-label={`${done} of ${props.stages.length} stages done`}
+      aria-label={`${done} of ${plural(props.stages.length, "stage")} done`}
     >
       {props.stages.map((stage) => (
         <span

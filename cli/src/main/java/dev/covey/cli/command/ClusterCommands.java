@@ -6,6 +6,7 @@ import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
+import dev.covey.model.Plurals;
 import dev.covey.model.json.Json;
 import java.time.InstantSource;
 import java.util.List;
@@ -172,8 +173,8 @@ public final class ClusterCommands {
                                 .json(),
                         fixed == 0
                                 ? "Cluster '%s' scales automatically.".formatted(cluster)
-                                : "Cluster '%s' is scaling to %d instances."
-                                        .formatted(cluster, fixed));
+                                : "Cluster '%s' is scaling to %s."
+                                        .formatted(cluster, Plurals.count(fixed, "instance")));
     }
 
     @Command(

@@ -9,6 +9,7 @@ import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
+import dev.covey.model.Plurals;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -62,20 +63,20 @@ final class OverviewCommands {
             lines.add(
                     fact(
                             "Nodes",
-                            "%s masters, %s%s workers"
+                            "%s, %s%s"
                                     .formatted(
-                                            count(c, "masters"),
+                                            count(c, "master"),
                                             witnesses(masters),
-                                            count(c, "workers"))));
+                                            count(c, "worker"))));
             lines.add(
                     fact(
                             "VPN",
-                            "%s inbounds, %s routes, %s users, %s online"
+                            "%s, %s, %s, %s online"
                                     .formatted(
-                                            count(c, "inbounds"),
-                                            count(c, "routes"),
-                                            count(c, "users"),
-                                            count(c, "online"))));
+                                            count(c, "inbound"),
+                                            count(c, "route"),
+                                            count(c, "user"),
+                                            c.at("/counts/online").asLong(0))));
         }
         return lines;
     }
@@ -96,11 +97,11 @@ final class OverviewCommands {
                         .valueStream()
                         .filter(each -> each.path("witness").asBoolean(false))
                         .count();
-        return count == 0 ? "" : count + (count == 1 ? " witness, " : " witnesses, ");
+        return count == 0 ? "" : Plurals.count(count, "witness", "witnesses") + ", ";
     }
 
-    private static String count(JsonNode cluster, String what) {
-        return CellFormatter.text(cluster.path("counts").path(what));
+    private static String count(JsonNode cluster, String noun) {
+        return Plurals.count(cluster.path("counts").path(noun + "s").asLong(0), noun);
     }
 
     static void masters(GlobalOptions globalOptions, StatusOptions options) {

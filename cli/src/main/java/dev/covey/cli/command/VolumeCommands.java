@@ -6,6 +6,7 @@ import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
+import dev.covey.model.Plurals;
 import dev.covey.model.json.Json;
 import java.time.Duration;
 import java.time.Instant;
@@ -370,8 +371,10 @@ public final class VolumeCommands {
                         && volume.path("instance").asString("").isEmpty();
         if (force) {
             confirm.ask(
-                    "Delete volume '%s' with its data and its %d snapshots"
-                            .formatted(name, volume.path("snapshots").size()));
+                    "Delete volume '%s' with its data and its %s"
+                            .formatted(
+                                    name,
+                                    Plurals.count(volume.path("snapshots").size(), "snapshot")));
         }
         options.client()
                 .delete(

@@ -68,7 +68,7 @@ final class RestoreTest {
                                 "backup restore /root/saved --passphrase-file /root/passphrase"));
         assertThat(two.exitOf(SHORT, "curl -fsk -m 10 https://127.0.0.1:8443" + subscription))
                 .isZero();
-        assertThat(machines.covey(two, "status")).contains("lab", "1 masters, 2 workers");
+        assertThat(machines.covey(two, "status")).contains("lab", "1 master, 2 workers");
 
         // Who shows the old master's key is nobody here.
         String dial = "sleep 2 | openssl s_client -connect 127.0.0.1:8445 2>&1 ";

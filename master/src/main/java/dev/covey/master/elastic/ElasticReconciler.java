@@ -1,6 +1,5 @@
 package dev.covey.master.elastic;
 
-import dev.covey.model.DisplayNames;
 import dev.covey.master.elastic.ElasticController.OwnedResources;
 import dev.covey.master.elastic.autoscaler.Autoscaler;
 import dev.covey.master.elastic.state.ElasticState;
@@ -10,6 +9,7 @@ import dev.covey.master.elastic.state.SpreadState;
 import dev.covey.master.instances.IpAddressAllocator;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.EventSpec;
@@ -19,6 +19,7 @@ import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.LaunchSettings;
+import dev.covey.model.Plurals;
 import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
@@ -32,6 +33,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -108,7 +110,8 @@ final class ElasticReconciler {
                         || new LoadBalancerPlanner(cluster, resources, all, context, builder)
                                 .reconcile(spec.entrance(), leaving.keySet(), removed);
         ElasticStatusBuilder statusBuilder =
-                new ElasticStatusBuilder(spec, sized.size(), wanted.number(), members);
+                new ElasticStatusBuilder(
+                        spec, sized.size(), wanted.number(), members, before.status().state());
         List<String> warnings =
                 Stream.of(RollbackNotice.warning(refusal, context.time()), spread.warning())
                         .flatMap(Optional::stream)
@@ -324,8 +327,12 @@ final class ElasticReconciler {
             event(
                     Severity.NOTICE,
                     "cluster_scaled",
-                    "'%s' scales from %d to %d instances. %s"
-                            .formatted(cluster.name(), last.from(), last.to(), last.why()));
+                    "'%s' scales from %d to %s. %s"
+                            .formatted(
+                                    cluster.name(),
+                                    last.from(),
+                                    Plurals.count(last.to(), "instance"),
+                                    last.why()));
         }
         if (after.spread().move().isPresent()
                 && !after.spread().move().equals(before.spread().move())) {
@@ -347,13 +354,20 @@ final class ElasticReconciler {
             event(
                     bad ? Severity.WARNING : Severity.NOTICE,
                     "cluster_state",
-                    "'%s' is %s. %s"
-                            .formatted(
-                                    cluster.name(),
-                                    bad ? "degraded" : "healthy",
-                                    after.status().why())
-                            .strip());
+                    "%s %s".formatted(verdict(after), after.status().why()).strip());
         }
+    }
+
+    private String verdict(ElasticState state) {
+        return state.status().state() == ClusterStatus.State.ACTIVE
+                ? "'%s' has recovered: %s healthy."
+                        .formatted(
+                                cluster.name(),
+                                ElasticStatusBuilder.instancesAre(state.answering()))
+                : "'%s' is %s."
+                        .formatted(
+                                cluster.name(),
+                                state.status().state().name().toLowerCase(Locale.ROOT));
     }
 
     private void event(Severity severity, String reason, String text) {

@@ -6,6 +6,7 @@ import dev.covey.model.ClusterStatus;
 import dev.covey.model.ClusterStatus.State;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceStatus;
+import dev.covey.model.Plurals;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,8 +15,10 @@ import java.util.Optional;
  *
  * @param size how many instances are wanted
  * @param version that they are to have
+ * @param previous the state before this pass
  */
-record ElasticStatusBuilder(ElasticSpec spec, int size, int version, List<ElasticMember> members) {
+record ElasticStatusBuilder(
+        ElasticSpec spec, int size, int version, List<ElasticMember> members, State previous) {
 
     int healthyCount() {
         return (int) members.stream().filter(m -> m.stays() && m.isHealthy()).count();
@@ -58,12 +61,15 @@ record ElasticStatusBuilder(ElasticSpec spec, int size, int version, List<Elasti
     private ClusterStatus status(OwnedResources all, Optional<String> fault) {
         if (healthyCount() < size) {
             String why = fault.or(() -> trouble(all)).orElse("");
+            // Replacing a failed instance is no recovery yet: degraded ends only in active.
             boolean starting =
-                    members.stream().noneMatch(m -> m.seen().presence() == Presence.SILENT);
+                    previous != State.DEGRADED
+                            && members.stream()
+                                    .noneMatch(m -> m.seen().presence() == Presence.SILENT);
             return status(
                     starting && fault.isEmpty() ? State.PROVISIONING : State.DEGRADED,
-                    "%d of %d instances are healthy. %s"
-                            .formatted(healthyCount(), size, why)
+                    "%d of %s healthy. %s"
+                            .formatted(healthyCount(), instancesAre(size), why)
                             .strip());
         }
         String why = (isDone() ? "" : progress()) + noRoom(all).orElse("");
@@ -93,12 +99,16 @@ record ElasticStatusBuilder(ElasticSpec spec, int size, int version, List<Elasti
                 .map(status -> " A replacement is waiting. %s %s".formatted(status.why(), advice));
     }
 
+    static String instancesAre(int number) {
+        return Plurals.count(number, "instance is", "instances are");
+    }
+
     private String progress() {
         int canary = spec.rollout().canary();
-        return "%d of %d instances are updated%s."
+        return "%d of %s updated%s."
                 .formatted(
                         updatedCount(),
-                        size,
+                        instancesAre(size),
                         canary > 0 && updatedCount() >= canary ? "; the rollout is paused" : "");
     }
 

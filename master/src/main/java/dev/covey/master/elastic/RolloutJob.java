@@ -102,7 +102,7 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Opera
             return Optional.of("A newer change superseded this update.");
         }
         if (state.proven().filter(p -> p.number() == version).isPresent()) {
-            return Optional.of("%d instances are healthy".formatted(state.answering()));
+            return Optional.of(ElasticStatusBuilder.instancesAre(state.answering()) + " healthy");
         }
         boolean lazy = spec.rollout().mode() == ElasticSpec.Rollout.Mode.LAZY;
         return lazy && state.proven().isPresent()
@@ -131,8 +131,8 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Opera
         int canary = spec.rollout().canary();
         return canary > 0 && fresh >= canary && state.leaving().isEmpty()
                 ? Optional.of(
-                        "%d of %d instances are updated. 'covey cluster rollout' replaces the others."
-                                .formatted(fresh, state.size()))
+                        "%d of %s updated. 'covey cluster rollout' replaces the others."
+                                .formatted(fresh, ElasticStatusBuilder.instancesAre(state.size())))
                 : Optional.empty();
     }
 

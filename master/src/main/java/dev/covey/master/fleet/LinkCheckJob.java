@@ -5,6 +5,7 @@ import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
+import dev.covey.model.Plurals;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.EnumNames;
@@ -48,13 +49,13 @@ public final class LinkCheckJob implements OperationJob {
                 context.resources().require(Type.CLUSTER, id);
         LinkedClusterSnapshot snapshot = client.fetchStatus(RemoteClusterAccess.of(cluster, seals));
         context.log(
-                "'%s' is %s: %d masters, %d workers, %d users"
+                "'%s' is %s: %s, %s, %s"
                         .formatted(
                                 snapshot.name(),
                                 EnumNames.of(snapshot.status().state()),
-                                snapshot.counts().masters(),
-                                snapshot.counts().workers(),
-                                snapshot.counts().users()));
+                                Plurals.count(snapshot.counts().masters(), "master"),
+                                Plurals.count(snapshot.counts().workers(), "worker"),
+                                Plurals.count(snapshot.counts().users(), "user")));
         return cluster.id();
     }
 }

@@ -6,6 +6,7 @@ import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
+import dev.covey.model.Plurals;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.RouteSpec;
@@ -103,14 +104,18 @@ public final class DeletionPlanner {
                         .filter(i -> i.spec().route().equals(route.id()))
                         .count();
         if (inbounds > 0) {
-            effects.add(inbounds + " inbounds stay without a route, so users do not see them.");
+            effects.add(
+                    Plurals.count(inbounds, "inbound stays", "inbounds stay")
+                            + " without a route, hidden from users.");
         }
         long users =
                 resources.list(Type.USER).stream()
                         .filter(u -> u.spec().routes().equals(List.of(route.id())))
                         .count();
         if (users > 0) {
-            effects.add(users + " users may use this route only and are left with none.");
+            effects.add(
+                    Plurals.count(users, "user")
+                            + " may use this route only and will be left with none.");
         }
         return plan;
     }

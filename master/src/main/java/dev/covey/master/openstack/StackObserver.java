@@ -5,6 +5,7 @@ import dev.covey.master.elastic.state.ObservedStack.Server;
 import dev.covey.master.elastic.state.ObservedStack.State;
 import dev.covey.master.openstack.HeatClient.Stack;
 import dev.covey.master.openstack.HeatClient.StackResource;
+import dev.covey.model.Plurals;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -72,8 +73,8 @@ record StackObserver(OpenStackSession cloud, DesiredStack order) {
                 servers.values().stream()
                         .filter(server -> server.state() == Server.State.RUNNING)
                         .count();
-        return "Heat is updating the stack: %d of %d servers exist."
-                .formatted(there, servers.size());
+        return "Heat is updating the stack: %d of %s."
+                .formatted(there, Plurals.count(servers.size(), "server exists", "servers exist"));
     }
 
     private static String failure(Stack stack, Map<String, StackResource> parts) {

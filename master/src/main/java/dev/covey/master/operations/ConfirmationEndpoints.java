@@ -18,6 +18,7 @@ import dev.covey.model.ConfirmationCode;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
+import dev.covey.model.Plurals;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -78,7 +79,11 @@ public final class ConfirmationEndpoints {
                             "wrong_code",
                             "Expected the code of operation '%s', but the code is wrong. You can"
                                             .formatted(now.name())
-                                    + " try %d more times.".formatted(confirmation.triesLeft())));
+                                    + " try %s."
+                                            .formatted(
+                                                    Plurals.count(
+                                                            confirmation.triesLeft(),
+                                                            "more time"))));
         }
         return CommandExecutor.withWriteHeaders(
                 executor.show(executor.reading(call), now), call, result);

@@ -9,6 +9,7 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.InstanceStatus;
+import dev.covey.model.Plurals;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -183,13 +184,13 @@ public final class RepositoryJob implements OperationJob {
             throw new ProblemException(
                     new Problem.Failed(
                             "backup_failed",
-                            "%d of %d backups failed. %s"
+                            "%d of %s failed. %s"
                                     .formatted(
                                             failures.size(),
-                                            failures.size() + saved.size(),
+                                            Plurals.count(failures.size() + saved.size(), "backup"),
                                             failures.getFirst())));
         }
-        return saved.size() == 1 ? "1 instance" : saved.size() + " instances";
+        return Plurals.count(saved.size(), "instance");
     }
 
     /** Returns the instances to save, and adds a failure for each scheduled one that is missing. */

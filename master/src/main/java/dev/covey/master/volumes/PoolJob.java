@@ -13,6 +13,7 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
+import dev.covey.model.Plurals;
 import dev.covey.model.PoolSpec;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -105,8 +106,8 @@ public record PoolJob(NodeRequestBroker broker, JobCommandRunner commands) imple
                         id,
                         context.spec().subject(),
                         new PoolSpec(wanted.driver(), wanted.source(), usable)));
-        return "pool %s on %d worker%s"
-                .formatted(context.spec().subject(), usable.size(), usable.size() == 1 ? "" : "s");
+        return "pool %s on %s"
+                .formatted(context.spec().subject(), Plurals.count(usable.size(), "worker"));
     }
 
     private static List<Resource<NodeSpec, NodeStatus>> candidates(

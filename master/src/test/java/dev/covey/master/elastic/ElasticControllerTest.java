@@ -209,6 +209,23 @@ final class ElasticControllerTest {
     }
 
     @Test
+    void aDegradedClusterRecoversOnlyWhenItsInstancesAreHealthy() {
+        ElasticFixture web = new ElasticFixture(3).with(1, 1, "one", Rollout.LAZY).pass(5);
+        web.firewalled.addAll(List.of("w1", "w2", "w3"));
+        web.pass(300);
+        assertThat(web.placement()).as("it was replaced").doesNotContainKey("web-1");
+        web.firewalled.clear();
+        web.pass(30);
+
+        assertThat(web.bench.resources().list(Type.EVENT))
+                .filteredOn(event -> event.spec().reason().equals("cluster_state"))
+                .extracting(event -> event.spec().text())
+                .containsExactly(
+                        "'web' is degraded. 0 of 1 instance is healthy.",
+                        "'web' has recovered: 1 instance is healthy.");
+    }
+
+    @Test
     void nothingIsLeftOfOneThatIsDeleted() {
         ElasticFixture web = new ElasticFixture(2).with(30, 30, "one", Rollout.LAZY).pass(10);
         web.bench.seed.commit(

@@ -1,5 +1,6 @@
 package dev.covey.master.elastic.autoscaler;
 
+import dev.covey.model.Plurals;
 import dev.covey.model.ScalingPolicy;
 import java.time.Duration;
 import java.util.List;
@@ -130,7 +131,9 @@ public record Autoscaler(ScalingPolicy scale) {
         }
         int next = Math.max(needed, size - Math.max(1, size / REMOVED_AT_ONCE));
         return new Decision(
-                next, "For five minutes, %d instances would have been enough.".formatted(needed));
+                next,
+                "For five minutes, %s would have been enough."
+                        .formatted(Plurals.count(needed, "instance")));
     }
 
     /** Counts instances without metrics at target utilization, so they never trigger a scale-in. */

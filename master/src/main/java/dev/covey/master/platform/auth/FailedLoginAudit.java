@@ -1,6 +1,7 @@
 package dev.covey.master.platform.auth;
 
 import dev.covey.model.AuditSpec;
+import dev.covey.model.Plurals;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.net.ClientNetwork;
 import dev.covey.runtime.resource.TimeOrderedIds;
@@ -108,8 +109,8 @@ public final class FailedLoginAudit {
     private String detail(Sum sum) {
         String accounts =
                 sum.accounts.isEmpty() ? "unknown names" : String.join(", ", sum.accounts);
-        return "%d failed %s in the minute from %s, for %s"
-                .formatted(sum.attempts, sum.attempts == 1 ? "login" : "logins", minute, accounts);
+        return "%s in the minute from %s, for %s"
+                .formatted(Plurals.count(sum.attempts, "failed login"), minute, accounts);
     }
 
     private Instant currentMinute() {
