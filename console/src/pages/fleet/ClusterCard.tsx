@@ -36,7 +36,7 @@ export function ClusterCard(props: { cluster: Cluster }) {
         <Count name="Inbounds" value={counts.inbounds} />
         <Count name="Routes" value={counts.routes} />
         <Count name="Users" value={counts.users} />
-        <Count name="Online" value={totals.online || counts.online} />
+        <Count name="Online" value={totals.traffic.length > 0 ? totals.online : counts.online} />
       </dl>
       <div className={styles["traffic"]}>
         <div className={styles["trafficText"]}>
