@@ -9,5 +9,13 @@ public final class RefusalCodes {
     /** The cluster was deleted: the node must stop its work and delete its certificates. */
     public static final String CLUSTER_DELETED = "cluster_deleted";
 
+    /** The node was removed: it must stop its work and erase its secrets. */
+    public static final String REMOVED = "removed";
+
+    /**
+     * A recovery or restore went on without the node, which may hold the only copy of some data.
+     */
+    public static final String LEFT_OUTSIDE = "left_outside";
+
     private RefusalCodes() {}
 }

@@ -34,6 +34,7 @@ public final class DesiredStateLog implements DesiredStateStore, AutoCloseable {
     private Commit last;
     private long rewriteAt;
     private boolean unfinished;
+    private long itemRecords;
 
     /**
      * The content of a commit record.
@@ -81,6 +82,7 @@ public final class DesiredStateLog implements DesiredStateStore, AutoCloseable {
         desired.replace(replay.items(), last.hash());
         desired.acceptEpoch(last.epoch());
         unfinished = replay.unfinished();
+        itemRecords = replay.itemRecords();
         rewriteAt = nextRewrite();
     }
 
@@ -106,6 +108,7 @@ public final class DesiredStateLog implements DesiredStateStore, AutoCloseable {
             Optional<Item> item = change.getValue();
             ByteString key = ByteString.copyFromUtf8(change.getKey());
             log.append(item.isPresent() ? SET : REMOVE, item.map(Item::toByteString).orElse(key));
+            itemRecords++;
         }
         commit(new Commit(changes.hash(), changes.epoch(), now));
         unfinished = false;
@@ -134,14 +137,21 @@ public final class DesiredStateLog implements DesiredStateStore, AutoCloseable {
         last = commit;
     }
 
-    // Writes the current state. Saving the same changes again later is harmless.
-    private void rewrite(ClusterTimeEstimate.Mark now) throws IOException {
+    @Override
+    public boolean holdsOutdatedItems() {
+        return itemRecords > desired.size();
+    }
+
+    // The state may include changes that are not saved yet; saving them again is harmless.
+    @Override
+    public void rewrite(ClusterTimeEstimate.Mark now) throws IOException {
         DesiredState.FullSet set = desired.fullSet();
         last = new Commit(set.hash(), set.epoch(), now);
         List<AppendOnlyLog.Entry> entries = new ArrayList<>(set.items().size() + 1);
         set.items().forEach(i -> entries.add(new AppendOnlyLog.Entry(SET, i.toByteString())));
         entries.add(new AppendOnlyLog.Entry(COMMIT, last.body()));
         log = log.rewrite(entries);
+        itemRecords = set.items().size();
         unfinished = false;
         rewriteAt = nextRewrite();
     }

@@ -23,6 +23,7 @@ final class DesiredStateReplay {
             new DesiredStateLog.Commit(
                     SetHash.EMPTY, Epoch.NONE, new ClusterTimeEstimate.Mark(0, 0));
     private boolean broken;
+    private long itemRecords;
 
     Map<String, Item> items() {
         return items;
@@ -37,7 +38,15 @@ final class DesiredStateReplay {
         return broken || !open.isEmpty();
     }
 
+    /** Returns how many records set or remove an item. */
+    long itemRecords() {
+        return itemRecords;
+    }
+
     void take(AppendOnlyLog.Entry entry) {
+        if (entry.kind() != DesiredStateLog.COMMIT) {
+            itemRecords++;
+        }
         if (broken) {
             return;
         }

@@ -18,6 +18,15 @@ public interface DesiredStateStore {
     /** Saves changes and returns once they are durable. */
     void save(DesiredState.Changes changes, ClusterTimeEstimate.Mark now) throws IOException;
 
+    /**
+     * Returns whether items that were removed or replaced, and their secrets, are still on the
+     * disk.
+     */
+    boolean holdsOutdatedItems();
+
+    /** Writes the current state anew, without outdated items. */
+    void rewrite(ClusterTimeEstimate.Mark now) throws IOException;
+
     /** Saves only the cluster time. */
     void saveTime(ClusterTimeEstimate.Mark now) throws IOException;
 }

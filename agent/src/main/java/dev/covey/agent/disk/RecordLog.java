@@ -1,7 +1,7 @@
 package dev.covey.agent.disk;
 
-import dev.covey.model.disk.DurableFiles;
 import com.google.protobuf.ByteString;
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.pki.secretfile.SecretFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -43,7 +43,8 @@ public final class RecordLog implements AppendOnlyLog {
 
     /**
      * Opens the log, creating it if necessary, and replays its records. A corrupt log is replayed
-     * up to the damage, and one copy of the original is kept with the suffix {@code .damaged}.
+     * up to the damage, and one copy of the original is kept with the suffix {@code .damaged} until
+     * the next rewrite.
      */
     public static RecordLog open(Path file, Consumer<Entry> replay) throws IOException {
         SecretFile.ensurePrivateDirectory(parent(file));
@@ -61,7 +62,7 @@ public final class RecordLog implements AppendOnlyLog {
             RecordLogReader reader = new RecordLogReader(channel, MAGIC);
             reader.replay(replay);
             if (reader.damaged()) {
-                DurableFiles.copy(file, file.resolveSibling(file.getFileName() + ".damaged"));
+                DurableFiles.copy(file, damagedCopy(file));
             }
             channel.truncate(reader.goodBytes());
             if (reader.goodBytes() == 0) {
@@ -113,6 +114,7 @@ public final class RecordLog implements AppendOnlyLog {
                         out.write(frame(entry.kind(), entry.body()).array());
                     }
                 });
+        DurableFiles.delete(damagedCopy(file)); // it has the records that were just dropped
         channel.close();
         return open(file, _ -> {});
     }
@@ -152,6 +154,10 @@ public final class RecordLog implements AppendOnlyLog {
         while (rest.hasRemaining()) {
             channel.write(rest);
         }
+    }
+
+    private static Path damagedCopy(Path file) {
+        return file.resolveSibling(file.getFileName() + ".damaged");
     }
 
     private static Path parent(Path file) {

@@ -68,16 +68,6 @@ public final class HostFirewall {
         }
     }
 
-    /**
-     * Like {@link #remove}, for a removed node whose service may restart with its old assignments.
-     */
-    public void retire() {
-        if (wasUsed()) {
-            stop();
-            deleteSaved();
-        }
-    }
-
     boolean hasSavedRules() {
         return Files.exists(savedRules);
     }

@@ -34,6 +34,7 @@ public final class VpnReconciler implements StepLoop.Step {
     private static final String SOURCE = "worker";
     private static final String INBOUND = "inbound/";
     private static final Duration MAX_SLEEP = Duration.ofSeconds(60);
+    private static final Duration REWRITE_PAUSE = Duration.ofSeconds(5);
     private static final long SAVE_TIME_NANOS = Duration.ofMinutes(10).toNanos();
 
     private final DesiredState desired;
@@ -51,6 +52,7 @@ public final class VpnReconciler implements StepLoop.Step {
     private boolean needsRefresh;
     private int stepsBack;
     private long timeSavedAt;
+    private OptionalLong rewrittenAt = OptionalLong.empty();
     private Optional<DesiredState.Changes> unsaved = Optional.empty();
 
     /** Creates a reconciler for a desired state that was loaded from {@code store}. */
@@ -114,6 +116,18 @@ public final class VpnReconciler implements StepLoop.Step {
         return new DesiredState.Changes(items, after.hash(), after.epoch());
     }
 
+    /**
+     * Credentials that were deleted leave the disk with a rewrite. Its cost grows with the state,
+     * so rewrites are five seconds and one millisecond for each item apart.
+     */
+    private Duration untilRewrite(long now) {
+        return rewrittenAt.isEmpty()
+                ? Duration.ZERO
+                : REWRITE_PAUSE
+                        .plusMillis(desired.size())
+                        .minusNanos(now - rewrittenAt.getAsLong());
+    }
+
     private void save(long now) {
         try {
             if (unsaved.isPresent()) {
@@ -123,6 +137,10 @@ public final class VpnReconciler implements StepLoop.Step {
             } else if (now - timeSavedAt > SAVE_TIME_NANOS) {
                 store.saveTime(time.mark());
                 timeSavedAt = now;
+            }
+            if (store.holdsOutdatedItems() && !untilRewrite(now).isPositive()) {
+                rewrittenAt = OptionalLong.of(now);
+                store.rewrite(time.mark());
             }
             report.warnings(SOURCE, damage());
         } catch (IOException e) {
@@ -277,6 +295,9 @@ public final class VpnReconciler implements StepLoop.Step {
         }
         for (InboundFailure failure : failures.values()) {
             sleep = shorter(sleep, Duration.ofNanos(failure.retryAt() - now));
+        }
+        if (store.holdsOutdatedItems() && unsaved.isEmpty()) {
+            sleep = shorter(sleep, untilRewrite(now));
         }
         boolean coreless = core.isEmpty() && !statuses.isEmpty();
         return coreless || unsaved.isPresent() ? shorter(sleep, InboundFailure.FIRST_PAUSE) : sleep;

@@ -8,6 +8,7 @@ import dev.covey.wire.SetHash;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.UserItem;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -71,6 +72,27 @@ final class DesiredStateLogTest {
                 assertThat(again.hash()).as("cut at %d", length).isEqualTo(cut.hash());
             }
         }
+    }
+
+    @Test
+    void aRemovedItemLeavesTheDiskEvenIfTheAgentRestartsFirst() throws IOException {
+        DesiredState before = new DesiredState();
+        try (DesiredStateLog log = open(before)) {
+            replace(before, user(1), user(2));
+            save(log, before);
+            assertThat(log.holdsOutdatedItems()).isFalse();
+            change(before, List.of(), List.of("user/1"));
+            save(log, before);
+        }
+        try (DesiredStateLog log = open(new DesiredState())) {
+            assertThat(log.holdsOutdatedItems()).isTrue();
+            log.rewrite(TIME);
+            assertThat(log.holdsOutdatedItems()).isFalse();
+        }
+        assertThat(file())
+                .content(StandardCharsets.ISO_8859_1)
+                .contains("user/2")
+                .doesNotContain("user/1");
     }
 
     @Test

@@ -349,6 +349,14 @@ final class VpnReconcilerTest {
         }
 
         @Override
+        public boolean holdsOutdatedItems() {
+            return false;
+        }
+
+        @Override
+        public void rewrite(ClusterTimeEstimate.Mark now) {}
+
+        @Override
         public void saveTime(ClusterTimeEstimate.Mark now) {}
     }
 }

@@ -5,6 +5,7 @@ import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -133,6 +134,14 @@ public record ApiTarget(String server, String token, Optional<Path> caFile, Opti
                     ExitCode.UNAVAILABLE,
                     "This machine's cluster was deleted. %s says how to restore it."
                             .formatted(notice));
+        }
+        for (String marker : List.of("removed", "left-outside")) {
+            if (Files.exists(dataDirectory.resolve(marker))) {
+                return new CliException(
+                        ExitCode.UNAVAILABLE,
+                        "This node was removed from its cluster. %s says what to do."
+                                .formatted(dataDirectory.resolve(marker)));
+            }
         }
         if (Files.exists(dataDirectory.resolve("node.json"))) {
             return new CliException(

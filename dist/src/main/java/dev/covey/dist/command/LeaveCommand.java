@@ -1,6 +1,5 @@
 package dev.covey.dist.command;
 
-import dev.covey.model.ShellWords;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.GlobalOptions;
@@ -10,10 +9,13 @@ import dev.covey.dist.contact.LeaveClient;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.health.NodeHealth;
+import dev.covey.dist.node.NodeRetirement;
 import dev.covey.dist.program.InstallDirectory;
 import dev.covey.dist.service.SystemService;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.ShellWords;
+import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
@@ -63,7 +65,7 @@ final class LeaveCommand implements Runnable {
                 node.master()
                         && new ExclusionCheck(directory, clock).check(node.nodeId()).isPresent();
         if (!outside) {
-            new LeaveClient(new KnownMasters(directory, clock)).ask(force);
+            ask(directory, clock);
         }
         connection
                 .output()
@@ -73,9 +75,29 @@ final class LeaveCommand implements Runnable {
         SystemService.of(InstallDirectory.find(), directory.root()).remove();
         awaitEnd(directory, clock);
         if (keepData) {
-            connection.output().note("Its data is kept in " + directory.moveAside() + ".");
+            NodeRetirement.stopWorkloads(directory, node);
+            SecretFile.delete(directory.keepData());
+            connection
+                    .output()
+                    .note("Its data, with its keys, is kept in " + directory.moveAside() + ".");
         } else {
+            NodeRetirement.deleteWorkloads(directory, node);
             directory.erase();
+        }
+    }
+
+    /**
+     * A running node hears of its removal at once, and erases its data unless it finds the marker.
+     */
+    private void ask(DataDirectory directory, Clock clock) {
+        if (keepData) {
+            SecretFile.write(directory.keepData(), "");
+        }
+        try {
+            new LeaveClient(new KnownMasters(directory, clock)).ask(force);
+        } catch (RuntimeException e) {
+            SecretFile.delete(directory.keepData());
+            throw e;
         }
     }
 

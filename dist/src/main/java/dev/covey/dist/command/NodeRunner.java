@@ -9,6 +9,7 @@ import dev.covey.dist.bootstrap.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.directory.NodeFile;
+import dev.covey.dist.directory.RetirementReason;
 import dev.covey.dist.node.NodeRetirement;
 import dev.covey.dist.node.RunningNode;
 import dev.covey.dist.preflight.PreflightChecks;
@@ -22,6 +23,7 @@ import dev.covey.model.json.Json;
 import dev.covey.runtime.task.ShutdownHook;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
+import dev.covey.wire.RefusalCodes;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -54,11 +56,17 @@ final class NodeRunner {
         try (DirectoryLock _ = directory.lock();
                 OtherClusters _ =
                         witness ? OtherClusters.start(directory, InstallDirectory.find()) : null) {
-            if (directory.deletionNotice().isEmpty()) {
+            if (directory.retirementReason().isEmpty()) {
                 runNode(directory, whenReady, restartable, exit);
             }
             if (NodeRetirement.finishIfDue(directory)) {
-                endService(directory, exit.requested());
+                String notice = directory.retirementNotice().orElse("");
+                endService(directory, notice, exit.requested());
+                if (!directory
+                        .retirementReason()
+                        .equals(Optional.of(RetirementReason.CLUSTER_DELETED))) {
+                    throw new ProblemException(new Problem.Forbidden(RefusalCodes.REMOVED, notice));
+                }
             }
         } finally {
             exit.done();
@@ -71,9 +79,9 @@ final class NodeRunner {
         if (file.mayVote()) {
             NodePlan.check(PreflightChecks.freeSpace(directory.root()));
         }
-        boolean stopDaemons = !restartable;
+
         try (RunningNode node = start(directory, file)) {
-            if (stopDaemons) {
+            if (!restartable) {
                 node.stopCoreOnClose();
             }
             node.serve(whenReady, exit.requested());
@@ -82,21 +90,22 @@ final class NodeRunner {
                 node.shutDownMachines();
             }
         } catch (ProblemException e) {
-            if (e.problem().code().equals("removed")) {
-                stopDaemons = true;
-                directory.firewall().retire();
+            if (NodeRetirement.isDismissal(e.problem())) {
+                // Its data stays, but another start would only be refused again.
+                directory.stopDaemons();
+                endService(directory, e.problem().message(), exit.requested());
             }
             throw e;
         } finally {
-            if (stopDaemons) {
+            if (!restartable) {
                 directory.stopDaemons();
             }
         }
     }
 
     /** Disables a retired node's service once the machine is no longer a witness of any cluster. */
-    private static void endService(DataDirectory directory, CountDownLatch end) {
-        LoggerFactory.getLogger(NodeRunner.class).warn("{}", directory.deletionNotice().orElse(""));
+    private static void endService(DataDirectory directory, String why, CountDownLatch end) {
+        LoggerFactory.getLogger(NodeRunner.class).warn("{}", why);
         while (!directory.others().isEmpty()) {
             if (end.getCount() == 0) {
                 return;
@@ -189,7 +198,7 @@ final class NodeRunner {
         return new ProblemException(
                 new Problem.Conflict(
                         "no_node",
-                        directory.deletionNotice().orElse(message.formatted(directory.root()))));
+                        directory.retirementNotice().orElse(message.formatted(directory.root()))));
     }
 
     /** Refuses a directory that holds a node. */

@@ -1,8 +1,8 @@
 package dev.covey.dist.command;
 
-import dev.covey.model.DisplayNames;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.identity.IdentityDirectory;
@@ -36,7 +36,7 @@ final class RepeatedJoin {
         throw new ProblemException(
                 new Problem.Conflict(
                         "already_in_cluster",
-                        "Expected no node on this machine, but it is node '%s' of this cluster already. 'covey doctor' checks it, 'covey up --service' starts it, 'covey master add' on a master changes its role. Only if it was removed, or is a copy of another machine's disk: stop it and repeat with --leave-current."
+                        "Expected no node on this machine, but it is node '%s' of this cluster already. 'covey doctor' checks it, 'covey up --service' starts it, 'covey master add' on a master changes its role. Only if a recovery left it outside, or it is a copy of another machine's disk: stop it and repeat with --leave-current."
                                 .formatted(node.get().name())));
     }
 

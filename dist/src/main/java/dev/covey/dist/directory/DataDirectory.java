@@ -1,13 +1,12 @@
 package dev.covey.dist.directory;
 
-import java.util.Set;
-import dev.covey.model.disk.DurableFiles;
 import dev.covey.agent.driver.xray.XrayDriver;
 import dev.covey.agent.firewall.HostFirewall;
 import dev.covey.agent.network.HostPrograms;
 import dev.covey.agent.process.ManagedDaemon;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.model.json.Json;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.store.etcd.EtcdProcess;
@@ -20,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -195,70 +195,63 @@ public final class DataDirectory {
 
     /** Returns whether the directory holds a node. */
     public boolean inUse() {
-        return Files.exists(root.resolve("node.json"), LinkOption.NOFOLLOW_LINKS);
+        return Files.exists(nodeFile(), LinkOption.NOFOLLOW_LINKS);
     }
 
     /**
-     * Returns whether the directory holds a key to join with: from an unfinished join or a deleted
-     * cluster.
+     * Returns whether the directory holds a key to join with: from an unfinished join or a retired
+     * node.
      */
     public boolean unfinished() {
         return isRetired() || (Files.exists(joining(), LinkOption.NOFOLLOW_LINKS) && !inUse());
     }
 
-    /** Durably records that the cluster was deleted, with a notice for the machine's operator. */
-    public void markDeleted(String notice) {
-        SecretFile.write(deleted(), notice + "\n");
-    }
-
     /**
-     * Returns the notice if the node's cluster was deleted and the machine has not joined one
-     * since.
+     * Durably records that the node has ended for good, with a notice for the machine's operator.
      */
-    public Optional<String> deletionNotice() {
-        return SecretFile.readText(deleted(), 1 << 16).map(String::strip);
+    public void markRetiring(RetirementReason reason, String notice) {
+        SecretFile.write(root.resolve(reason.fileName()), notice + "\n");
     }
 
-    private Path deleted() {
-        return root.resolve("cluster-deleted");
+    /** Returns why the node has ended, unless the machine has joined a cluster since. */
+    public Optional<RetirementReason> retirementReason() {
+        return Stream.of(RetirementReason.values())
+                .filter(reason -> Files.exists(root.resolve(reason.fileName())))
+                .findFirst();
+    }
+
+    /** Returns the notice that belongs to the {@link #retirementReason}. */
+    public Optional<String> retirementNotice() {
+        return retirementReason()
+                .flatMap(reason -> SecretFile.readText(root.resolve(reason.fileName()), 1 << 16))
+                .map(String::strip);
     }
 
     /** Returns whether {@link #retire} has finished and the directory is free for another node. */
     public boolean isRetired() {
-        return Files.exists(deleted()) && !inUse();
+        return retirementReason().isPresent() && !inUse();
+    }
+
+    /** Erases the node's secrets and what else the reason demands. The node must be stopped. */
+    public void retire(RetirementReason reason) {
+        io(
+                "erase the node's secrets",
+                () -> {
+                    new RetiredFiles(this).erase(reason);
+                    return root;
+                });
     }
 
     /**
-     * Deletes the certificates, the masters' keys and the configuration files, and moves the node's
-     * state to {@code archive/}. The images and the node's own key stay in place, so that a
-     * restored cluster finds its images and recognizes its workers. Idempotent; the node must be
-     * stopped.
+     * A marker file with which {@code covey leave --keep-data} stops the node from erasing its
+     * data.
      */
-    public void retire() {
-        io(
-                "archive the node's state",
-                () -> {
-                    try (Stream<Path> files = Files.list(pki())) {
-                        files.filter(file -> !file.endsWith("node.key")).forEach(this::erase);
-                    }
-                    SecretFile.delete(adminPassword());
-                    erase(configFiles());
-                    Path archive = DurableFiles.createPrivateDirectories(root.resolve("archive"));
-                    // node.json goes last: until then, a restarted node repeats the retirement.
-                    for (Path path :
-                            List.of(
-                                    store(),
-                                    agent(),
-                                    vpnCore(),
-                                    masters(),
-                                    root.resolve("node.json"))) {
-                        if (Files.exists(path)) {
-                            erase(archive.resolve(path.getFileName()));
-                            DurableFiles.move(path, archive.resolve(path.getFileName()));
-                        }
-                    }
-                    return root;
-                });
+    public Path keepData() {
+        return root.resolve("run").resolve("keep-data");
+    }
+
+    Path nodeFile() {
+        return root.resolve("node.json");
     }
 
     /** Returns whether a creation, restore or erasure was interrupted. Nothing here is of use. */
@@ -317,11 +310,14 @@ public final class DataDirectory {
      * files.
      */
     public void checkEmpty() {
+        if (isRetired() && content().stream().allMatch(RetiredFiles::isDisposable)) {
+            return;
+        }
         if (isRetired()) {
             throw new ProblemException(
                     new Problem.Conflict(
                             "data_directory_not_empty",
-                            "%s holds the files of a deleted cluster. Move the directory aside, or choose another --data-dir."
+                            "%s holds the files of a deleted cluster or a removed node. Move the directory aside, or choose another --data-dir."
                                     .formatted(root)));
         }
         if (!isIncomplete() && !content().isEmpty()) {
@@ -427,7 +423,7 @@ public final class DataDirectory {
             return Optional.empty();
         }
         checkFormat();
-        byte[] json = io("read node.json", () -> Files.readAllBytes(root.resolve("node.json")));
+        byte[] json = io("read node.json", () -> Files.readAllBytes(nodeFile()));
         try {
             return Optional.of(Json.read(json, NodeFile.class));
         } catch (ProblemException e) {
@@ -435,16 +431,17 @@ public final class DataDirectory {
                     new Problem.Failed(
                             "data_directory_damaged",
                             "%s is damaged: %s Restore the file from a copy. Otherwise move %s aside and run 'covey join' again, or 'covey backup restore' on the only master."
-                                    .formatted(root.resolve("node.json"), e.getMessage(), root)));
+                                    .formatted(nodeFile(), e.getMessage(), root)));
         }
     }
 
     /** Writes {@code node.json} and marks the join as finished. */
     public void write(NodeFile node) {
         if (isRetired()) {
-            SecretFile.delete(deleted());
+            Stream.of(RetirementReason.values())
+                    .forEach(reason -> SecretFile.delete(root.resolve(reason.fileName())));
         }
-        SecretFile.write(root.resolve("node.json"), Json.text(node) + "\n");
+        SecretFile.write(nodeFile(), Json.text(node) + "\n");
         SecretFile.delete(joining());
         SecretFile.delete(incomplete());
     }
@@ -516,7 +513,7 @@ public final class DataDirectory {
         firewall().remove();
         if (inUse()) {
             // One step that needs no space: an interrupted erasure leaves no half of a node.
-            io("erase node.json", () -> DurableFiles.move(root.resolve("node.json"), incomplete()));
+            io("erase node.json", () -> DurableFiles.move(nodeFile(), incomplete()));
         }
         eraseContent();
         if (io("erase the data directory", this::isMountPoint)) {

@@ -37,7 +37,6 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.store.EtcdStore;
-import dev.covey.wire.RefusalCodes;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.Metrics;
 import dev.covey.wire.v1.NodeReply;
@@ -122,7 +121,10 @@ final class AgentComponent implements AutoCloseable {
                         context.directory().masters(), certificates, Optional.of(own()));
         connector =
                 new MasterConnector(
-                        links, book, dependencies, (code, why) -> end.accept(removed(code, why)));
+                        links,
+                        book,
+                        dependencies,
+                        (code, why) -> end.accept(new Problem.Forbidden(code, why)));
         monitor(report, manager);
         desired.onConfigRevision(
                 stack.add(new ConfigFilesComponent(context, links, this::master, report))
@@ -247,17 +249,6 @@ final class AgentComponent implements AutoCloseable {
         NodeFile node = context.node();
         return new MasterAddressBook.LocalMaster(
                 node.nodeId(), node.localEndpoint(node.ports().agents()));
-    }
-
-    private static Problem removed(String code, String why) {
-        if (code.equals(RefusalCodes.CLUSTER_DELETED)) {
-            return new Problem.Forbidden(code, why);
-        }
-        return new Problem.Forbidden(
-                "removed",
-                "This node was removed from its cluster: %s Run 'covey uninstall' or join again with"
-                                .formatted(why)
-                        + " 'covey join --leave-current'.");
     }
 
     /**

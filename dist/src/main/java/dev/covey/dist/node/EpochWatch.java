@@ -9,6 +9,7 @@ import dev.covey.model.Type;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.store.EtcdStore;
+import dev.covey.wire.RefusalCodes;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -62,7 +63,7 @@ final class EpochWatch implements Runnable {
     private void tell(ReplicaPosition.ForcedRecovery recovery) {
         end.accept(
                 new Problem.Forbidden(
-                        "left_outside", words(recovery, survivor(recovery.survivor()))));
+                        RefusalCodes.LEFT_OUTSIDE, words(recovery, survivor(recovery.survivor()))));
     }
 
     private static String words(ReplicaPosition.ForcedRecovery recovery, String survivor) {

@@ -2,6 +2,7 @@ package dev.covey.dist.node;
 
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
+import dev.covey.dist.directory.RetirementReason;
 import dev.covey.master.deletion.DeletionRecord;
 import dev.covey.model.ClusterTombstone;
 import dev.covey.model.Problem;
@@ -12,7 +13,6 @@ import dev.covey.runtime.store.LeadershipState;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.store.EtcdStore;
-import dev.covey.wire.RefusalCodes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -125,7 +125,7 @@ final class NodeProcess implements RunningNode {
 
     private void linger(ClusterTombstone tombstone) {
         lingering = true;
-        context.directory().markDeleted(tombstone.notice());
+        context.directory().markRetiring(RetirementReason.CLUSTER_DELETED, tombstone.notice());
         context.tasks().after(DELETION_LINGER, () -> retired.set(true));
     }
 
@@ -137,8 +137,7 @@ final class NodeProcess implements RunningNode {
                     .ifPresent(this::linger);
         }
         Problem why = ended.get();
-        if (why != null && why.code().equals(RefusalCodes.CLUSTER_DELETED)) {
-            context.directory().markDeleted(why.message());
+        if (why != null && NodeRetirement.begin(context.directory(), why)) {
             retired.set(true);
         } else if (why != null) {
             throw new ProblemException(why);

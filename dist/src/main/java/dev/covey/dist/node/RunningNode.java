@@ -14,9 +14,8 @@ public interface RunningNode extends AutoCloseable {
     }
 
     /**
-     * Runs until the latch opens or the cluster is deleted (see {@link NodeRetirement}), or throws
-     * on a fatal error. Unreachable masters are not fatal: the node keeps serving its last
-     * assignments.
+     * Runs until the latch opens or the node retires (see {@link NodeRetirement}), or throws on a
+     * fatal error. Unreachable masters are not fatal: the node keeps serving its last assignments.
      *
      * @param whenReady called once, when the node is ready
      */

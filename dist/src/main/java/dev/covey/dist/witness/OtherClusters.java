@@ -78,7 +78,7 @@ public final class OtherClusters implements AutoCloseable {
     private boolean isOver(DataDirectory directory) {
         NodeFile file = directory.node().orElseThrow();
         try (DirectoryLock _ = directory.lock()) {
-            if (directory.deletionNotice().isEmpty()) {
+            if (directory.retirementReason().isEmpty()) {
                 try (RunningNode node = RunningNode.start(directory, file, home)) {
                     node.serve(
                             () -> LOG.info("votes in cluster '{}', too", file.clusterName()), end);
@@ -92,11 +92,7 @@ public final class OtherClusters implements AutoCloseable {
                     file.clusterName(),
                     directory.root(),
                     e.problem().message());
-            boolean removed = e.problem().code().equals("removed");
-            if (removed) {
-                directory.firewall().retire();
-            }
-            return removed;
+            return NodeRetirement.isDismissal(e.problem());
         }
     }
 

@@ -74,7 +74,6 @@ final class ClusterDeletionOnHostsTest {
                     assertThat(first.await(BOUND)).isZero();
                     assertRetired(machines, master);
                     assertRetired(machines, worker);
-                    assertThat(master.path("/var/lib/covey/archive/agent/files")).doesNotExist();
 
                     JsonNode card = TestMachines.answer(console, "/v1/clusters").at("/items/1");
                     assertThat(card.at("/status/state").asString()).isEqualTo("Archived");
@@ -220,6 +219,8 @@ final class ClusterDeletionOnHostsTest {
                         () -> {
                             assertThat(host.run("ls /var/lib/covey/pki").strip())
                                     .isEqualTo("node.key");
+                            assertThat(host.run("cd /var/lib/covey; ls . archive").lines())
+                                    .doesNotContain("agent", "core");
                             assertThat(host.run("ss -Hltn")).isBlank();
                             assertThat(FirewallLab.hasTable(host)).isFalse();
                             assertThat(host.path("/etc/covey/cluster")).doesNotExist();

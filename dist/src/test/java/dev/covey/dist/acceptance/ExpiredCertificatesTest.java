@@ -108,7 +108,7 @@ final class ExpiredCertificatesTest {
             RunningProcess again = machines.start(three, "again", "server");
             assertThat(again.await(SOON)).isEqualTo(5);
             assertThat(again.output()).contains("removed");
-            assertThat(expired(three)).as("nothing was renewed").isTrue();
+            assertThat(three.path(CERTIFICATE)).as("it is erased, not renewed").doesNotExist();
         }
 
         void threeMasters() {

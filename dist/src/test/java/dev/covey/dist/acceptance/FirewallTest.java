@@ -273,6 +273,15 @@ final class FirewallTest {
                                 && lab.two
                                         .run("find /etc/systemd/system -name 'covey-firewall*'")
                                         .isEmpty());
+        until(
+                "its unit has stopped for good",
+                () ->
+                        lab.two
+                                .tried(
+                                        BOUND,
+                                        "systemctl is-enabled covey; systemctl is-active covey")
+                                .strip()
+                                .equals("disabled\ninactive"));
         lab.two.powerOff();
         lab.one.run("kill $(cat /var/lib/covey/run/ready)");
         lab.master.await(BOUND);

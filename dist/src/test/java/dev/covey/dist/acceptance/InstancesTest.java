@@ -367,6 +367,9 @@ final class InstancesTest {
                             place.run("podman ps -aq").isBlank()
                                     && !place.run("podman images").contains("covey")
                                     && master.run("ls /var/lib/covey/images").isBlank());
+            until(
+                    "its environment is erased",
+                    () -> place.run("grep -rla -D skip GREETING /var/lib/covey || :").isBlank());
         }
     }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.dist.lab.LabHost;
 import dev.covey.dist.lab.NamespaceLab;
 import dev.covey.dist.lab.RunningProcess;
+import dev.covey.model.ShellWords;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,15 +14,23 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What nobody may read is in no log, event, error, process list, database or readable file. */
+/**
+ * What nobody may read is in no log, event, error, process list, database or readable file, and
+ * leaves the disks with its owner.
+ */
 @Tag("acceptance")
 final class SecretsTest {
 
     private static final Duration SHORT = Duration.ofSeconds(30);
     private static final String DATA = "/var/lib/covey";
+
+    /** Passes through SSH, two shells and the option parser of the joining machine. */
+    private static final String NODE = "--two $(id) \"it's\" 🇩🇪/1";
+
     private static final String SSH_PASSWORD = "ssh-Secret-4711";
 
     @Test
@@ -51,7 +61,7 @@ final class SecretsTest {
         void tell() {
             serversLogin();
             List<RunningProcess> watchers = List.of(watch(one), watch(two));
-            RunningProcess server = machines.start(one, "server", "create lab");
+            RunningProcess server = machines.start(one, "server", "create 'EU · production'");
             VpnTestCluster.until(
                     "ready", () -> one.exitOf(SHORT, "test -e " + DATA + "/run/ready") == 0);
             people();
@@ -63,6 +73,16 @@ final class SecretsTest {
             files();
             answers();
             secrets.forEach(this::nowhere);
+            timed("deleted secrets are erased", this::deletedSecretsLeaveTheWorker);
+            timed("a worker is removed", this::aRemovedWorkerErasesItself);
+            timed("a master is removed while it is off", this::aMasterThatWasOffErasesItself);
+            timed("a worker leaves", this::leavingCanKeepTheData);
+        }
+
+        private static void timed(String title, Runnable chapter) {
+            long begun = System.nanoTime();
+            chapter.run();
+            System.out.printf("%-40s %6.1f s%n", title, (System.nanoTime() - begun) / 1e9);
         }
 
         /** Before anybody looks at processes: these commands show it. */
@@ -119,7 +139,8 @@ final class SecretsTest {
             String hostKey =
                     two.run("ssh-keygen -lf /etc/covey-test/host_key.pub | cut -d' ' -f2").strip();
             String connect =
-                    "node connect %s --host-key %s --name two ".formatted(two.address(), hostKey);
+                    "node connect %s --host-key %s --name=%s "
+                            .formatted(two.address(), hostKey, ShellWords.quote(NODE));
             said("wrong password", connect + "--password-stdin < /root/wrong");
             said("wrong key", connect + "--key /root/key");
             said("right password", connect + "--password-stdin < /root/right");
@@ -172,6 +193,118 @@ final class SecretsTest {
             answer("audit", "audit", secret("local token of one"));
             assertThat(places.get("audit")).contains("anna");
             answer("wrong token", "audit", token + "x");
+        }
+
+        private void deletedSecretsLeaveTheWorker() {
+            String inbound =
+                    "inbound create '🇩🇪 Frankfurt | 1' --masquerade 10.77.0.9:443 --route west"
+                            + " --force --port 443 --node=";
+            machines.covey(one, inbound + ShellWords.quote(NODE));
+            machines.covey(one, "inbound update '🇩🇪 Frankfurt | 1' --no-probes");
+            machines.covey(one, "user create 'bob (phone)'");
+            String revoked = credentialOnTheWorker("'bob (phone)'");
+            machines.covey(one, "user revoke 'bob (phone)' --yes");
+            awaitErased(revoked);
+            String deleted = credentialOnTheWorker("'bob (phone)'");
+            machines.covey(one, "user delete 'bob (phone)' --yes");
+            awaitErased(deleted);
+
+            String key =
+                    two.run("grep -aoE '[A-Za-z0-9_-]{43}' " + DATA + "/agent/desired | head -n 1")
+                            .strip();
+            assertThat(key).hasSize(43);
+            machines.covey(one, "inbound delete '🇩🇪 Frankfurt | 1' --yes");
+            awaitErased(key);
+            machines.covey(one, inbound + ShellWords.quote(NODE));
+        }
+
+        private String credentialOnTheWorker(String user) {
+            Matcher link =
+                    Pattern.compile("vless://([0-9a-f-]{36})@")
+                            .matcher(machines.covey(one, "user link --direct " + user));
+            assertThat(link.find()).isTrue();
+            VpnTestCluster.until(
+                    "the worker has it", () -> !filesWith(two, link.group(1)).isEmpty());
+            return link.group(1);
+        }
+
+        private void awaitErased(String secret) {
+            Awaitility.await()
+                    .atMost(SHORT)
+                    .untilAsserted(
+                            () ->
+                                    assertThat(filesWith(one, secret) + filesWith(two, secret))
+                                            .isEmpty());
+        }
+
+        /** Lists the files in which a node could have left a secret. */
+        private static String filesWith(LabHost host, String secret) {
+            return host.run(
+                            "grep -rlaF -D skip --exclude-dir=package -e %s %s /var/log /etc/covey  2>/dev/null || :"
+                                    .formatted(secret, DATA))
+                    .strip();
+        }
+
+        private void aRemovedWorkerErasesItself() {
+            String credential = credentialOnTheWorker("anna");
+            VpnTestCluster.until("its core runs", () -> two.run("ps -eo args").contains("xray"));
+            two.run("touch " + DATA + "/mine.backup");
+            machines.covey(one, "node remove --yes " + ShellWords.lastArgument(NODE));
+
+            awaitRetired(List.of(credential, secret("node key of two")));
+            assertThat(machines.tried(two, "status")).contains("was removed from its cluster");
+            two.run("rm " + DATA + "/mine.backup");
+        }
+
+        private void awaitRetired(List<String> erased) {
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .untilAsserted(
+                            () ->
+                                    assertThat(two.run("ps -eo args"))
+                                            .doesNotContain(
+                                                    "supervise.sh", "covey.jar", "xray", "etcd"));
+            erased.forEach(secret -> assertThat(filesWith(two, secret)).isEmpty());
+            assertThat(filesWith(two, "'PRIVATE KEY'")).isEmpty();
+            assertThat(
+                            two.run(
+                                            "cd "
+                                                    + DATA
+                                                    + " && find . -type f ! -path './log/*' ! -name"
+                                                    + " '*.backup'")
+                                    .lines())
+                    .isSubsetOf(
+                            "./removed",
+                            "./format",
+                            "./lock",
+                            "./run/supervise.sh",
+                            "./run/supervisor.pid");
+        }
+
+        private void aMasterThatWasOffErasesItself() {
+            joinAgain("master");
+            assertThat(filesWith(two, secret("authority's key of one"))).isNotEmpty();
+            two.powerOff();
+            machines.covey(one, "node remove again --yes --force");
+            two.boot();
+            two.run("setsid -f " + DATA + "/run/supervise.sh </dev/null >/dev/null 2>&1");
+
+            VpnTestCluster.until(
+                    "it has heard", () -> Files.exists(two.written(DATA + "/removed")));
+            awaitRetired(List.of(secret("authority's key of one"), secret("sealing key of one")));
+        }
+
+        private void leavingCanKeepTheData() {
+            joinAgain("worker");
+            assertThat(machines.covey(two, "leave --yes --keep-data")).contains("is kept in");
+            two.run("test -s " + DATA + ".left-*/pki/node.key");
+        }
+
+        private void joinAgain(String role) {
+            machines.covey(
+                    two,
+                    "join --service --node-name again "
+                            + machines.value(one, "join-info --role " + role));
         }
 
         private String secret(String what) {

@@ -1,10 +1,9 @@
 package dev.covey.master.dispatch;
 
-import dev.covey.master.membership.MembershipController;
-import dev.covey.model.OwnClusterSpec;
 import com.google.protobuf.ByteString;
 import dev.covey.master.elastic.state.ObservedBalancer;
 import dev.covey.master.files.ConfigTree;
+import dev.covey.master.membership.MembershipController;
 import dev.covey.master.membership.ObservedAddresses;
 import dev.covey.master.membership.ObservedNode;
 import dev.covey.master.membership.RecoveryRecord;
@@ -18,11 +17,13 @@ import dev.covey.model.Kind;
 import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreView;
+import dev.covey.wire.RefusalCodes;
 import dev.covey.wire.v1.AskFull;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.EpochMark;
@@ -153,7 +154,7 @@ final class AgentSessionHandler {
     private void admit(AgentSession session, Register register) {
         Optional<Resource<NodeSpec, NodeStatus>> node = context.member(session.node());
         if (node.isEmpty()) {
-            session.refuse("removed", gone(session.node()), true, masters.get());
+            dismiss(session, epoch(register.getEpoch()));
         } else if (!isPinned(node.get(), session.caller().keyPin())) {
             LOG.warn("node {} connected with a key that is not pinned", session.node());
             session.refuse("key_mismatch", "Another key is pinned for this node.", false, null);
@@ -174,14 +175,31 @@ final class AgentSessionHandler {
         return KeyChange.fits(context.ports().store().view(), node, pin);
     }
 
-    /** Explains why a node is unknown: it was removed, or dropped by a forced recovery. */
-    private String gone(String node) {
+    /**
+     * Sends an unknown node away. It erases its instances if it was removed, so that is said only
+     * if no recovery can have lost its row.
+     */
+    private void dismiss(AgentSession session, Epoch seen) {
         StoreView view = context.ports().store().view();
-        List<RecoveryRecord> all = RecoveryRecord.all(view);
-        return RecoveryRecord.without(view, node)
-                .or(() -> all.isEmpty() ? Optional.empty() : Optional.of(all.getLast()))
-                .map(recovery -> recovery.explanation(node))
-                .orElse("This node was removed from the cluster.");
+        String node = session.node();
+        Optional<RecoveryRecord> excluding = RecoveryRecord.without(view, node);
+        boolean sameIncarnation =
+                seen.equals(Epoch.NONE)
+                        || seen.incarnation() == context.term().epoch().incarnation();
+        if (excluding.isEmpty() && sameIncarnation) {
+            session.refuse(
+                    RefusalCodes.REMOVED,
+                    "This node was removed from the cluster.",
+                    true,
+                    masters.get());
+            return;
+        }
+        String why =
+                excluding
+                        .or(() -> RecoveryRecord.all(view).reversed().stream().findFirst())
+                        .map(recovery -> recovery.explanation(node))
+                        .orElse("The cluster was restored to a state without this node.");
+        session.refuse(RefusalCodes.LEFT_OUTSIDE, why, true, masters.get());
     }
 
     private static Epoch epoch(EpochMark mark) {

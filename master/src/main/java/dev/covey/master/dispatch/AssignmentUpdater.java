@@ -13,6 +13,7 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
+import dev.covey.wire.RefusalCodes;
 import dev.covey.wire.SetHash;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.Masters;
@@ -286,7 +287,7 @@ final class AssignmentUpdater {
                                         s.key("removed"),
                                         () ->
                                                 s.refuse(
-                                                        "removed",
+                                                        RefusalCodes.REMOVED,
                                                         "This node was removed from the cluster.",
                                                         true,
                                                         masters)));

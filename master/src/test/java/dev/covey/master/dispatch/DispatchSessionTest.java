@@ -8,9 +8,11 @@ import dev.covey.master.vpn.ObservedInbound;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.wire.v1.AskFull;
+import dev.covey.wire.v1.EpochMark;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.FromMaster.MessageCase;
+import dev.covey.wire.v1.Register;
 import dev.covey.wire.v1.Renewal;
 import java.time.Duration;
 import java.util.List;
@@ -81,6 +83,24 @@ class DispatchSessionTest {
 
         assertThat(bench.store.view().revision()).isEqualTo(before);
         assertThat(bench.telemetry.latest("w1")).isPresent();
+    }
+
+    @Test
+    void a_node_of_another_incarnation_is_left_outside_and_not_told_to_erase_its_instances() {
+        EpochMark seen = EpochMark.newBuilder().setIncarnation(7).setTerm(1).build();
+        FakeAgent late =
+                bench.agent("late")
+                        .say(
+                                FromAgent.newBuilder()
+                                        .setRegister(
+                                                Register.newBuilder()
+                                                        .setVersion("0.1.0")
+                                                        .setEpoch(seen)));
+        FakeAgent removed = bench.agent("removed").register(ByteString.EMPTY, 1);
+        bench.settle();
+
+        assertThat(late.refusals()).containsExactly("left_outside");
+        assertThat(removed.refusals()).containsExactly("removed");
     }
 
     @Test
