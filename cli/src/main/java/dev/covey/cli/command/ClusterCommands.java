@@ -6,7 +6,7 @@ import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
-import dev.covey.model.Plurals;
+import dev.covey.model.PluralForms;
 import dev.covey.model.json.Json;
 import java.time.InstantSource;
 import java.util.List;
@@ -174,7 +174,7 @@ public final class ClusterCommands {
                         fixed == 0
                                 ? "Cluster '%s' scales automatically.".formatted(cluster)
                                 : "Cluster '%s' is scaling to %s."
-                                        .formatted(cluster, Plurals.count(fixed, "instance")));
+                                        .formatted(cluster, PluralForms.count(fixed, "instance")));
     }
 
     @Command(

@@ -9,7 +9,7 @@ import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
-import dev.covey.model.Plurals;
+import dev.covey.model.PluralForms;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -97,11 +97,11 @@ final class OverviewCommands {
                         .valueStream()
                         .filter(each -> each.path("witness").asBoolean(false))
                         .count();
-        return count == 0 ? "" : Plurals.count(count, "witness", "witnesses") + ", ";
+        return count == 0 ? "" : PluralForms.count(count, "witness", "witnesses") + ", ";
     }
 
     private static String count(JsonNode cluster, String noun) {
-        return Plurals.count(cluster.path("counts").path(noun + "s").asLong(0), noun);
+        return PluralForms.count(cluster.path("counts").path(noun + "s").asLong(0), noun);
     }
 
     static void masters(GlobalOptions globalOptions, StatusOptions options) {

@@ -6,7 +6,7 @@ import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
-import dev.covey.model.Plurals;
+import dev.covey.model.PluralForms;
 import dev.covey.model.json.Json;
 import java.time.Duration;
 import java.time.Instant;
@@ -374,7 +374,8 @@ public final class VolumeCommands {
                     "Delete volume '%s' with its data and its %s"
                             .formatted(
                                     name,
-                                    Plurals.count(volume.path("snapshots").size(), "snapshot")));
+                                    PluralForms.count(
+                                            volume.path("snapshots").size(), "snapshot")));
         }
         options.client()
                 .delete(

@@ -5,7 +5,7 @@ import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
 import dev.covey.dist.contact.EpochClient.EpochReply;
 import dev.covey.dist.contact.ReplicaPosition;
-import dev.covey.model.Plurals;
+import dev.covey.model.PluralForms;
 import dev.covey.model.Problem;
 import dev.covey.model.json.Json;
 import java.time.Duration;
@@ -80,7 +80,7 @@ public record PlanText(RecoveryPlan plan, Instant now) {
                 "plan",
                 peer.inbounds() == 0
                         ? "is left outside"
-                        : "is left outside, with " + Plurals.count(peer.inbounds(), "inbound"));
+                        : "is left outside, with " + PluralForms.count(peer.inbounds(), "inbound"));
     }
 
     private void time(ObjectNode item, Optional<Instant> changedAt, OptionalLong stale) {

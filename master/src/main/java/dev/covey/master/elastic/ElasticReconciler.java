@@ -19,7 +19,7 @@ import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.LaunchSettings;
-import dev.covey.model.Plurals;
+import dev.covey.model.PluralForms;
 import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
@@ -331,7 +331,7 @@ final class ElasticReconciler {
                             .formatted(
                                     cluster.name(),
                                     last.from(),
-                                    Plurals.count(last.to(), "instance"),
+                                    PluralForms.count(last.to(), "instance"),
                                     last.why()));
         }
         if (after.spread().move().isPresent()

@@ -6,7 +6,7 @@ import dev.covey.model.ClusterStatus;
 import dev.covey.model.ClusterStatus.State;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceStatus;
-import dev.covey.model.Plurals;
+import dev.covey.model.PluralForms;
 import java.util.List;
 import java.util.Optional;
 
@@ -100,7 +100,7 @@ record ElasticStatusBuilder(
     }
 
     static String instancesAre(int number) {
-        return Plurals.count(number, "instance is", "instances are");
+        return PluralForms.count(number, "instance is", "instances are");
     }
 
     private String progress() {

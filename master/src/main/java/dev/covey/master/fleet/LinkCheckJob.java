@@ -5,7 +5,7 @@ import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
-import dev.covey.model.Plurals;
+import dev.covey.model.PluralForms;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.EnumNames;
@@ -53,9 +53,9 @@ public final class LinkCheckJob implements OperationJob {
                         .formatted(
                                 snapshot.name(),
                                 EnumNames.of(snapshot.status().state()),
-                                Plurals.count(snapshot.counts().masters(), "master"),
-                                Plurals.count(snapshot.counts().workers(), "worker"),
-                                Plurals.count(snapshot.counts().users(), "user")));
+                                PluralForms.count(snapshot.counts().masters(), "master"),
+                                PluralForms.count(snapshot.counts().workers(), "worker"),
+                                PluralForms.count(snapshot.counts().users(), "user")));
         return cluster.id();
     }
 }

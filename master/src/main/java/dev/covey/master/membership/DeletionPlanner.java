@@ -6,7 +6,7 @@ import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.Plurals;
+import dev.covey.model.PluralForms;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.RouteSpec;
@@ -105,7 +105,7 @@ public final class DeletionPlanner {
                         .count();
         if (inbounds > 0) {
             effects.add(
-                    Plurals.count(inbounds, "inbound stays", "inbounds stay")
+                    PluralForms.count(inbounds, "inbound stays", "inbounds stay")
                             + " without a route, hidden from users.");
         }
         long users =
@@ -114,7 +114,7 @@ public final class DeletionPlanner {
                         .count();
         if (users > 0) {
             effects.add(
-                    Plurals.count(users, "user")
+                    PluralForms.count(users, "user")
                             + " may use this route only and will be left with none.");
         }
         return plan;

@@ -11,7 +11,7 @@ import dev.covey.model.AccessRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
-import dev.covey.model.Plurals;
+import dev.covey.model.PluralForms;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -178,7 +178,7 @@ public final class SwapJob implements OperationJob {
         context.log(
                 missing == 0
                         ? "all nodes have reconnected"
-                        : Plurals.count(missing, "node has", "nodes have")
+                        : PluralForms.count(missing, "node has", "nodes have")
                                 + " not reconnected yet");
     }
 

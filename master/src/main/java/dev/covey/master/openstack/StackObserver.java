@@ -5,7 +5,7 @@ import dev.covey.master.elastic.state.ObservedStack.Server;
 import dev.covey.master.elastic.state.ObservedStack.State;
 import dev.covey.master.openstack.HeatClient.Stack;
 import dev.covey.master.openstack.HeatClient.StackResource;
-import dev.covey.model.Plurals;
+import dev.covey.model.PluralForms;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -74,7 +74,8 @@ record StackObserver(OpenStackSession cloud, DesiredStack order) {
                         .filter(server -> server.state() == Server.State.RUNNING)
                         .count();
         return "Heat is updating the stack: %d of %s."
-                .formatted(there, Plurals.count(servers.size(), "server exists", "servers exist"));
+                .formatted(
+                        there, PluralForms.count(servers.size(), "server exists", "servers exist"));
     }
 
     private static String failure(Stack stack, Map<String, StackResource> parts) {

@@ -18,7 +18,7 @@ import dev.covey.model.ConfirmationCode;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
-import dev.covey.model.Plurals;
+import dev.covey.model.PluralForms;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -81,7 +81,7 @@ public final class ConfirmationEndpoints {
                                             .formatted(now.name())
                                     + " try %s."
                                             .formatted(
-                                                    Plurals.count(
+                                                    PluralForms.count(
                                                             confirmation.triesLeft(),
                                                             "more time"))));
         }

@@ -7,7 +7,7 @@ import dev.covey.master.membership.RecoveryRecord;
 import dev.covey.master.vpn.CreateUser;
 import dev.covey.model.AuditSpec;
 import dev.covey.model.EventSpec;
-import dev.covey.model.Plurals;
+import dev.covey.model.PluralForms;
 import dev.covey.model.Type;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
@@ -60,7 +60,9 @@ public record NewEpoch(
                         .map(RecoveryRecord.Lost::name)
                         .collect(Collectors.joining(", "));
         String all =
-                names.length() <= LONGEST ? names : Plurals.count(recovery.lost().size(), "master");
+                names.length() <= LONGEST
+                        ? names
+                        : PluralForms.count(recovery.lost().size(), "master");
         String without = names.isEmpty() ? "" : " without " + all + ". What only they had is lost";
         TransactionBuilder builder = new TransactionBuilder(current.view());
         builder.put(recovery.put());

@@ -9,7 +9,7 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.InstanceStatus;
-import dev.covey.model.Plurals;
+import dev.covey.model.PluralForms;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -187,10 +187,11 @@ public final class RepositoryJob implements OperationJob {
                             "%d of %s failed. %s"
                                     .formatted(
                                             failures.size(),
-                                            Plurals.count(failures.size() + saved.size(), "backup"),
+                                            PluralForms.count(
+                                                    failures.size() + saved.size(), "backup"),
                                             failures.getFirst())));
         }
-        return Plurals.count(saved.size(), "instance");
+        return PluralForms.count(saved.size(), "instance");
     }
 
     /** Returns the instances to save, and adds a failure for each scheduled one that is missing. */

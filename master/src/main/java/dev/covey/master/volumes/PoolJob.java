@@ -13,7 +13,7 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.Plurals;
+import dev.covey.model.PluralForms;
 import dev.covey.model.PoolSpec;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -107,7 +107,7 @@ public record PoolJob(NodeRequestBroker broker, JobCommandRunner commands) imple
                         context.spec().subject(),
                         new PoolSpec(wanted.driver(), wanted.source(), usable)));
         return "pool %s on %s"
-                .formatted(context.spec().subject(), Plurals.count(usable.size(), "worker"));
+                .formatted(context.spec().subject(), PluralForms.count(usable.size(), "worker"));
     }
 
     private static List<Resource<NodeSpec, NodeStatus>> candidates(

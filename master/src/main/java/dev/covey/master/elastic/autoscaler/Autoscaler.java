@@ -1,6 +1,6 @@
 package dev.covey.master.elastic.autoscaler;
 
-import dev.covey.model.Plurals;
+import dev.covey.model.PluralForms;
 import dev.covey.model.ScalingPolicy;
 import java.time.Duration;
 import java.util.List;
@@ -133,7 +133,7 @@ public record Autoscaler(ScalingPolicy scale) {
         return new Decision(
                 next,
                 "For five minutes, %s would have been enough."
-                        .formatted(Plurals.count(needed, "instance")));
+                        .formatted(PluralForms.count(needed, "instance")));
     }
 
     /** Counts instances without metrics at target utilization, so they never trigger a scale-in. */

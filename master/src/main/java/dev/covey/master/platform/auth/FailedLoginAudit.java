@@ -1,7 +1,7 @@
 package dev.covey.master.platform.auth;
 
 import dev.covey.model.AuditSpec;
-import dev.covey.model.Plurals;
+import dev.covey.model.PluralForms;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.net.ClientNetwork;
 import dev.covey.runtime.resource.TimeOrderedIds;
@@ -110,7 +110,7 @@ public final class FailedLoginAudit {
         String accounts =
                 sum.accounts.isEmpty() ? "unknown names" : String.join(", ", sum.accounts);
         return "%s in the minute from %s, for %s"
-                .formatted(Plurals.count(sum.attempts, "failed login"), minute, accounts);
+                .formatted(PluralForms.count(sum.attempts, "failed login"), minute, accounts);
     }
 
     private Instant currentMinute() {

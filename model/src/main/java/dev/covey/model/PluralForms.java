@@ -1,9 +1,9 @@
 package dev.covey.model;
 
 /** Writes a number with the words that agree with it. */
-public final class Plurals {
+public final class PluralForms {
 
-    private Plurals() {}
+    private PluralForms() {}
 
     /** Returns "1 user" or "2 users", for a noun whose plural ends in a plain s. */
     public static String count(long number, String noun) {
