@@ -283,7 +283,11 @@ final class SecretsTest {
 
         private void aMasterThatWasOffErasesItself() {
             joinAgain("master");
-            assertThat(filesWith(two, secret("authority's key of one"))).isNotEmpty();
+            VpnTestCluster.until(
+                    "it has the masters' keys",
+                    () -> two.exitOf(SHORT, "test -s " + DATA + "/pki/seal.key") == 0);
+            remember(two, "authority's key", "sed -n 2p " + DATA + "/pki/ca.key");
+            remember(two, "sealing key", "sed -n 2p " + DATA + "/pki/seal.key");
             two.powerOff();
             machines.covey(one, "node remove again --yes --force");
             two.boot();
@@ -291,7 +295,7 @@ final class SecretsTest {
 
             VpnTestCluster.until(
                     "it has heard", () -> Files.exists(two.written(DATA + "/removed")));
-            awaitRetired(List.of(secret("authority's key of one"), secret("sealing key of one")));
+            awaitRetired(List.of(secret("authority's key of two"), secret("sealing key of two")));
         }
 
         private void leavingCanKeepTheData() {
