@@ -1,9 +1,9 @@
 package dev.covey.model;
 
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The configuration of one machine in the cluster. Its id and key identify it; everything else may

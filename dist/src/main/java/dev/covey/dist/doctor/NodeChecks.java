@@ -1,7 +1,5 @@
 package dev.covey.dist.doctor;
 
-import dev.covey.model.json.Json;
-import dev.covey.model.HostLiterals;
 import dev.covey.agent.health.DiskSpace;
 import dev.covey.agent.session.MasterConnector;
 import dev.covey.dist.directory.NodeFile;
@@ -9,8 +7,10 @@ import dev.covey.dist.health.NodeHealth;
 import dev.covey.dist.preflight.AddressDetector;
 import dev.covey.master.membership.connectivity.PortProbe;
 import dev.covey.model.HostAlert;
+import dev.covey.model.HostLiterals;
 import dev.covey.model.NodeLink;
 import dev.covey.model.ShellWords;
+import dev.covey.model.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
