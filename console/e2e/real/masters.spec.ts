@@ -175,6 +175,22 @@ test.describe.serial("a linked cluster", () => {
       .not.toContain(digest?.slice("sha256:".length));
   });
 
+  test("an image is uploaded through the link", async () => {
+    await page.getByRole("link", { name: "For instances" }).click();
+    await press("Get an image");
+    await press("Upload a file…");
+    await fill("Name", "disk");
+    const file = {
+      name: "disk.raw",
+      mimeType: "application/octet-stream",
+      buffer: Buffer.alloc(640 * 1024, "x"),
+    };
+    await dialogOf(page).getByLabel("File").setInputFiles(file);
+    await shoot("upload");
+    await press("Upload");
+    await expect(page.getByRole("row", { name: "disk" }).first()).toContainText("Ready");
+  });
+
   test("it is deleted without a command", async () => {
     await page.getByRole("link", { name: "Cluster", exact: true }).click();
     await press("Delete cluster…");

@@ -112,7 +112,7 @@ export class ConsoleChannel {
       this.readyState = "open";
       this.observer.opened();
       this.onopen?.();
-    } else if (event === "output") {
+    } else if (event === "output" || event === "errors") {
       this.onmessage?.({ data: Uint8Array.from(atob(item.data), (c) => c.charCodeAt(0)).buffer });
     } else if (event === "failure") {
       this.end({ why: item.why, retry: this.type !== "shell" });
