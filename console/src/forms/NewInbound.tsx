@@ -12,6 +12,7 @@ import { FORCE } from "./inbound";
 import { SiteProblem, isSiteProblem } from "./SiteProblem";
 import { useCreateAt } from "./useCreate";
 import { useFields } from "./useFields";
+import { hostPort } from "~/ui/hostPort";
 
 const NO_ROUTE = "-";
 
@@ -133,7 +134,7 @@ function preview(
   port: string | number,
   route: string | undefined,
 ): string {
-  const place = `${name.trim() || "The inbound"} opens on ${address ?? "the server"}:${port}`;
+  const place = `${name.trim() || "The inbound"} opens on ${hostPort(address ?? "the server", port)}`;
   return route === undefined
     ? `${place}. It gets no users until you add it to a route.`
     : `${place}. Users of route ${route} may be sent there at once; nobody is disconnected.`;

@@ -7,6 +7,7 @@ import { ElasticDoors } from "./ElasticDoors";
 import { ElasticInstances } from "./ElasticInstances";
 import { ElasticMenu } from "./ElasticMenu";
 import { ScalingChart } from "./ScalingChart";
+import { hostPort } from "~/ui/hostPort";
 
 /** A cluster whose workers are instances: how many there are, why, and where they are reached. */
 export function ElasticCard(props: { cluster: Cluster; elastic: Elastic }) {
@@ -20,7 +21,7 @@ export function ElasticCard(props: { cluster: Cluster; elastic: Elastic }) {
         <span className={styles["since"]}>
           {elastic.balancers
             .filter((front) => front.serves)
-            .map((front) => `${front.address}:${front.port}`)
+            .map((front) => hostPort(front.address, front.port))
             .join(", ")}
         </span>
         <span className={styles["actions"]}>

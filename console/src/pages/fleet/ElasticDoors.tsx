@@ -3,6 +3,7 @@ import { DomainStatus } from "~/forms/DomainStatus";
 import { CopyLine } from "~/ui/Copy";
 import { Fact, Facts } from "~/ui/Facts";
 import { State } from "~/ui/State";
+import { hostPort } from "~/ui/hostPort";
 
 /** How people come to an elastic cluster: by its domains, and into its network. */
 export function ElasticDoors(props: { elastic: Elastic }) {
@@ -22,7 +23,7 @@ export function ElasticDoors(props: { elastic: Elastic }) {
           ) : (
             <CopyLine
               name="Copy the SSH command for the bastion"
-              text={`ssh -J root@${bastion.address}:${bastion.port} root@${inside ?? "ADDRESS"}`}
+              text={`ssh -J root@${hostPort(bastion.address, bastion.port)} root@${inside ?? "ADDRESS"}`}
               wrap
             />
           )}

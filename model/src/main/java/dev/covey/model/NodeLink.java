@@ -86,6 +86,13 @@ public record NodeLink(
                 + (priority == 0 ? "" : ",priority=" + priority);
     }
 
+    /** Returns the addresses for people, such as {@code 203.0.113.7 (NAT to 10.0.0.7)}. */
+    public String describe() {
+        return address
+                + local.map(" (NAT to %s)"::formatted).orElse("")
+                + ipv6.map(" and "::concat).orElse("");
+    }
+
     /** Returns the address that the node's own interface has. */
     public String interfaceAddress() {
         return local.orElse(address);

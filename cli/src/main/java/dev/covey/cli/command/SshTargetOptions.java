@@ -17,7 +17,8 @@ import tools.jackson.databind.node.ObjectNode;
 final class SshTargetOptions {
 
     private static final Pattern FORM =
-            Pattern.compile("(?:([^@\\s]{1,32})@)?(\\[[^\\]]+]|[^:\\s]+)(?::([0-9]{1,5}))?");
+            Pattern.compile(
+                    "(?:([^@\\s]{1,32})@)?(\\[[^\\]]+]|[^:\\s]+|(?:\\p{XDigit}*:){2}[\\p{XDigit}:.]*+)(?::([0-9]{1,5}))?");
 
     @Parameters(paramLabel = "[USER@]HOST[:PORT]", description = "SSH address of the server.")
     String target = "";

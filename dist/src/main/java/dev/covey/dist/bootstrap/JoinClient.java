@@ -1,5 +1,6 @@
 package dev.covey.dist.bootstrap;
 
+import dev.covey.model.HostLiterals;
 import dev.covey.runtime.task.TaskRunner;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CompletableFuture;
@@ -76,7 +77,12 @@ final class JoinClient {
         faults.add(
                 "Expected to reach a master of the join string, but none answers. %s. Open the port"
                                 .formatted(String.join("; ", why))
-                        + " there, or create a new join string.");
+                        + " there, or create a new join string."
+                        + (masters.stream().map(HostPort::host).allMatch(HostLiterals::isPrivate)
+                                ? " It names only private addresses: if the masters are behind NAT,"
+                                      + " first run 'covey node update NODE --public-address HOST'"
+                                      + " for each."
+                                : ""));
         return Optional.empty();
     }
 

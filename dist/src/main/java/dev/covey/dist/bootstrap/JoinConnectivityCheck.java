@@ -1,5 +1,6 @@
 package dev.covey.dist.bootstrap;
 
+import dev.covey.model.ShellWords;
 import dev.covey.dist.bootstrap.ParallelCalls.Call;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeLink;
@@ -221,7 +222,7 @@ final class JoinConnectivityCheck {
                         && !isNeighbour(link.address())
                 ? remedy
                         + " If it is behind NAT, run 'covey node readdress %s --link0 PUBLIC,local=%s' on a master."
-                                .formatted(master.name(), link.address())
+                                .formatted(ShellWords.quote(master.name()), link.address())
                 : remedy;
     }
 

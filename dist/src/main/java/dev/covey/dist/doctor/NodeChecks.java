@@ -123,6 +123,9 @@ record NodeChecks(ClusterObservation seen) {
             if (isGone(own)) {
                 return moved(link);
             }
+            if (link.ipv6().filter(this::isGone).isPresent()) {
+                return lostIpv6(link);
+            }
             if (file.mayVote()
                     && AddressDetector.excludes(file.listen(), own)
                     && !seen.self().lacks().test(own)) {
@@ -133,16 +136,34 @@ record NodeChecks(ClusterObservation seen) {
                         "Run 'covey up --service --listen 0.0.0.0'.");
             }
         }
-        String found = links().stream().map(NodeChecks::describe).collect(Collectors.joining(", "));
+        String found = links().stream().map(NodeLink::describe).collect(Collectors.joining(", "));
         return links().stream().allMatch(link -> HostLiterals.isLoopback(link.address()))
                 ? loopback(found + " is loopback: no other machine can reach this node")
                 : CheckResult.ok("address", found);
     }
 
-    private static String describe(NodeLink link) {
-        return link.address()
-                + link.local().map(" (NAT to %s)"::formatted).orElse("")
-                + link.ipv6().map(" and "::concat).orElse("");
+    /** Users are offered this address, and other nodes do not notice that it is gone. */
+    private CheckResult lostIpv6(NodeLink gone) {
+        NodeLink without =
+                new NodeLink(
+                        gone.number(),
+                        gone.address(),
+                        gone.priority(),
+                        gone.local(),
+                        Optional.empty());
+        return CheckResult.warn(
+                "address",
+                "this machine no longer has the node's address " + gone.ipv6().orElseThrow(),
+                "On a master run 'covey node readdress %s %s'; append ,ipv6=ADDRESS if it has a new one."
+                        .formatted(nodeArgument(), options(gone, without)));
+    }
+
+    /** Returns the options for all links, with one replaced. */
+    private String options(NodeLink old, NodeLink replacement) {
+        return links().stream()
+                .map(link -> link.equals(old) ? replacement : link)
+                .map(NodeLink::option)
+                .collect(Collectors.joining(" "));
     }
 
     private CheckResult loopback(String found) {
@@ -156,7 +177,7 @@ record NodeChecks(ClusterObservation seen) {
                 HostLiterals.isLoopback(self.address())
                         ? "Connect this machine to a network, and run 'covey doctor' again."
                         : "On a master run 'covey node readdress %s --link0 %s'."
-                                .formatted(seen.name(self.id()), self.address()));
+                                .formatted(nodeArgument(), self.address()));
     }
 
     private CheckResult moved(NodeLink gone) {
@@ -170,14 +191,8 @@ record NodeChecks(ClusterObservation seen) {
                     found,
                     "Bring its interface up again; 'ip address' shows the interfaces.");
         }
-        // Options follow the name, so one that looks like an option gives way to the id.
-        String known = seen.name(self.id());
-        String name = known.startsWith("-") ? self.id() : ShellWords.quote(known);
-        String options =
-                links().stream()
-                        .map(link -> link.equals(gone) ? link.onInterface(self.address()) : link)
-                        .map(NodeLink::option)
-                        .collect(Collectors.joining(" "));
+        String name = nodeArgument();
+        String options = options(gone, gone.onInterface(self.address()));
         String remedy = "On a master run 'covey node readdress %s %s'".formatted(name, options);
         if (seen.node(self.id())
                 .path("publicAddress")
@@ -199,5 +214,11 @@ record NodeChecks(ClusterObservation seen) {
         return seen.answered()
                 ? CheckResult.bad("address", found, remedy + ".")
                 : CheckResult.warn("address", found, "Unless that was done: " + remedy + ".");
+    }
+
+    /** Options follow the name, so one that looks like an option gives way to the id. */
+    private String nodeArgument() {
+        String name = seen.name(seen.self().id());
+        return name.startsWith("-") ? seen.self().id() : ShellWords.quote(name);
     }
 }

@@ -139,6 +139,24 @@ final class AddressesTest {
                 .forEach(host -> machines.covey(host, "route create via-" + host.name()));
         List.of(one, two, three, work).forEach(host -> awaitHealthy(machines, host));
 
+        LabHost far = machines.host("far", 5, NAT);
+        assertThat(connect(machines, two, far, far.privateAddress()))
+                .contains("10.77.0.5", "192.168.77.5");
+        assertThat(TestMachines.asked(one, "nodes/far").path("publicAddress").asString())
+                .isEqualTo("10.77.0.5");
+
+        // With another zone, the public address is tried first and fails.
+        machines.covey(one, "node update far --zone other");
+        until(
+                "it takes a volume",
+                () -> machines.exit(one, "volume create data --size 4M --on three-2") == 0);
+        until(
+                "it takes a replica",
+                () -> machines.exit(one, "volume update data --replicate-to far --every 1h") == 0);
+        until(
+                "it is replicated",
+                () -> machines.covey(one, "volume list").matches("(?s).*far, [0-9]+ s old.*"));
+
         first.signal("KILL");
         until("the others go on", () -> machines.writes(two, "a") && machines.writes(three, "b"));
         until("the worker follows", () -> machines.tried(work, "doctor").contains("reports to 't"));
@@ -165,16 +183,41 @@ final class AddressesTest {
         run(machines, two, "join " + joinString(machines, one, "master"));
         until("it forwards", () -> machines.writes(two, "forwarded"));
         assertThat(commandOf(machines.covey(one, "join-info -o json"))).doesNotContain("127.0.0.1");
-        run(machines, work, "join " + joinString(machines, one, "worker"));
+        assertThat(connect(machines, one, work, work.address())).contains("2001:db8:77::3");
         List.of(one, two, work).forEach(host -> awaitHealthy(machines, host));
         assertThat(machines.tried(two, "doctor")).contains("10.77.0.2 and 2001:db8:77::2");
 
         LabHost laptop = machines.host("laptop", 4);
         laptop.run("ip address flush dev eth0");
         assertThat(machines.tried(laptop, "create lab")).contains("has no network address");
-        assertThat(run(machines, laptop, "up").output()).contains("so the node uses 127.0.0.1");
+        RunningProcess offline = run(machines, laptop, "up");
+        until("it is set up", () -> offline.output().contains("Ports to open"));
+        assertThat(offline.output()).contains("so the node uses 127.0.0.1");
         assertThat(machines.tried(laptop, "doctor"))
                 .containsPattern("address +warn +127.0.0.1 is loopback");
+
+        // The only master gets an address while it is stopped.
+        offline.close();
+        move(laptop, "10.77.0.4");
+        machines.covey(laptop, "node readdress laptop --link0 10.77.0.4");
+        run(machines, laptop, "server");
+        awaitHealthy(machines, laptop);
+        assertThat(machines.covey(laptop, "up")).contains("https://10.77.0.4:8443\n");
+    }
+
+    /** Adds a worker over SSH, and returns its links. */
+    private static String connect(
+            TestMachines machines, LabHost master, LabHost host, String address) {
+        master.run("ssh-keygen -q -t ed25519 -N '' -f /root/key");
+        machines.startSshd(host, master.run("cat /root/key.pub").strip());
+        String key =
+                host.run("ssh-keygen -lf /etc/covey-test/host_key.pub | cut -d' ' -f2").strip();
+        master.run(
+                Duration.ofMinutes(5),
+                machines.command(
+                        "node connect root@%s --key /root/key --host-key %s"
+                                .formatted(address, key)));
+        return TestMachines.asked(master, "nodes/" + host.name()).path("links").toString();
     }
 
     private static RunningProcess run(TestMachines machines, LabHost host, String arguments) {

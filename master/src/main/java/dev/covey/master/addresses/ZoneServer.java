@@ -1,6 +1,5 @@
 package dev.covey.master.addresses;
 
-import java.util.stream.Stream;
 import dev.covey.model.DnsZone;
 import dev.covey.model.NodeLink;
 import dev.covey.model.Problem;
@@ -83,13 +82,12 @@ public final class ZoneServer implements AutoCloseable {
         Resources resources = new Resources(store.view());
         Set<String> addresses =
                 resources.get(Type.NODE, self).stream()
-                        .flatMap(node -> node.spec().links().stream().flatMap(ZoneServer::bound))
+                        .flatMap(
+                                node ->
+                                        node.spec().links().stream()
+                                                .map(NodeLink::interfaceAddress))
                         .collect(Collectors.toSet());
         return zone(resources).map(zone -> new Binding(zone, addresses));
-    }
-
-    private static Stream<String> bound(NodeLink link) {
-        return Stream.concat(Stream.of(link.interfaceAddress()), link.ipv6().stream());
     }
 
     private static Optional<DnsZone> zone(Resources resources) {

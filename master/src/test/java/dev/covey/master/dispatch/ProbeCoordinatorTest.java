@@ -1,5 +1,6 @@
 package dev.covey.master.dispatch;
 
+import dev.covey.model.NodeLink;
 import static dev.covey.master.vpn.ProbeVerdict.MASQUERADE_DOWN;
 import static dev.covey.master.vpn.ProbeVerdict.SERVING_SILENTLY;
 import static dev.covey.master.vpn.ProbeVerdict.SUSPECT;
@@ -81,6 +82,17 @@ final class ProbeCoordinatorTest {
         bench.seed.change(Type.NODE, "w3", _ -> second);
         block("i1");
         assertThat(after(9)).isEqualTo(Map.of("i1", SUSPECT));
+    }
+
+    @Test
+    void workersBehindTheSameNatDoNotJudgeEachOther() {
+        workers(3);
+        for (int i = 1; i <= 3; i++) {
+            NodeLink link = NodeLink.parse(0, "w%1$d.example,local=10.0.0.%1$d".formatted(i));
+            bench.seed.change(Type.NODE, "w" + i, spec -> spec.withLinks(List.of(link)));
+        }
+        block("i1");
+        assertThat(after(9)).isEmpty();
     }
 
     @Test

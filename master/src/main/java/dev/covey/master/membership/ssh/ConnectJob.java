@@ -71,9 +71,18 @@ public final class ConnectJob implements OperationJob {
     public String run(JobContext context) throws InterruptedException {
         AtomicReference<String> invited = new AtomicReference<>("");
         try {
-            return dependencies
-                    .installer()
-                    .run(context, progress -> joining(context, progress, invited));
+            String node =
+                    dependencies
+                            .installer()
+                            .run(context, progress -> joining(context, progress, invited));
+            context.resources()
+                    .get(Type.NODE, node)
+                    .ifPresent(
+                            joined ->
+                                    context.log(
+                                            "other nodes reach it at "
+                                                    + joined.spec().bestLink().describe()));
+            return node;
         } catch (RuntimeException e) {
             withdraw(context, invited.get());
             throw e;

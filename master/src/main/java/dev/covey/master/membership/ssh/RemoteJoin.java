@@ -1,5 +1,6 @@
 package dev.covey.master.membership.ssh;
 
+import dev.covey.model.HostLiterals;
 import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -11,7 +12,7 @@ import java.util.function.Supplier;
 /**
  * Joins a freshly installed server to this cluster and waits until it is Ready.
  *
- * @param host the node's public address
+ * @param host the address that SSH uses; the node's public address unless it is private
  * @param name empty for the server's host name
  * @param zone empty for none
  * @param masters the server must reach at least one of these
@@ -54,7 +55,8 @@ record RemoteJoin(
                 "cluster_unreachable",
                 "Expected the server to reach a master at %s, but it reaches none. Open these ports"
                                 .formatted(masters)
-                        + " towards the masters.");
+                        + " towards the masters. If they are behind NAT, run 'covey node update"
+                        + " NODE --public-address HOST' for each.");
     }
 
     @Override
@@ -67,7 +69,10 @@ record RemoteJoin(
     private String join(RootShell root) {
         progress.started(InstallStage.JOIN);
         StringBuilder command = new StringBuilder(InstallSteps.PROGRAM + " join - --service");
-        command.append(" --public-address ").append(RootShell.quote(host));
+        // Users do not connect to a private address; the join finds the public one by itself.
+        if (!HostLiterals.isPrivate(host)) {
+            command.append(" --public-address ").append(RootShell.quote(host));
+        }
         if (!name.isEmpty()) {
             command.append(" --node-name=").append(RootShell.quote(name));
         }
