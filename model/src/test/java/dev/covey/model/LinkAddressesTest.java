@@ -22,6 +22,12 @@ final class LinkAddressesTest {
     }
 
     @Test
+    void aNodesRowKeepsAllAddresses() {
+        NodeSpec node = node(LINK, "a");
+        assertThat(Json.read(Json.bytes(node), NodeSpec.class)).isEqualTo(node);
+    }
+
+    @Test
     void aLinkStoredWithoutOtherAddressesHasNone() {
         byte[] stored = Json.utf8("{\"number\":0,\"address\":\"a\",\"priority\":0}");
         assertThat(Json.read(stored, NodeLink.class)).isEqualTo(new NodeLink(0, "a", 0));

@@ -33,8 +33,8 @@ import java.util.stream.Collectors;
 /**
  * Checks before a join that this machine reaches every master and, if it will vote, that they reach
  * it. Nobody dials a worker. One working address of a link is enough. Also finds out from the
- * masters whether this machine is behind NAT. A closed port takes seconds; only a process that
- * has accepted a connection gets longer, because it may be slow. Single-use.
+ * masters whether this machine is behind NAT. A closed port takes seconds; only a process that has
+ * accepted a connection gets longer, because it may be slow. Single-use.
  */
 final class JoinConnectivityCheck {
 

@@ -1,5 +1,6 @@
 package dev.covey.model.json;
 
+import dev.covey.model.NodeSpec;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceSpec;
@@ -40,6 +41,7 @@ final class StoredFormats {
                 StoredInstance.class,
                 StoredInstance::of,
                 StoredInstance::toSpec);
+        module.setMixInAnnotation(NodeSpec.class, StoredLink.NodeMixIn.class);
         return module;
     }
 
