@@ -1,5 +1,6 @@
 package dev.covey.master.administrators;
 
+import dev.covey.runtime.resource.Resources;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.auth.FailedLoginAudit;
 import dev.covey.master.platform.auth.ForwardedHeaders;
@@ -60,9 +61,11 @@ public final class LoginService {
         // One form, so that another spelling of a name does not get attempts of its own.
         String normalized = DisplayNames.normalized(name);
         String key = DisplayNames.prefix(normalized, DisplayNames.MAX_LENGTH);
-        ClientNetwork network = ClientNetwork.of(ForwardedHeaders.origin(request, reader.local()));
+        // An outdated copy would count a right password as a failed guess.
+        Resources current = reader.requireFresh();
+        ClientNetwork network = ClientNetwork.of(ForwardedHeaders.origin(request, current));
         Optional<Resource<AdminSpec, NoStatus>> admin =
-                reader.local().named(Type.ADMIN, key).filter(_ -> key.equals(normalized));
+                current.named(Type.ADMIN, key).filter(_ -> key.equals(normalized));
         try {
             throttle.check(key, network);
             return pool.run(

@@ -83,7 +83,11 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
 
     private ApiResponse enter(ApiRequest request) {
         ClusterPathResolver.ResolvedPath resolvedPath =
-                ClusterPathResolver.resolve(request.target().rawSegments(), reader.local());
+                reader.confirmingDenial(
+                        () ->
+                                ClusterPathResolver.resolve(
+                                        request.target().rawSegments(), reader.local()),
+                        _ -> false);
         if (resolvedPath.linked().isPresent()) {
             AccessLevel access = request.method().safe() ? AccessLevel.VIEWER : AccessLevel.ADMIN;
             return delegates
@@ -102,13 +106,37 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
                     "plan_not_supported", "This request has no dry run. Nothing was changed.");
         }
         return endpoint.reach() == ForwardingPolicy.LOCAL
-                ? endpoint.handler().handle(call)
+                ? handle(endpoint, call)
                 : onActiveMaster(endpoint, call);
     }
 
     private ApiCall call(ApiRequest request, Map<String, String> variables, AccessLevel access) {
-        return new ApiCall(
-                request, variables, authorize(request, access), ApiCall.requestId(request, ids));
+        boolean anonymous =
+                !RequestAuthenticator.hasCredentials(request) && request.peer().chain().isEmpty();
+        Optional<ApiCaller> caller =
+                anonymous
+                        ? authorize(request, access)
+                        : reader.confirmingDenial(() -> authorize(request, access), _ -> false);
+        if (access != AccessLevel.PUBLIC && access != AccessLevel.NEARBY) {
+            reader.requireLoaded();
+        }
+        return new ApiCall(request, variables, caller, ApiCall.requestId(request, ids));
+    }
+
+    /** Only an up-to-date master may say that something does not exist. */
+    private ApiResponse handle(ApiEndpoint endpoint, ApiCall call) {
+        if (endpoint.reach() != ForwardingPolicy.ACTIVE) {
+            return reader.confirmingDenial(
+                    () -> endpoint.handler().handle(call), response -> response.status() == 404);
+        }
+        try {
+            return endpoint.handler().handle(call);
+        } catch (ProblemException e) {
+            if (StoreReader.isDenial(e.problem())) {
+                reader.requireFresh(); // it may have been deposed without knowing
+            }
+            throw e;
+        }
     }
 
     private ApiResponse onActiveMaster(ApiEndpoint endpoint, ApiCall call) {
@@ -116,7 +144,7 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
         Supplier<Optional<ApiResponse>> attempt =
                 () -> {
                     if (delegates.leadership().leadershipState().isActive()) {
-                        return Optional.of(endpoint.handler().handle(call));
+                        return Optional.of(handle(endpoint, call));
                     }
                     return forwarded ? Optional.empty() : delegates.forwarder().forward(call);
                 };
@@ -124,7 +152,7 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
             return attempt.get().orElseThrow(ApiRouter::noActiveMaster);
         }
         return endpoint.reach() == ForwardingPolicy.LIVE
-                ? attempt.get().orElseGet(() -> endpoint.handler().handle(call))
+                ? attempt.get().orElseGet(() -> handle(endpoint, call))
                 : new FailoverRetry(delegates.leadership(), Clock.system())
                         .run(call.isRepeatable(), attempt)
                         .orElseThrow(ApiRouter::noActiveMaster);
@@ -146,7 +174,8 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
         if (access == AccessLevel.PUBLIC || near || member) {
             return Optional.empty();
         }
-        ApiCaller caller = authenticate(request).orElseThrow(ApiRouter::unknown);
+        ApiCaller caller =
+                authenticator.caller(request, reader.local()).orElseThrow(ApiRouter::unknown);
         request.markAuthenticated();
         boolean mustChange =
                 caller.session().map(ApiCaller.Session::mustChangePassword).orElse(false);
@@ -166,14 +195,6 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
                                     + " has read-only access."));
         }
         return Optional.of(caller);
-    }
-
-    /** Falls back to a fresh view, because a new session may not have been replicated here yet. */
-    private Optional<ApiCaller> authenticate(ApiRequest request) {
-        Optional<ApiCaller> here = authenticator.caller(request, reader.local());
-        return here.isPresent() || !RequestAuthenticator.hasCredentials(request)
-                ? here
-                : reader.fresh().flatMap(fresh -> authenticator.caller(request, fresh));
     }
 
     private static ProblemException unknown() {

@@ -1,5 +1,9 @@
 package dev.covey.master.platform.api;
 
+import dev.covey.model.Kind;
+import dev.covey.model.Key;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.model.Problem;
@@ -62,6 +66,74 @@ public final class StoreReader {
             failed.set(clock.nanos());
         }
         return fresh;
+    }
+
+    /**
+     * Runs a lookup that reads the local view. An answer of 401, 403 or 404 stands only if a quorum
+     * confirms that view; if the view was behind, the lookup runs again.
+     *
+     * @param isDenial whether a result says that something does not exist or is not allowed
+     * @throws ProblemException with {@link Problem.Unavailable} if no quorum confirms a denial
+     */
+    public <T> T confirmingDenial(Supplier<T> lookup, Predicate<T> isDenial) {
+        long revision = store.view().revision();
+        try {
+            T result = lookup.get();
+            if (!isDenial.test(result) || isLatest(revision)) {
+                return result;
+            }
+        } catch (ProblemException e) {
+            if (!isDenial(e.problem()) || isLatest(revision)) {
+                throw e;
+            }
+        }
+        return lookup.get();
+    }
+
+    private boolean isLatest(long revision) {
+        return requireFresh().view().revision() == revision;
+    }
+
+    /** Returns whether a problem says that something does not exist or is not allowed. */
+    static boolean isDenial(Problem problem) {
+        return problem instanceof Problem.Unauthenticated
+                || problem instanceof Problem.Forbidden
+                || problem instanceof Problem.NotFound;
+    }
+
+    /**
+     * Returns an up-to-date view, or fails with {@link Problem.Unavailable}; at once if there is no
+     * leader.
+     */
+    public Resources requireFresh() {
+        return store.leadership()
+                .leadershipState()
+                .leader()
+                .flatMap(_ -> fresh())
+                .orElseThrow(this::outdated);
+    }
+
+    /** Fails with {@link Problem.Unavailable} while this master has no copy of the database. */
+    void requireLoaded() {
+        if (isEmpty() && fresh().isEmpty()) {
+            throw outdated();
+        }
+    }
+
+    private boolean isEmpty() {
+        return store.view().list(Key.specPrefix(Kind.CLUSTER), "", 1).isEmpty();
+    }
+
+    private ProblemException outdated() {
+        return new ProblemException(
+                new Problem.Unavailable(
+                        isEmpty()
+                                ? "This master is still receiving the database. Try again, or ask"
+                                        + " another master."
+                                : "This master cannot answer: it is catching up or has no quorum,"
+                                        + " so its data may be outdated. Try again, or ask another"
+                                        + " master.",
+                        AFTER_FAILURE));
     }
 
     /** Returns a view confirmed by a quorum within the timeout, or else the local view. */

@@ -69,13 +69,17 @@ public record SubscriptionRelayEndpoints(
     private Object lookup(ApiRequest request) {
         authenticate(request);
         LookupRequest lookup = Json.readStrict(request.json(), LookupRequest.class);
-        return new RelayResponder(subscriptions).lookup(reader.local().view(), lookup);
+        return reader.confirmingDenial(
+                () -> new RelayResponder(subscriptions).lookup(reader.local().view(), lookup),
+                reply -> reply.profile().isEmpty());
     }
 
     private Object check(ApiRequest request) {
         authenticate(request);
         CheckRequest check = Json.readStrict(request.json(), CheckRequest.class);
-        return new RelayResponder(subscriptions).check(reader.local(), check);
+        return reader.confirmingDenial(
+                () -> new RelayResponder(subscriptions).check(reader.local(), check),
+                reply -> !reply.invalid().isEmpty());
     }
 
     private Object certificate(ApiRequest request) {
