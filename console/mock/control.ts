@@ -1,9 +1,11 @@
+import { holdClock } from "./handlers/time.ts";
 import type { Fault, World } from "./world.ts";
 
 /**
  * What a test asks of the mock with `POST /mock`: `{fault}` refuses the next requests that fit,
  * `{stale: seconds|null}` takes the quorum away, `{noStreams}` refuses and cuts event streams,
  * `{cut: true}` cuts them once, `{frozen}` stops the figures, `{lose: name}` loses a node,
+ * `{clockHeld}` puts cluster time a year ahead,
  * `{paused}` holds back delayed steps such as the stages of an operation,
  * `{rename: [kind, name, next]}` changes a row behind the reader's back.
  */
@@ -26,6 +28,9 @@ export function control(world: World, body: Record<string, unknown>): void {
   }
   if (body["cut"] === true || body["noStreams"] === true) {
     world.cutStreams();
+  }
+  if (body["clockHeld"] === true) {
+    holdClock(world, true);
   }
   if (typeof body["lose"] === "string") {
     lose(world, body["lose"]);

@@ -14,6 +14,7 @@ import * as masters from "./handlers/masters.ts";
 import * as nodes from "./handlers/nodes.ts";
 import * as parts from "./handlers/parts.ts";
 import * as repositories from "./handlers/repositories.ts";
+import * as time from "./handlers/time.ts";
 import * as upgrade from "./handlers/upgrade.ts";
 import * as users from "./handlers/users.ts";
 import * as volumes from "./handlers/volumes.ts";
@@ -28,6 +29,8 @@ const TABLE: readonly [string, string, Handler][] = [
   ["POST", "/v1/clusters", fleet.addCluster],
   ["GET", SELF, cluster.oneCluster],
   ["PATCH", SELF, cluster.changeCluster],
+  ["GET", `${SELF}/time`, time.show],
+  ["POST", `${SELF}/time:set`, time.set],
   ["PUT", `${SELF}/mail`, cluster.setMail],
   ["DELETE", `${SELF}/mail`, cluster.forgetMail],
   ["POST", `${SELF}/mail:test`, cluster.testMail],

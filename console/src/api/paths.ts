@@ -30,6 +30,8 @@ export const paths = {
   domain: (cluster: string, id: string) =>
     `/v1/clusters/linked/${part(cluster)}/domains/${part(id)}`,
   cluster: self,
+  time: `${self}/time`,
+  timeSet: `${self}/time:set`,
   mail: `${self}/mail`,
   mailTest: `${self}/mail:test`,
   webhook: `${self}/webhook`,

@@ -1287,7 +1287,7 @@ export interface Masters {
   };
   revision: number;
   recovered: {
-    epoch: number;
+    epoch: string;
     at: string;
     by: string;
     on: string;
@@ -1673,6 +1673,10 @@ export interface SetMailServerRequest {
   to: string[];
 }
 
+export interface SetTimeRequest {
+  time?: string | null;
+}
+
 export interface SetVirtualIpRequest {
   address: string;
   interface?: string | null;
@@ -1782,6 +1786,16 @@ export interface TerminalInputRequest {
   end?: boolean | null;
   columns?: number | null;
   rows?: number | null;
+}
+
+export interface Time {
+  clusterTime: string;
+  clock: string;
+  master: string;
+  ntpSynchronized: boolean;
+  held: string | null;
+  usersToExpire: number;
+  usersToRestore: number;
 }
 
 export interface Token {

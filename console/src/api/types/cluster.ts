@@ -5,6 +5,7 @@ export type {
   Elastic,
   Domain,
   Webhook,
+  Time,
   Node,
   Masters,
   JoinRequest,

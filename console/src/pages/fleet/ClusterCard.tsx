@@ -8,6 +8,7 @@ import { State } from "~/ui/State";
 import { rate } from "~/util/bytes";
 import { day } from "~/util/time";
 import styles from "./ClusterCard.module.css";
+import { HeldClock } from "./HeldClock";
 import { useTotals } from "./useTotals";
 
 export function ClusterCard(props: { cluster: Cluster }) {
@@ -54,6 +55,7 @@ export function ClusterCard(props: { cluster: Cluster }) {
           </Notice>
         </div>
       ))}
+      <HeldClock warnings={status.warnings ?? []} />
     </article>
   );
 }

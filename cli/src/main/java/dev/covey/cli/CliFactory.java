@@ -1,5 +1,6 @@
 package dev.covey.cli;
 
+import dev.covey.cli.command.TimeCommands;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.AccountCommands;
@@ -88,6 +89,7 @@ public final class CliFactory {
         commands.put("node", () -> new CommandLine(new NodeCommands(clock)));
         commands.put("master", () -> new CommandLine(new MasterCommands(clock)));
         commands.put("quorum", () -> new CommandLine(new QuorumCommands()));
+        commands.put("time", () -> new CommandLine(new TimeCommands()));
         commands.put("standby", () -> new CommandLine(new StandbyCommands()));
         commands.put("inbound", () -> new CommandLine(new InboundCommands()));
         commands.put("route", () -> new CommandLine(new RouteCommands()));

@@ -14,7 +14,7 @@ final class CommandListRenderer {
                     new Group(
                             "Cluster and nodes",
                             "status nodes masters links top events cluster node master join-info"
-                                    + " quorum standby address firewall upgrade"),
+                                    + " quorum standby address firewall time upgrade"),
                     new Group("VPN", "inbound route user"),
                     new Group(
                             "Instances",

@@ -4,7 +4,8 @@ package dev.covey.model;
  * The fencing token of one leader term, ordered by incarnation, then term. Every controller write,
  * effect and message to an agent carries it; lower epochs are rejected.
  *
- * @param incarnation increases with every restore, forced recovery and promotion; from 1
+ * @param incarnation 1 for a new cluster; each restore, forced recovery and promotion picks a
+ *     higher one that no other has
  * @param term increases with each claim and is at least the Raft term; from 1
  */
 public record Epoch(long incarnation, long term) implements Comparable<Epoch> {
@@ -20,6 +21,11 @@ public record Epoch(long incarnation, long term) implements Comparable<Epoch> {
 
     @Override
     public String toString() {
-        return incarnation + "." + term;
+        return name(incarnation) + "." + term;
+    }
+
+    /** Returns how an incarnation is shown to people, such as {@code 1} or {@code 94gk2x07qd}. */
+    public static String name(long incarnation) {
+        return Long.toString(incarnation, Character.MAX_RADIX);
     }
 }

@@ -61,7 +61,7 @@ public final class SimulatedRecovery {
         survivor.start();
     }
 
-    private static RecoveryRecord recovery(SimulatedMachine survivor, KeySpace old) {
+    private RecoveryRecord recovery(SimulatedMachine survivor, KeySpace old) {
         List<RecoveryRecord.Lost> lost =
                 new Resources(new KeySpaceView(old))
                         .list(Type.NODE).stream()
@@ -70,7 +70,7 @@ public final class SimulatedRecovery {
                                 .map(SimulatedRecovery::lost)
                                 .toList();
         return new RecoveryRecord(
-                StoreIncarnation.of(old) + 1,
+                StoreIncarnation.choose(old, survivor.clock().instant(), ids),
                 survivor.clock().instant(),
                 "root@" + survivor.name(),
                 survivor.name(),

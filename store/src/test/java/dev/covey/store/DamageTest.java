@@ -173,14 +173,15 @@ class DamageTest {
         try (TestCluster cluster = new TestCluster(root, Duration.ofSeconds(5))) {
             TestMember a = cluster.member("a");
             cluster.write("k", "1");
-            KeySpace next = StoreIncarnation.next(a.store().view().keys());
+            KeySpace next = StoreIncarnation.next(a.store().view().keys(), 2);
             a.stop();
             new OfflineStore(TestMember.PROGRAM, "a")
                     .create(a.directory.root(), next, IdGenerator.secure());
             a.start();
             StoreView view = cluster.withMasters("b").confirmed("b");
             assertThat(view.incarnation()).isEqualTo(2);
-            assertThat(view.list("")).hasSize(1).isEqualTo(a.store().view().list(""));
+            assertThat(view.list("k")).hasSize(1);
+            assertThat(view.list("")).isEqualTo(a.store().view().list(""));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.covey.agent.desired;
 
+import java.util.function.UnaryOperator;
 import com.google.protobuf.ByteString;
 import dev.covey.agent.disk.AppendOnlyLog;
 import dev.covey.agent.disk.RecordLog;
@@ -126,6 +127,12 @@ public final class DesiredStateLog implements DesiredStateStore, AutoCloseable {
         }
     }
 
+    /** Lets the node accept a master of any epoch at its next start. Close the log afterwards. */
+    public void forgetEpoch() throws IOException {
+        // Not NONE: a master takes an unknown node without an epoch for removed, and erases it.
+        rewrite(last.time(), _ -> new Epoch(0, 1));
+    }
+
     @Override
     public void close() throws IOException {
         log.close();
@@ -145,8 +152,13 @@ public final class DesiredStateLog implements DesiredStateStore, AutoCloseable {
     // The state may include changes that are not saved yet; saving them again is harmless.
     @Override
     public void rewrite(ClusterTimeEstimate.Mark now) throws IOException {
+        rewrite(now, UnaryOperator.identity());
+    }
+
+    private void rewrite(ClusterTimeEstimate.Mark now, UnaryOperator<Epoch> epoch)
+            throws IOException {
         DesiredState.FullSet set = desired.fullSet();
-        last = new Commit(set.hash(), set.epoch(), now);
+        last = new Commit(set.hash(), epoch.apply(set.epoch()), now);
         List<AppendOnlyLog.Entry> entries = new ArrayList<>(set.items().size() + 1);
         set.items().forEach(i -> entries.add(new AppendOnlyLog.Entry(SET, i.toByteString())));
         entries.add(new AppendOnlyLog.Entry(COMMIT, last.body()));

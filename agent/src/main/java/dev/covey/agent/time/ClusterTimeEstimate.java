@@ -1,5 +1,9 @@
 package dev.covey.agent.time;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.time.Clock;
 
 /**
@@ -22,6 +26,8 @@ public final class ClusterTimeEstimate {
     private long millis;
     private boolean known;
     private int stepsBack;
+    private boolean reported;
+    private Runnable onStep = () -> {};
 
     /**
      * Creates an estimate that is unknown until {@link #synchronize} or {@link #resume} is called.
@@ -32,11 +38,14 @@ public final class ClusterTimeEstimate {
 
     /**
      * Resumes from a saved mark after a restart, adding the wall-clock time since then. It never
-     * goes back before the mark.
+     * goes back before the mark, and does not count a long gap unless NTP confirms the clock.
      */
     public synchronized void resume(Mark mark) {
+        reported = false;
         long passed = clock.instant().toEpochMilli() - mark.wallMillis;
-        set(mark.clusterMillis + Math.max(0, passed));
+        boolean plausible =
+                passed <= ClusterTime.MAX_UNCONFIRMED_JUMP.toMillis() || clock.isSynchronized();
+        set(mark.clusterMillis + (plausible ? Math.max(0, passed) : 0));
     }
 
     /** Sets the time that a master has just sent; zero is ignored. */
@@ -44,10 +53,27 @@ public final class ClusterTimeEstimate {
         if (clusterMillis <= 0) {
             return;
         }
-        if (known && clusterMillis < millis() - STEP_MILLIS) {
+        long step = known ? clusterMillis - millis() : 0;
+        if (step < -STEP_MILLIS) {
             stepsBack++;
         }
         set(clusterMillis);
+        reported = true;
+        if (Math.abs(step) > STEP_MILLIS) {
+            onStep.run();
+        }
+    }
+
+    /** Sets what to call when a master moves the estimate. It must not block. */
+    public synchronized void onStep(Runnable listener) {
+        onStep = listener;
+    }
+
+    /** Returns the estimate if a master has sent the time within {@code maxAge}. */
+    public synchronized Optional<Instant> recent(Duration maxAge) {
+        return reported && clock.since(atNanos).compareTo(maxAge) <= 0
+                ? Optional.of(Instant.ofEpochMilli(millis()))
+                : Optional.empty();
     }
 
     private void set(long now) {

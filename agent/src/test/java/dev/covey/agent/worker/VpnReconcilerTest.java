@@ -140,6 +140,16 @@ final class VpnReconcilerTest {
     }
 
     @Test
+    void aWorkerThatBootsWithItsClockAYearAheadExpiresNobody() {
+        long wall = clock.millis();
+        clock.step(Duration.ofDays(365));
+        time.resume(new ClusterTimeEstimate.Mark(DAWN, wall));
+        want(inbound("a", 443, ""), expiring(1, DAWN + 60_000));
+        step();
+        assertThat(vpn.of("a")).containsOnlyKeys(1L);
+    }
+
+    @Test
     void aNewCoreGetsEverythingAgain() {
         want(inbound("a", 443, ""), user(1), user(2));
         step();

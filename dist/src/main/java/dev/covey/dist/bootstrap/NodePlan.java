@@ -102,6 +102,7 @@ public record NodePlan(
                     .map(this::unheard)
                     .forEach(faults::add);
         }
+        faults.addAll(PreflightChecks.clock(now));
         faults.addAll(certificateFaults(certificate, certificateKey, publicAddress, now));
         return faults;
     }

@@ -1,5 +1,6 @@
 package dev.covey.dist.command;
 
+import dev.covey.model.Epoch;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.cli.output.TableColumn;
@@ -77,7 +78,7 @@ final class DivergedCommand implements Runnable {
 
     private void show(ReplicaPosition.ForcedRecovery recovery, DivergedChanges changes) {
         ObjectNode answer = Json.object();
-        answer.put("epoch", recovery.incarnation());
+        answer.put("epoch", Epoch.name(recovery.incarnation()));
         answer.put("recoveredAt", recovery.at().toString());
         answer.put("survivor", recovery.survivor());
         answer.put("exact", changes.exact());
@@ -92,9 +93,9 @@ final class DivergedCommand implements Runnable {
         OutputPrinter output = connection.output();
         if (!output.isMachineReadable()) {
             output.note(
-                    "The cluster was recovered without this master in epoch %d, at %s. %s:"
+                    "The cluster was recovered without this master in epoch %s, at %s. %s:"
                             .formatted(
-                                    recovery.incarnation(),
+                                    Epoch.name(recovery.incarnation()),
                                     recovery.at().truncatedTo(ChronoUnit.SECONDS),
                                     changes.exact()
                                             ? "These changes exist only here"

@@ -1,5 +1,9 @@
 package dev.covey.dist.command;
 
+import java.nio.file.Path;
+import java.io.IOException;
+import dev.covey.agent.desired.DesiredState;
+import dev.covey.agent.desired.DesiredStateLog;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.dist.contact.KnownMasters;
 import dev.covey.dist.directory.DataDirectory;
@@ -21,8 +25,8 @@ import picocli.CommandLine.Parameters;
         name = "reconnect",
         description = {
             "Points this worker at a master's new address.",
-            "Use it after all masters have moved, or after restoring a backup on a machine with"
-                    + " another address. Workloads keep running."
+            "Use it after all masters have moved, after restoring a backup at another address, or"
+                    + " to choose between two recoveries. Workloads keep running."
         })
 final class ReconnectCommand implements Runnable {
 
@@ -56,12 +60,27 @@ final class ReconnectCommand implements Runnable {
         }
         try (DirectoryLock _ = directory.lock()) {
             new KnownMasters(directory, Clock.system()).moved(at);
+            forgetEpoch(directory);
         } finally {
             if (runs) {
                 service.resume();
             }
         }
         connection.output().note("This node now connects to the master at " + at + ".");
+    }
+
+    /** The administrator's choice stands, even if the worker has followed a later incarnation. */
+    private static void forgetEpoch(DataDirectory directory) {
+        Path file = directory.desiredState();
+        try (DesiredStateLog log = new DesiredStateLog(file, new DesiredState())) {
+            log.forgetEpoch();
+        } catch (IOException e) {
+            throw new ProblemException(
+                    new Problem.Failed(
+                            "file_not_written",
+                            "Cannot write %s: %s. Check the disk."
+                                    .formatted(file, e.getMessage())));
+        }
     }
 
     private static ProblemException conflict(String code, String message) {

@@ -60,7 +60,7 @@ class RecoverCommand implements Runnable {
                 new RecoveryPlanner(
                         directory,
                         node,
-                        new EpochClient(new KnownMasters(directory, clock).identity(), clock));
+                        new EpochClient(new KnownMasters(directory, clock).identity()));
         planner.needMaster();
         boolean runs = directory.holder().isPresent();
         if (!yes) {
@@ -147,8 +147,8 @@ class RecoverCommand implements Runnable {
             connection
                     .output()
                     .note(
-                            "Done: epoch %d has begun with '%s' alone. The previous data is kept in %s. Delete it once the cluster is healthy."
-                                    .formatted(plan.next(), plan.node().name(), kept));
+                            "Done: a new epoch has begun with '%s' alone. The previous data is kept in %s. Delete it once the cluster is healthy."
+                                    .formatted(plan.node().name(), kept));
         }
     }
 

@@ -1,10 +1,10 @@
 package dev.covey.dist.contact;
 
+import dev.covey.pki.tls.MasterTrustManager;
 import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.json.Json;
 import dev.covey.pki.identity.NodeIdentity;
-import dev.covey.pki.tls.HttpsTrustManager;
 import dev.covey.pki.tls.TlsContexts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,7 +14,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -34,12 +33,10 @@ public final class EpochClient {
     private static final int OK = 200;
 
     private final NodeIdentity identity;
-    private final InstantSource clock;
 
     /** Creates a client that trusts this identity's CAs. */
-    public EpochClient(NodeIdentity identity, InstantSource clock) {
+    public EpochClient(NodeIdentity identity) {
         this.identity = identity;
-        this.clock = clock;
     }
 
     /**
@@ -83,7 +80,11 @@ public final class EpochClient {
 
     /** Queries all masters in parallel and returns the results in order. */
     public List<EpochReply> ask(List<MasterAddress> masters) {
-        var trust = HttpsTrustManager.ofServers(identity::authorities, clock);
+        // Without dates: a wrong clock must not make running masters look lost.
+        var trust =
+                new MasterTrustManager(
+                        identity::authorities,
+                        id -> masters.stream().anyMatch(master -> master.id().equals(id)));
         try (HttpClient client =
                 HttpClient.newBuilder()
                         .sslContext(TlsContexts.context(null, trust))

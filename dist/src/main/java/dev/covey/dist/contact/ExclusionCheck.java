@@ -32,7 +32,7 @@ public record ExclusionCheck(DataDirectory directory, InstantSource clock) {
                         .map(EpochClient.MasterAddress::of)
                         .toList();
         Optional<ReplicaPosition.ForcedRecovery> found = Optional.empty();
-        for (EpochReply reply : new EpochClient(masters.identity(), clock).ask(others)) {
+        for (EpochReply reply : new EpochClient(masters.identity()).ask(others)) {
             switch (reply) {
                 case EpochReply.Answer answer ->
                         found = found.or(() -> answer.reach().recoveryExcluding(self));

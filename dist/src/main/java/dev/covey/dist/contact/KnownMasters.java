@@ -87,7 +87,7 @@ public final class KnownMasters {
 
     /**
      * Points all stored masters at one new address. The server there must still authenticate as one
-     * of them, and its newer list then replaces this one.
+     * of them, and its list then replaces this one.
      *
      * @param agents the agent endpoint
      */
@@ -96,7 +96,7 @@ public final class KnownMasters {
                 SecretFile.readText(directory.masters(), LARGEST_LIST)
                         .orElseThrow(() -> missing(directory.masters()));
         Masters list = MastersList.parse(text);
-        Masters.Builder moved = Masters.newBuilder().setRevision(list.getRevision());
+        Masters.Builder moved = Masters.newBuilder();
         for (Master master : list.getMastersList()) {
             moved.addMasters(
                     master.toBuilder().clearAddresses().addAddresses(agents.toString()).build());

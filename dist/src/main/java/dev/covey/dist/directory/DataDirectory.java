@@ -62,9 +62,19 @@ public final class DataDirectory {
         return root.resolve("store");
     }
 
+    /** The last cluster time that this master saw. It is deleted with the database. */
+    public Path clusterTime() {
+        return store().resolve("time.json");
+    }
+
     /** The worker's desired state and counters. */
     public Path agent() {
         return root.resolve("agent");
+    }
+
+    /** The log of the worker's assignments. */
+    public Path desiredState() {
+        return agent().resolve("desired");
     }
 
     /** The worker's volumes and virtual machines, which keep running when the node stops. */

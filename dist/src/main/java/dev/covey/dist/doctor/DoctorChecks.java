@@ -2,6 +2,7 @@ package dev.covey.dist.doctor;
 
 import static java.time.temporal.ChronoUnit.SECONDS;
 
+import dev.covey.model.Epoch;
 import dev.covey.dist.contact.EpochClient;
 import dev.covey.dist.contact.KnownMasters;
 import dev.covey.dist.directory.DataDirectory;
@@ -58,6 +59,7 @@ public final class DoctorChecks {
         }
         seen.self().health().ifPresent(health -> findings.addAll(stalls(health)));
         clock(seen).ifPresent(findings::add);
+        clusterTime(seen).ifPresent(findings::add);
         findings.add(certificate());
         if (node.get().worker()) {
             findings.add(core());
@@ -79,7 +81,7 @@ public final class DoctorChecks {
         if (refusing.isEmpty()) {
             return Optional.empty();
         }
-        return new EpochClient(masters.identity(), clock)
+        return new EpochClient(masters.identity())
                 .ask(refusing).stream()
                         .flatMap(
                                 epochReply ->
@@ -94,9 +96,9 @@ public final class DoctorChecks {
                                 recovery ->
                                         CheckResult.bad(
                                                 "epoch",
-                                                "the cluster was recovered without this master: epoch %d, at %s"
+                                                "the cluster was recovered without this master: epoch %s, at %s"
                                                         .formatted(
-                                                                recovery.incarnation(),
+                                                                Epoch.name(recovery.incarnation()),
                                                                 recovery.at().truncatedTo(SECONDS)),
                                                 "'covey quorum diverged' lists the changes that"
                                                         + " exist only here. Then run 'covey leave"
@@ -158,6 +160,35 @@ public final class DoctorChecks {
         return seconds > 5
                 ? CheckResult.warn("clock", found, remedy)
                 : CheckResult.ok("clock", found);
+    }
+
+    /** Compares cluster time with the active master's clock. */
+    private static Optional<CheckResult> clusterTime(ClusterObservation seen) {
+        return seen.replies().values().stream()
+                .flatMap(
+                        reply ->
+                                reply instanceof MasterReply.Answered answered
+                                        ? Stream.of(answered.status())
+                                        : Stream.empty())
+                .filter(
+                        status ->
+                                status.path("active").asBoolean(false)
+                                        && status.at("/masters/at").isString())
+                .findFirst()
+                .map(DoctorChecks::clusterTime);
+    }
+
+    private static CheckResult clusterTime(JsonNode active) {
+        Instant time = Instant.parse(active.at("/masters/at").asString("")).truncatedTo(SECONDS);
+        Instant wall =
+                Instant.ofEpochMilli(active.path("clockMillis").asLong(0)).truncatedTo(SECONDS);
+        return Duration.between(time, wall).abs().toSeconds() <= 60
+                ? CheckResult.ok("cluster time", "follows the active master's clock")
+                : CheckResult.bad(
+                        "cluster time",
+                        "%s, but the active master's clock says %s".formatted(time, wall),
+                        "If that clock is wrong, correct it. If it is right, run 'covey time"
+                                + " set'.");
     }
 
     private CheckResult certificate() {

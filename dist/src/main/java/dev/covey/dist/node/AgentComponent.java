@@ -90,9 +90,10 @@ final class AgentComponent implements AutoCloseable {
         this.context = context;
         Path directory = context.directory().agent();
         DesiredState desired = new DesiredState();
-        DesiredStateLog log = stack.add(new DesiredStateLog(directory.resolve("desired"), desired));
+        DesiredStateLog log =
+                stack.add(new DesiredStateLog(context.directory().desiredState(), desired));
         UsageJournal journal = stack.add(new UsageJournal(directory.resolve("journal")));
-        ClusterTimeEstimate time = new ClusterTimeEstimate(context.clock());
+        ClusterTimeEstimate time = context.clusterTime();
         driver = new DriverFactory(context).vpn();
         TrafficMeter meter = new TrafficMeter(driver, journal, metrics, vitals(), report);
         AgentCertificateAdapter certificates =
@@ -138,6 +139,7 @@ final class AgentComponent implements AutoCloseable {
         connector.onWork(talking::wake);
         StepLoop working = loop("worker", reconciler);
         desired.onChange(working::wake);
+        time.onStep(working::wake);
         leases.onChange(talking::wake, guests::wake);
         driver.onChange(working::wake);
         report.onChange(talking::wake);

@@ -1,5 +1,10 @@
 package dev.covey.dist.node;
 
+import dev.covey.pki.identity.TlsCredentials;
+import dev.covey.pki.ca.CertificateAuthority;
+import java.time.InstantSource;
+import java.time.Instant;
+import java.time.Duration;
 import dev.covey.model.NodeLink;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
@@ -15,20 +20,27 @@ import java.util.stream.Stream;
 /**
  * The certificate from the cluster CA that a master presents on its HTTPS port. It follows the
  * names and addresses that the cluster knows of the node, and those that lead to any master,
- * without a restart. {@link #renewIfNeeded} is for one thread.
+ * without a restart. While the wall clock and cluster time differ, it is valid by both, because
+ * either may be the right one. {@link #renewIfNeeded} is for one thread.
  */
 final class ConsoleCertificate {
 
+    private static final Duration REISSUE_WHILE_APART = Duration.ofDays(1);
+
     private final NodeContext context;
+    private final InstantSource clusterTime;
+    private Duration issuedApart = Duration.ZERO;
+    private long issuedNanos;
     private final Store store;
     private final ReloadableCredentials shown;
     private Set<String> hosts;
 
-    ConsoleCertificate(NodeContext context, Store store) {
+    ConsoleCertificate(NodeContext context, Store store, InstantSource clusterTime) {
+        this.clusterTime = clusterTime;
         this.context = context;
         this.store = store;
         this.hosts = hosts();
-        this.shown = new ReloadableCredentials(context.store().server(hosts));
+        this.shown = new ReloadableCredentials(issue());
     }
 
     /** Returns the served certificate, which is swapped on renewal. */
@@ -39,15 +51,38 @@ final class ConsoleCertificate {
     /** Reissues the certificate if it is due or its hosts or CA changed; returns true if it did. */
     boolean renewIfNeeded() {
         Set<String> now = hosts();
-        boolean due =
-                RenewalSchedule.due(shown.current().certificate(), context.clock())
-                        || !context.store().issued(shown.current().certificate());
+        boolean due = isDue() || !context.store().issued(shown.current().certificate());
         if (now.equals(hosts) && !due) {
             return false;
         }
         hosts = now;
-        shown.swap(context.store().server(now));
+        shown.swap(issue());
         return true;
+    }
+
+    private boolean isDue() {
+        if (apart().minus(issuedApart).abs().compareTo(CertificateAuthority.BACK_DATING) > 0) {
+            return true;
+        }
+        return issuedApart.isZero()
+                ? RenewalSchedule.due(shown.current().certificate(), context.clock())
+                : context.clock().since(issuedNanos).compareTo(REISSUE_WHILE_APART) > 0;
+    }
+
+    /** Returns how far cluster time is ahead of the wall clock; zero if that hardly matters. */
+    private Duration apart() {
+        Duration apart = Duration.between(context.clock().instant(), clusterTime.instant());
+        return apart.abs().compareTo(CertificateAuthority.BACK_DATING) > 0 ? apart : Duration.ZERO;
+    }
+
+    private TlsCredentials issue() {
+        issuedApart = apart();
+        issuedNanos = context.clock().nanos();
+        Instant wall = context.clock().instant();
+        Instant cluster = wall.plus(issuedApart);
+        return issuedApart.isNegative()
+                ? context.store().server(hosts, cluster, wall)
+                : context.store().server(hosts, wall, cluster);
     }
 
     /** Returns the hosts from the local configuration and the database; clients may use either. */

@@ -1,5 +1,6 @@
 package dev.covey.dist.node;
 
+import dev.covey.model.Epoch;
 import dev.covey.dist.contact.ExclusionCheck;
 import dev.covey.dist.contact.KnownMasters;
 import dev.covey.dist.contact.ReplicaPosition;
@@ -68,12 +69,12 @@ final class EpochWatch implements Runnable {
 
     private static String words(ReplicaPosition.ForcedRecovery recovery, String survivor) {
         return ("Expected to be a member of this cluster, but a recovery on master %s began epoch"
-                        + " %d at %s without this one. Nothing here was changed. 'covey quorum"
+                        + " %s at %s without this one. Nothing here was changed. 'covey quorum"
                         + " diverged' lists the changes that only this master has; then run 'covey"
                         + " leave --yes' and join again.")
                 .formatted(
                         survivor,
-                        recovery.incarnation(),
+                        Epoch.name(recovery.incarnation()),
                         recovery.at().truncatedTo(ChronoUnit.SECONDS));
     }
 

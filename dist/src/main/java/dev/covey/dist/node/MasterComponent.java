@@ -148,13 +148,14 @@ final class MasterComponent implements MemberComponent {
         component = stack.add(new StoreComponent(context, links));
         EtcdStore store = component.store();
         time = new ClusterTime(context.clock());
+        ClusterTimeKeeper timeKeeper = new ClusterTimeKeeper(context, store, time);
         keys =
                 new MasterKeyOperations(
                         context,
                         store,
                         new NextKeys(commands(), store.quorum(), context.ids(), context.tasks()));
         keys.chosen().refresh();
-        certificate = new ConsoleCertificate(context, store);
+        certificate = new ConsoleCertificate(context, store, time::now);
         server = certificate.shown();
         bought = ReloadingTlsCertificate.of(node, server);
         issued = new IssuedCertificate(store, keys, server);
@@ -189,6 +190,8 @@ final class MasterComponent implements MemberComponent {
         Optional<Path> socket = Optional.of(context.directory().apiSocket());
         api = stack.add(new MasterApi(apiPorts(token), listen(), socket));
         context.tasks().every(RENEWAL_LOOK, keyStore::renewOwn);
+        context.tasks().every(RivalWatch.INTERVAL, new RivalWatch(context, store, time::now));
+        context.tasks().every(ClusterTimeKeeper.INTERVAL, timeKeeper::step);
         context.tasks().every(NAMES_LOOK, this::follow);
         context.tasks().every(MembershipVerifier.LOOK, this::disconnectRemovedNodes);
         context.tasks().every(NAMES_LOOK, zone::reconcile);
@@ -374,6 +377,7 @@ final class MasterComponent implements MemberComponent {
                 new ApiDependencies.Machine(
                         context.clock(),
                         time::now,
+                        time,
                         context.ids(),
                         context.tasks(),
                         context.images().blobs()),

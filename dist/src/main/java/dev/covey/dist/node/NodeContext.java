@@ -1,5 +1,6 @@
 package dev.covey.dist.node;
 
+import dev.covey.agent.time.ClusterTimeEstimate;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.runtime.ids.IdGenerator;
@@ -14,10 +15,11 @@ record NodeContext(
         Clock clock,
         IdGenerator ids,
         TaskRunner tasks,
-        NodeImageStore images) {
+        NodeImageStore images,
+        ClusterTimeEstimate clusterTime) {
 
     /** Returns a copy for a component that may stop before the node does. */
     NodeContext with(NodeFile other, TaskRunner ofPart) {
-        return new NodeContext(directory, other, store, clock, ids, ofPart, images);
+        return new NodeContext(directory, other, store, clock, ids, ofPart, images, clusterTime);
     }
 }

@@ -1,5 +1,7 @@
 package dev.covey.dist.node;
 
+import java.util.Collections;
+import java.time.Instant;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.model.Problem;
@@ -202,6 +204,9 @@ final class NodeKeyStore {
         if (masterKeys.isEmpty() || !RenewalSchedule.due(current.certificate(), clock)) {
             return;
         }
+        if (!clock.instant().isBefore(authorityEnd())) {
+            return; // a clock that is years ahead must not keep the master from starting
+        }
         CertificateTemplate order =
                 CertificateTemplate.node(
                         node.clusterId(),
@@ -212,12 +217,21 @@ final class NodeKeyStore {
         renewed(masterKeys().authority().issue(order, clock.instant(), ids::secret), told);
     }
 
+    private Instant authorityEnd() {
+        return masterKeys().authority().certificate().getNotAfter().toInstant();
+    }
+
     /**
      * Issues a master's console and API certificate, reusing its key.
      *
      * @param hosts the names and addresses that clients connect to
+     * @param earliest the earliest time that may be the right one
+     * @param latest the latest such time
      */
-    TlsCredentials server(Set<String> hosts) {
+    TlsCredentials server(Set<String> hosts, Instant earliest, Instant latest) {
+        Instant until = Collections.min(List.of(latest.plus(SERVER_LIFE), authorityEnd()));
+        Instant from = Collections.max(List.of(earliest, until.minus(CertificateAuthority.LIFE)));
+        Duration life = Collections.max(List.of(SERVER_LIFE, Duration.between(from, until)));
         P256Key serverKey = directory.serverKey();
         Set<String> names = new HashSet<>(Set.of("localhost"));
         Set<String> addresses = new HashSet<>(Set.of("127.0.0.1", "::1"));
@@ -228,9 +242,8 @@ final class NodeKeyStore {
                         serverKey.publicKey(),
                         names,
                         addresses,
-                        SERVER_LIFE);
+                        life);
         return new TlsCredentials(
-                serverKey.privateKey(),
-                masterKeys().authority().issue(order, clock.instant(), ids::secret));
+                serverKey.privateKey(), masterKeys().authority().issue(order, from, ids::secret));
     }
 }

@@ -1,5 +1,7 @@
 package dev.covey.dist.node;
 
+import java.time.InstantSource;
+import dev.covey.agent.time.ClusterTimeEstimate;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.directory.RetirementReason;
@@ -48,6 +50,10 @@ final class NodeProcess implements RunningNode {
         Clock clock = Clock.system();
         IdGenerator ids = IdGenerator.secure();
         TaskRunner tasks = new TaskRunner("node");
+        ClusterTimeEstimate time = new ClusterTimeEstimate(clock);
+        // A wrong clock must not keep a worker from downloading images.
+        InstantSource certificateTime =
+                () -> time.recent(Duration.ofMinutes(1)).orElseGet(clock::instant);
         NodeKeyStore keyStore = new NodeKeyStore(directory, node, clock, ids);
         context =
                 new NodeContext(
@@ -57,7 +63,8 @@ final class NodeProcess implements RunningNode {
                         clock,
                         ids,
                         tasks,
-                        new NodeImageStore(directory, clock, tasks));
+                        new NodeImageStore(directory, certificateTime, tasks),
+                        time);
         try (CloseStack stack = new CloseStack()) {
             stack.add(tasks);
             MasterLinks links = stack.add(new MasterLinks(context));

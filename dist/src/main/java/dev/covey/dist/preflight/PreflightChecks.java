@@ -1,5 +1,7 @@
 package dev.covey.dist.preflight;
 
+import java.time.temporal.ChronoUnit;
+import java.time.Instant;
 import dev.covey.model.NodePorts;
 import dev.covey.model.NodeRole;
 import java.io.IOException;
@@ -112,5 +114,14 @@ public final class PreflightChecks {
             }
         }
         return faults;
+    }
+
+    /** Refuses a clock that was never set: a CA created by it would expire as soon as it is. */
+    public static List<String> clock(Instant now) {
+        return now.isBefore(Instant.parse("2026-01-01T00:00:00Z"))
+                ? List.of(
+                        "This machine's clock says %s. Set it first, for example with 'timedatectl set-ntp true'."
+                                .formatted(now.truncatedTo(ChronoUnit.SECONDS)))
+                : List.of();
     }
 }

@@ -1,5 +1,6 @@
 package dev.covey.dist.recovery;
 
+import dev.covey.runtime.store.StoreIncarnation;
 import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.bootstrap.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
@@ -158,7 +159,7 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
         KeySpaceView view = new KeySpaceView(archive.state());
 
         return new RecoveryRecord(
-                view.incarnation() + 1,
+                StoreIncarnation.choose(archive.state(), clock.instant(), ids),
                 clock.instant(),
                 "root@" + node.name(),
                 node.nodeId(),

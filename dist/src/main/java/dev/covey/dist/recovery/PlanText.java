@@ -1,5 +1,6 @@
 package dev.covey.dist.recovery;
 
+import dev.covey.model.Epoch;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
@@ -37,8 +38,8 @@ public record PlanText(RecoveryPlan plan, Instant now) {
     public ObjectNode document(Optional<Problem> refusal) {
         ObjectNode document = Json.object();
         document.put("cluster", plan.node().clusterName());
-        document.put("epoch", plan.own().incarnation());
-        document.put("nextEpoch", plan.next());
+        document.put("epoch", Epoch.name(plan.own().incarnation()));
+
         document.put("possibleLoss", plan.possibleLoss());
         items(document.putArray("items"));
         if (refusal.isPresent()) {
@@ -100,8 +101,9 @@ public record PlanText(RecoveryPlan plan, Instant now) {
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add(
-                "Masters of cluster '%s', epoch %d:"
-                        .formatted(plan.node().clusterName(), plan.own().incarnation()));
+                "Masters of cluster '%s', epoch %s:"
+                        .formatted(
+                                plan.node().clusterName(), Epoch.name(plan.own().incarnation())));
         lines.addAll(MASTERS.lines(document(Optional.empty()).path("items")));
         lines.add("");
         lines.add("A recovery on '%s' would do this:".formatted(plan.node().name()));
@@ -109,9 +111,7 @@ public record PlanText(RecoveryPlan plan, Instant now) {
                 "  - '%s' becomes the only master and keeps all its data, including changes that no"
                                 .formatted(plan.node().name())
                         + " majority acknowledged.");
-        lines.add(
-                "  - Epoch %d begins. Revisions jump, so API clients must list again."
-                        .formatted(plan.next()));
+        lines.add("  - A new epoch begins. Revisions jump, so API clients must list again.");
         lines.add(
                 ("  - Excluded permanently: %s. If one returns, it is refused but keeps its data"
                      + " and can list its unreplicated changes; it must leave and join again.")

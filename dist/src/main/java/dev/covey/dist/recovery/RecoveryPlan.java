@@ -1,5 +1,6 @@
 package dev.covey.dist.recovery;
 
+import dev.covey.model.Epoch;
 import dev.covey.dist.contact.EpochClient.EpochReply;
 import dev.covey.dist.contact.ReplicaPosition;
 import dev.covey.dist.directory.NodeFile;
@@ -35,11 +36,6 @@ public record RecoveryPlan(NodeFile node, LocalReplica own, List<Other> others) 
         }
     }
 
-    /** The epoch that would begin. */
-    public long next() {
-        return own.incarnation() + 1;
-    }
-
     /**
      * Returns why the recovery is refused, if it is.
      *
@@ -59,14 +55,17 @@ public record RecoveryPlan(NodeFile node, LocalReplica own, List<Other> others) 
                                 conflict(
                                         "recovered_elsewhere",
                                         ("Expected no recovery to have excluded '%s', but master"
-                                             + " '%s' is in epoch %d already%s. 'covey quorum"
+                                             + " '%s' is in epoch %s already%s. 'covey quorum"
                                              + " diverged' lists the changes that only this master"
                                              + " has; then run 'covey leave --yes' here and join"
                                              + " again.")
                                                 .formatted(
                                                         node.name(),
                                                         other.candidate().name(),
-                                                        other.reach().orElseThrow().incarnation(),
+                                                        Epoch.name(
+                                                                other.reach()
+                                                                        .orElseThrow()
+                                                                        .incarnation()),
                                                         since(other.reach().orElseThrow()))));
     }
 

@@ -1,5 +1,7 @@
 package dev.covey.dist.recovery;
 
+import dev.covey.runtime.store.StoreIncarnation;
+import dev.covey.model.Epoch;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
@@ -49,9 +51,11 @@ public record StoreSwitchover(DataDirectory directory) {
             RecoveryPlan plan, OfflineStore.Contents survivor, Instant now, IdGenerator ids) {
         NodeFile node = plan.node();
         try {
-            KeySpace state = epoch(recovery(plan, survivor, now), ids).after(survivor.keys());
+            long incarnation = StoreIncarnation.choose(survivor.keys(), now, ids);
+            KeySpace state =
+                    epoch(recovery(plan, survivor, incarnation, now), ids).after(survivor.keys());
             new OfflineStore(InstallDirectory.etcd(), node.nodeId()).create(fresh(), state, ids);
-            Path kept = directory.root().resolve("store-before-epoch-" + plan.next());
+            Path kept = directory.root().resolve("store-before-epoch-" + Epoch.name(incarnation));
             SecretFile.write(marker(), kept.getFileName() + "\n");
             exchange();
             return kept;
@@ -77,11 +81,11 @@ public record StoreSwitchover(DataDirectory directory) {
     }
 
     private static RecoveryRecord recovery(
-            RecoveryPlan plan, OfflineStore.Contents survivor, Instant now) {
+            RecoveryPlan plan, OfflineStore.Contents survivor, long incarnation, Instant now) {
         NodeFile node = plan.node();
 
         return new RecoveryRecord(
-                plan.next(),
+                incarnation,
                 now,
                 "root@" + node.name(),
                 node.nodeId(),

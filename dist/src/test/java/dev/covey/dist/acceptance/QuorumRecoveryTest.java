@@ -126,7 +126,7 @@ final class QuorumRecoveryTest {
             assertThat(plan)
                     .contains("is this one", "one", "two", "no: ", "goes on alone")
                     .contains(
-                            "Epoch 2 begins",
+                            "A new epoch begins",
                             "Can be lost: the changes after",
                             "Nothing was changed",
                             "recover --yes");
@@ -145,7 +145,7 @@ final class QuorumRecoveryTest {
             assertThat(plan).contains("goes on alone", "is left outside", "Nothing was changed");
             String done = machines.covey(three, "quorum recover --yes");
             System.out.println(done);
-            assertThat(done).contains("epoch 2 has begun with 'three' alone", "is kept in");
+            assertThat(done).contains("a new epoch has begun with 'three' alone", "is kept in");
             assertThat(machines.tried(three, "quorum recover")).contains("Can be lost: nothing");
             long began = System.nanoTime();
             third = TestMachines.ready(three, machines.start(three, "recovered", "server"));
@@ -154,7 +154,8 @@ final class QuorumRecoveryTest {
                     "written %d ms after the survivor was started%n",
                     (System.nanoTime() - began) / 1_000_000);
             assertThat(machines.covey(three, "quorum show"))
-                    .contains("Recovered", "epoch 2 started on three", "root@three, without");
+                    .contains("Recovered", "root@three, without")
+                    .containsPattern("epoch \\w{10} started on three");
             assertThat(machines.covey(three, "route list")).contains("before", "after");
             assertThat(machines.tried(three, "quorum recover")).contains("a majority of them");
         }
@@ -186,7 +187,9 @@ final class QuorumRecoveryTest {
                     lost.stream().map(host -> machines.start(host, "back", "server")).toList();
             for (RunningProcess each : back) {
                 assertThat(each.await(BOUND)).isNotZero();
-                assertThat(each.output()).contains("began epoch 2", "quorum diverged");
+                assertThat(each.output())
+                        .containsPattern("began epoch \\w{10} ")
+                        .contains("quorum diverged");
                 assertThat(each.output()).containsAnyOf("'three'", "10.77.0.3");
             }
             for (LabHost host : lost) {
@@ -199,7 +202,8 @@ final class QuorumRecoveryTest {
                                 "theirs",
                                 "root@");
                 assertThat(only).doesNotContain("before", "anna");
-                assertThat(machines.tried(host, "quorum recover")).contains("in epoch 2 already");
+                assertThat(machines.tried(host, "quorum recover"))
+                        .containsPattern("in epoch \\w{10} already");
                 assertThat(machines.tried(host, "doctor"))
                         .contains("recovered without this master");
             }

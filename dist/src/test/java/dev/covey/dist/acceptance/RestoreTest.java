@@ -80,23 +80,48 @@ final class RestoreTest {
         worker.signal("TERM");
         assertThat(worker.await(BOUND)).isNotNegative();
         assertThat(machines.covey(work, "reconnect " + two.address())).contains("now connects");
-        RunningProcess _ = TestMachines.ready(work, machines.start(work, "again", "server"));
+        RunningProcess again = TestMachines.ready(work, machines.start(work, "again", "server"));
         until("the worker is heard", () -> heard(machines, two));
         assertThat(machines.tried(two, "backup restore /root/saved")).contains("holds 'one'");
+        theLostMasterComesBack(machines, one, two, work, again);
         aCopyOfTheDirectoryIsABackup(machines, two, restored);
+    }
+
+    /** Two incarnations run. The later one says so, and the administrator chooses. */
+    private static void theLostMasterComesBack(
+            TestMachines machines, LabHost one, LabHost two, LabHost work, RunningProcess worker) {
+        one.boot();
+        RunningProcess _ = TestMachines.ready(one, machines.start(one, "back", "server"));
+        until(
+                "the status says so",
+                () -> machines.tried(two, "status").contains("also runs elsewhere"));
+        System.out.println(machines.tried(two, "status"));
+        worker.signal("TERM");
+        assertThat(worker.await(BOUND)).isNotNegative();
+        machines.covey(work, "reconnect " + one.address());
+        RunningProcess _ = TestMachines.ready(work, machines.start(work, "back", "server"));
+        until("the worker follows the earlier one", () -> heard(machines, one));
+        one.powerOff();
+        work.powerOff();
+    }
+
+    private static String incarnation(LabHost master) {
+        return TestMachines.asked(master, "masters").at("/recovered/epoch").asString();
     }
 
     private static void aCopyOfTheDirectoryIsABackup(
             TestMachines machines, LabHost two, RunningProcess node) {
         String restore = "backup restore --from-dir /root/copy";
         machines.covey(two, "route create after");
+        String before = incarnation(two);
         node.signal("TERM");
         assertThat(node.await(BOUND)).isNotNegative();
         two.run("mv /var/lib/covey /root/copy");
         assertThat(machines.tried(two, restore + " /root/saved")).contains("not both");
         RunningProcess _ = TestMachines.ready(two, machines.start(two, "copied", restore));
         assertThat(machines.covey(two, "route list")).contains("berlin", "after");
-        assertThat(machines.covey(two, "status")).containsPattern("Epoch +3");
+        assertThat(incarnation(two)).isGreaterThan(before);
+        assertThat(machines.covey(two, "status")).containsPattern("Epoch +" + incarnation(two));
     }
 
     private static boolean heard(TestMachines machines, LabHost master) {

@@ -99,7 +99,8 @@ final class StandbyTest {
             assertThat(machines.tried(far, "standby promote")).contains("goes on alone", "--yes");
             observer.signal("TERM");
             assertThat(observer.await(BOUND)).isNotNegative();
-            assertThat(machines.covey(far, "standby promote --yes")).contains("epoch 2 has begun");
+            assertThat(machines.covey(far, "standby promote --yes"))
+                    .contains("a new epoch has begun");
             observer = TestMachines.ready(far, machines.start(far, "alone", "server"));
             until("it is written there", () -> machines.writes(far, "there"));
             until("the worker is there", () -> machines.covey(far, "nodes").contains("work"));
@@ -112,7 +113,7 @@ final class StandbyTest {
             one.boot();
             RunningProcess back = machines.start(one, "back", "server");
             assertThat(back.await(BOUND)).isNotZero();
-            assertThat(back.output()).contains("began epoch 2");
+            assertThat(back.output()).containsPattern("began epoch \\w{10} ");
             machines.covey(one, "leave --yes");
             RunningProcess _ = join(one, "standby follow", line(far, "observer"));
             until("it follows", () -> observers(far).size() == 1);

@@ -138,6 +138,17 @@ class NodeOptionsTest {
         NodePlan plan = options("--listen", "127.0.0.1", "--link0", "127.0.0.2").plan();
         assertThat(plan.faults(temp, Set.of(NodeRole.MASTER), Instant.EPOCH))
                 .anyMatch(fault -> fault.contains("it is 127.0.0.2 and --listen is 127.0.0.1"));
-        assertThat(plan.faults(temp, Set.of(NodeRole.WORKER), Instant.EPOCH)).isEmpty();
+        assertThat(plan.faults(temp, Set.of(NodeRole.WORKER), Instant.now())).isEmpty();
+    }
+
+    @Test
+    void aMachineWhoseClockWasNeverSetIsRefused() {
+        assertThat(
+                        options("--listen", "127.0.0.1")
+                                .plan()
+                                .faults(temp, Set.of(NodeRole.WORKER), Instant.EPOCH))
+                .singleElement()
+                .asString()
+                .contains("clock says 1970");
     }
 }

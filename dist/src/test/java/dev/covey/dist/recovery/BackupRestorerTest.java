@@ -3,6 +3,8 @@ package dev.covey.dist.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.covey.runtime.store.StoreIncarnation;
+import dev.covey.model.Epoch;
 import dev.covey.dist.bootstrap.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
@@ -98,7 +100,13 @@ class BackupRestorerTest {
         KeySpaceView view =
                 new KeySpaceView(RecoveryFixture.offline().read(directory.store()).keys());
         Resources resources = new Resources(view);
-        assertThat(view.incarnation()).isEqualTo(2);
+        DataDirectory again = new DataDirectory(disk.resolve("again"));
+        into(again).restore(archive(), PLAN);
+        assertThat(view.incarnation())
+                .isGreaterThan(1)
+                .as("the same backup, restored twice")
+                .isNotEqualTo(
+                        StoreIncarnation.of(RecoveryFixture.offline().read(again.store()).keys()));
         assertThat(view.revision()).isGreaterThan(1L << 40);
         assertThat(resources.list(Type.NODE)).extracting(Resource::id).containsExactly("m3", "w1");
         assertThat(resources.list(Type.INBOUND)).extracting(Resource::id).containsExactly("i-w1");
@@ -106,7 +114,11 @@ class BackupRestorerTest {
         assertThat(resources.list(Type.JOIN_STRING)).isEmpty();
         assertThat(resources.list(Type.SESSION)).isEmpty();
         assertThat(resources.list(Type.EVENT).getLast().spec().text())
-                .contains("Epoch 2 was begun with the backup of 2031-01-01T03:00:00Z", "m1, m2");
+                .contains(
+                        "Epoch "
+                                + Epoch.name(view.incarnation())
+                                + " was begun with the backup of 2031-01-01T03:00:00Z",
+                        "m1, m2");
     }
 
     @Test

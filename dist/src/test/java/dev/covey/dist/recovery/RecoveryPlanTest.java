@@ -116,10 +116,10 @@ class RecoveryPlanTest {
                         RecoveryFixture.NOW);
         assertThat(String.join("\n", text.lines()))
                 .contains("NO QUORUM FOR", "goes on alone", "is left outside, with 2 inbounds")
-                .contains("no: no answer", "10 min ago", "5 min", "Epoch 2 begins", "m1, m2");
+                .contains("no: no answer", "10 min ago", "5 min", "A new epoch begins", "m1, m2");
         var document = text.document(text.plan().refusal(false));
         assertThat(document.at("/refusal/code").asString()).isEqualTo("quorum_possible");
-        assertThat(document.path("nextEpoch").asLong()).isEqualTo(2);
+        assertThat(document.path("epoch").asString()).isEqualTo("1");
         assertThat(document.at("/items/0/revision").asLong()).isEqualTo(100);
     }
 }

@@ -2,6 +2,7 @@ package dev.covey.dist.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.model.Epoch;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.master.membership.RecoveryRecord;
 import dev.covey.model.Resource;
@@ -60,7 +61,8 @@ class StoreSwitchoverTest {
         OfflineStore.Contents survivor = now();
         KeySpaceView view = new KeySpaceView(survivor.keys());
         assertThat(survivor.voters()).containsExactly("m3");
-        assertThat(view.incarnation()).isEqualTo(2);
+        assertThat(kept.toString()).endsWith("-" + Epoch.name(view.incarnation()));
+        assertThat(view.incarnation()).isGreaterThan(1);
         assertThat(view.revision()).isGreaterThan(LEAP);
         assertThat(view.keys().floor()).isGreaterThanOrEqualTo(LEAP);
         assertThat(StoreIncarnation.of(RecoveryFixture.offline().read(kept).keys())).isEqualTo(1);
@@ -87,9 +89,12 @@ class StoreSwitchoverTest {
         Path _ = recover();
         KeySpaceView view = new KeySpaceView(now().keys());
         RecoveryRecord recovery = RecoveryRecord.without(view, "m1").orElseThrow();
-        assertThat(recovery.incarnation()).isEqualTo(2);
+        assertThat(recovery.incarnation()).isEqualTo(view.incarnation());
         assertThat(recovery.explanation("m1"))
-                .contains("master 'm3' began epoch 2 at 2031-01-01T03:00:00Z without this master");
+                .contains(
+                        "master 'm3' began epoch "
+                                + Epoch.name(view.incarnation())
+                                + " at 2031-01-01T03:00:00Z without this master");
         assertThat(recovery.explanation("w9")).contains("joined after the recovered state");
         assertThat(RecoveryRecord.without(view, "w1")).isEmpty();
         assertThat(recovery.had().last()).isBetween(RecoveryFixture.state().revision(), LEAP);
@@ -98,6 +103,7 @@ class StoreSwitchoverTest {
     @Test
     void whatWasInterruptedIsFinishedByTheNextStart() throws IOException {
         Path kept = recover();
+        long incarnation = StoreIncarnation.of(now().keys());
         Path ready = directory.root().resolve("store-recovered");
         // As if the process had ended before each of the two moves.
         for (int step = 0; step < 2; step++) {
@@ -107,11 +113,11 @@ class StoreSwitchoverTest {
                 Files.move(kept, directory.store());
             }
             new StoreSwitchover(directory).finish();
-            assertThat(new KeySpaceView(now().keys()).incarnation()).isEqualTo(2);
+            assertThat(new KeySpaceView(now().keys()).incarnation()).isEqualTo(incarnation);
             assertThat(kept).isDirectory();
             assertThat(ready).doesNotExist();
         }
         new StoreSwitchover(directory).finish();
-        assertThat(new KeySpaceView(now().keys()).incarnation()).isEqualTo(2);
+        assertThat(new KeySpaceView(now().keys()).incarnation()).isEqualTo(incarnation);
     }
 }

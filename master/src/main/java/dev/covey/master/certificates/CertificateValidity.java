@@ -1,7 +1,7 @@
 package dev.covey.master.certificates;
 
 import dev.covey.master.certificates.ObservedCertificates.Item;
-import dev.covey.master.certificates.ObservedCertificates.Use;
+
 import java.time.Duration;
 import java.time.Instant;
 
@@ -33,7 +33,13 @@ public enum CertificateValidity {
     public static Instant soon(Item item) {
         Duration life = Duration.between(item.issuedAt(), item.expiresAt());
         Duration share = Duration.ofMillis((long) (life.toMillis() * LAST_SHARE));
-        Duration most = item.use() == Use.AUTHORITY ? MONTH.multipliedBy(3) : MONTH;
+        Duration most =
+                switch (item.use()) {
+                    case AUTHORITY -> MONTH.multipliedBy(3);
+                    // While a clock is wrong, it starts early, but still ends a month from now.
+                    case CONSOLE -> Duration.ofDays(5);
+                    case NODE, BOUGHT -> MONTH;
+                };
         return item.expiresAt().minus(share.compareTo(most) < 0 ? share : most);
     }
 }

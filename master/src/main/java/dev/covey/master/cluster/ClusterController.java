@@ -1,5 +1,6 @@
 package dev.covey.master.cluster;
 
+import dev.covey.master.membership.RivalIncarnation;
 import dev.covey.master.backups.BackupHistory;
 import dev.covey.master.certificates.CertificateWarnings;
 import dev.covey.master.certificates.PublicOrderHistory;
@@ -91,6 +92,7 @@ public final class ClusterController implements Controller {
         warnings.addAll(ClusterWarnings.of(BackupHistory.of(glance), context.time()));
         warnings.addAll(ClusterWarnings.of(PublicOrderHistory.of(glance)));
         warnings.addAll(CertificateWarnings.all(context.untrackedView()));
+        RivalIncarnation.warning(context.untrackedView(), context.time()).ifPresent(warnings::add);
         InboundProblems inbounds = new InboundProblems(glance.list(Type.INBOUND));
         inbounds.warning().ifPresent(warnings::add);
         ClusterStatus now =
@@ -122,6 +124,9 @@ public final class ClusterController implements Controller {
             List<Resource<NodeSpec, NodeStatus>> nodes,
             InboundProblems inbounds,
             List<String> warnings) {
+        if (warnings.stream().anyMatch(RivalIncarnation::isWarning)) {
+            return new ClusterStatus(State.DEGRADED, "The cluster runs twice.", warnings);
+        }
         List<String> lost =
                 nodes.stream()
                         .filter(n -> is(n, NodeStatus.State.LOST))
@@ -175,7 +180,9 @@ public final class ClusterController implements Controller {
     }
 
     private static Severity severity(String warning) {
-        return ClusterWarnings.isClock(warning) || warning.startsWith(CertificateWarnings.BEGINNING)
+        return ClusterWarnings.isClock(warning)
+                        || RivalIncarnation.isWarning(warning)
+                        || warning.startsWith(CertificateWarnings.BEGINNING)
                 ? Severity.ALARM
                 : Severity.WARNING;
     }

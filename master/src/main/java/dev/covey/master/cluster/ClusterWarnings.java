@@ -83,14 +83,16 @@ final class ClusterWarnings {
     }
 
     private static String clock(ClockJump jump, Optional<ClusterStatus> before) {
+        String cause = CLOCK + jump.why().replaceFirst("[0-9].*", "");
         return before.stream()
                 .flatMap(s -> s.warnings().stream())
-                .filter(ClusterWarnings::isClock)
+                .filter(warning -> warning.startsWith(cause))
                 .findFirst()
                 .orElse(
                         CLOCK
                                 + jump.why()
-                                + ": cluster time ignores it until it is corrected or confirmed.");
+                                + ". Cluster time does not follow it. If the clock is right, run"
+                                + " 'covey time set'.");
     }
 
     private static FaultTolerance tolerance(

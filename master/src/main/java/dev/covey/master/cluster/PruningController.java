@@ -42,6 +42,13 @@ public final class PruningController implements Controller {
     private static final int MAX_AT_ONCE = 30;
     private static final Duration OFTEN = Duration.ofMinutes(1);
     private static final Duration KEPT_AFTER_EXPIRY = Duration.ofDays(1);
+
+    /**
+     * A token that is overdue for longer was skipped by a jump in time, which may yet be undone. It
+     * stays until an administrator deletes it.
+     */
+    private static final Duration MAX_OVERDUE = Duration.ofDays(7);
+
     private static final Duration OPERATIONS_LAST = Duration.ofDays(30);
     private static final int MAX_OPERATIONS = 500;
     private static final int MAX_ANONYMOUS_ROWS = 2_000;
@@ -167,7 +174,12 @@ public final class PruningController implements Controller {
                 over(
                         context,
                         Type.TOKEN,
-                        t -> t.spec().expiresAt().filter(past::isAfter).isPresent());
+                        t ->
+                                t.spec()
+                                        .expiresAt()
+                                        .filter(past::isAfter)
+                                        .filter(past.minus(MAX_OVERDUE)::isBefore)
+                                        .isPresent());
         gone.forEach(t -> builder.delete(t).delete(SecretIndex.TOKEN.row(t.spec().tokenHash())));
         return gone.size();
     }

@@ -7,6 +7,7 @@ import dev.covey.master.membership.MembershipController;
 import dev.covey.master.membership.ObservedAddresses;
 import dev.covey.master.membership.ObservedNode;
 import dev.covey.master.membership.RecoveryRecord;
+import dev.covey.master.membership.RivalIncarnation;
 import dev.covey.master.platform.auth.KeyChange;
 import dev.covey.master.vpn.limits.UsageMark;
 import dev.covey.model.Epoch;
@@ -153,21 +154,38 @@ final class AgentSessionHandler {
 
     private void admit(AgentSession session, Register register) {
         Optional<Resource<NodeSpec, NodeStatus>> node = context.member(session.node());
-        if (node.isEmpty()) {
-            dismiss(session, epoch(register.getEpoch()));
+        Epoch seen = epoch(register.getEpoch());
+        // First, because this master cannot know the members of a later incarnation.
+        if (seen.compareTo(context.term().epoch()) > 0) {
+            refuseAhead(session, seen, node);
+        } else if (node.isEmpty()) {
+            dismiss(session, seen);
         } else if (!isPinned(node.get(), session.caller().keyPin())) {
             LOG.warn("node {} connected with a key that is not pinned", session.node());
             session.refuse("key_mismatch", "Another key is pinned for this node.", false, null);
-        } else if (epoch(register.getEpoch()).compareTo(context.term().epoch()) > 0) {
-            session.refuse(
-                    "epoch_behind",
-                    "This master is in epoch "
-                            + context.term().epoch()
-                            + ", but the node has seen a later one.",
-                    false,
-                    null);
         } else if (duplicates.admit(session, register, node.get())) {
             open(session, register);
+        }
+    }
+
+    private void refuseAhead(
+            AgentSession session, Epoch seen, Optional<Resource<NodeSpec, NodeStatus>> node) {
+        Epoch own = context.term().epoch();
+        session.refuse(
+                "epoch_behind",
+                "This master is in epoch " + own + ", but the node has seen a later one.",
+                false,
+                null);
+        if (seen.incarnation() != own.incarnation()) {
+            node.filter(member -> isPinned(member, session.caller().keyPin()))
+                    .map(
+                            member ->
+                                    new RivalIncarnation(
+                                            seen.incarnation(),
+                                            member.name(),
+                                            context.ports().time().now()))
+                    .flatMap(rival -> rival.put(context.ports().store().view()))
+                    .ifPresent(context.reports()::write);
         }
     }
 
@@ -317,15 +335,19 @@ final class AgentSessionHandler {
     private void beat(AgentSession session, boolean sameSession, long clockMillis) {
         String node = session.node();
         Instant wall = Instant.ofEpochMilli(clockMillis);
-
-        if (!node.equals(context.term().self())
-                && context.member(node)
-                        .filter(n -> !n.spec().roles().equals(WORKER_ONLY))
-                        .isPresent()) {
-            context.ports().time().recordPeerTime(node, wall);
+        if (!node.equals(context.term().self())) {
+            context.member(node).ifPresent(member -> recordClock(member, wall));
         }
         if (context.heartbeats().beat(node, sameSession, ahead(wall))) {
             context.awake().accept(node);
+        }
+    }
+
+    private void recordClock(Resource<NodeSpec, NodeStatus> node, Instant wall) {
+        if (node.spec().roles().equals(WORKER_ONLY)) {
+            context.ports().time().recordWorkerTime(node.id(), wall);
+        } else {
+            context.ports().time().recordPeerTime(node.id(), wall);
         }
     }
 

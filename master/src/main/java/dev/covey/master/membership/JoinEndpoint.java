@@ -245,7 +245,7 @@ public final class JoinEndpoint {
                                 "clock_offset",
                                 "Expected this machine's clock to agree with the cluster's (%s), but"
                                                 .formatted(now)
-                                        + " it is %d s off. Set it and join again."
+                                        + " it is %d s off. Set it and join again. If it is right, see 'covey time show' on a master."
                                                 .formatted(offset.toSeconds())));
     }
 

@@ -2,6 +2,7 @@ package dev.covey.master.membership;
 
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
+import dev.covey.model.Epoch;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -100,7 +101,7 @@ public final class MasterEndpoints {
 
     private static LastRecovery recovered(RecoveryRecord last) {
         return new LastRecovery(
-                last.incarnation(),
+                Epoch.name(last.incarnation()),
                 last.at(),
                 last.by(),
                 last.name(),
@@ -200,7 +201,7 @@ public final class MasterEndpoints {
             List<String> fatalZones) {}
 
     /** The most recent forced recovery. */
-    record LastRecovery(long epoch, Instant at, String by, String on, List<String> without) {}
+    record LastRecovery(String epoch, Instant at, String by, String on, List<String> without) {}
 
     enum MemberState {
         ACTIVE,

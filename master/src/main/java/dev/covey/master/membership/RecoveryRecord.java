@@ -1,5 +1,6 @@
 package dev.covey.master.membership;
 
+import dev.covey.model.Epoch;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
@@ -76,8 +77,9 @@ public record RecoveryRecord(
 
     /** Returns the explanation sent to a node that the cluster no longer knows. */
     public String explanation(String node) {
-        return "A recovery on master '%s' began epoch %d at %s without "
-                        .formatted(name, incarnation, at.truncatedTo(ChronoUnit.SECONDS))
+        return "A recovery on master '%s' began epoch %s at %s without "
+                        .formatted(
+                                name, Epoch.name(incarnation), at.truncatedTo(ChronoUnit.SECONDS))
                 + (excluded(node)
                         ? "this master. 'covey quorum diverged' lists what only it has."
                         : "this node: it was removed since, or joined after the recovered state.");

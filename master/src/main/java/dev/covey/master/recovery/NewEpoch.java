@@ -1,5 +1,6 @@
 package dev.covey.master.recovery;
 
+import dev.covey.model.Epoch;
 import dev.covey.kv.KeySpace;
 import dev.covey.master.membership.AddMaster;
 import dev.covey.master.membership.DeleteNode;
@@ -33,9 +34,10 @@ public record NewEpoch(
 
     /** Returns the first state of the new epoch. */
     public KeySpace after(KeySpace old) {
-        KeySpace next = StoreIncarnation.next(old);
+        KeySpace next = StoreIncarnation.next(old, recovery.incarnation());
         Resources resources = new Resources(new KeySpaceView(next));
         TransactionBuilder builder = told(resources);
+        builder.put(FormerMasters.of(resources, recovery.at()).put());
         for (RecoveryRecord.Lost lost : recovery.lost()) {
             DeleteNode.inbounds(resources, lost.id()).forEach(builder::delete);
             resources.get(Type.NODE, lost.id()).ifPresent(builder::delete);
@@ -78,8 +80,8 @@ public record NewEpoch(
                         EventSpec.Severity.ALARM,
                         event,
                         "",
-                        "Epoch %d was begun with %s%s."
-                                .formatted(recovery.incarnation(), source, without)));
+                        "Epoch %s was begun with %s%s."
+                                .formatted(Epoch.name(recovery.incarnation()), source, without)));
         return builder;
     }
 }

@@ -1,10 +1,10 @@
 package dev.covey.master.wiring;
 
-import dev.covey.master.membership.connectivity.MemberProber;
 import dev.covey.master.addresses.HostAddresses;
 import dev.covey.master.cluster.PackageSource;
 import dev.covey.master.instances.NodeRequestBroker;
 import dev.covey.master.membership.ServerProvisioner;
+import dev.covey.master.membership.connectivity.MemberProber;
 import dev.covey.master.platform.api.ActiveMasterForwarder;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.auth.LocalRoot;
@@ -15,6 +15,7 @@ import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.password.PasswordHasher;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.runtime.blob.BlobStore;
+import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.resource.ResourceCache;
@@ -44,7 +45,12 @@ public record ApiDependencies(
      * @param images image contents on this master's disk
      */
     public record Machine(
-            Clock clock, InstantSource time, IdGenerator ids, TaskRunner tasks, BlobStore images) {}
+            Clock clock,
+            InstantSource time,
+            ClusterTime clusterTime,
+            IdGenerator ids,
+            TaskRunner tasks,
+            BlobStore images) {}
 
     /**
      * The cluster's state.

@@ -88,6 +88,7 @@ public final class ControlPlane implements AgentStreamAcceptor, AutoCloseable {
         if (last != null) {
             LOG.info("epoch {} is over for this master", last.epoch());
             last.end();
+            context.time().cluster().end();
             context.metrics().clear();
         }
     }

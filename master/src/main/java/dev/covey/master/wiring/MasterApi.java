@@ -1,7 +1,5 @@
 package dev.covey.master.wiring;
 
-import dev.covey.master.membership.connectivity.MemberProber;
-import dev.covey.master.fleet.DiscoveryEndpoints;
 import dev.covey.master.addresses.AddressEndpoints;
 import dev.covey.master.addresses.DnsPublisher;
 import dev.covey.master.administrators.AccountEndpoints;
@@ -26,6 +24,7 @@ import dev.covey.master.files.ConfigEndpoints;
 import dev.covey.master.firewall.FirewallEndpoints;
 import dev.covey.master.firewall.FirewallInspector;
 import dev.covey.master.fleet.DiscoveryEndpoints;
+import dev.covey.master.fleet.DiscoveryEndpoints;
 import dev.covey.master.instances.ImageEndpoints;
 import dev.covey.master.instances.InstanceConsoleEndpoints;
 import dev.covey.master.instances.InstanceDependencyEndpoints;
@@ -42,6 +41,7 @@ import dev.covey.master.membership.NodeCredentialIssuer;
 import dev.covey.master.membership.NodeEndpoints;
 import dev.covey.master.membership.SshConnectHandler;
 import dev.covey.master.membership.connectivity.DialBackProber;
+import dev.covey.master.membership.connectivity.MemberProber;
 import dev.covey.master.migration.MigrationEndpoints;
 import dev.covey.master.notifications.EmailSender;
 import dev.covey.master.notifications.MailEndpoints;
@@ -75,6 +75,7 @@ import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.recovery.EpochEndpoint;
 import dev.covey.master.repositories.InstanceBackupEndpoints;
 import dev.covey.master.repositories.RepositoryEndpoints;
+import dev.covey.master.time.TimeEndpoints;
 import dev.covey.master.upgrade.NodeUpgradeClient;
 import dev.covey.master.upgrade.UpgradeEndpoints;
 import dev.covey.master.volumes.PoolEndpoints;
@@ -265,6 +266,7 @@ public final class MasterApi implements AutoCloseable {
                     new DiscoveryEndpoints(executor, authenticator, ports.trust().authorities())
                             .endpoints());
             all.addAll(mail().endpoints());
+            all.addAll(time().endpoints());
             all.addAll(webhook().endpoints());
             all.addAll(address().endpoints());
             all.addAll(FeatureLevel.LEVEL_2.gate(reader, firewall().endpoints()));
@@ -294,6 +296,11 @@ public final class MasterApi implements AutoCloseable {
         private SshConnectHandler connecting() {
             return new SshConnectHandler(
                     executor, ports.outside().provisioner(), ports.machine().ids());
+        }
+
+        private TimeEndpoints time() {
+            return new TimeEndpoints(
+                    executor, commands, ports.machine().clusterTime(), ports.machine().ids());
         }
 
         private MailEndpoints mail() {

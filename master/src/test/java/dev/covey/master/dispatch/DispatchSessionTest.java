@@ -87,7 +87,7 @@ class DispatchSessionTest {
 
     @Test
     void a_node_of_another_incarnation_is_left_outside_and_not_told_to_erase_its_instances() {
-        EpochMark seen = EpochMark.newBuilder().setIncarnation(7).setTerm(1).build();
+        EpochMark seen = EpochMark.newBuilder().setIncarnation(0).setTerm(1).build();
         FakeAgent late =
                 bench.agent("late")
                         .say(
@@ -100,6 +100,24 @@ class DispatchSessionTest {
         bench.settle();
 
         assertThat(late.refusals()).containsExactly("left_outside");
+        assertThat(removed.refusals()).containsExactly("removed");
+    }
+
+    @Test
+    void an_unknown_node_of_a_later_incarnation_is_not_told_to_stop() {
+        EpochMark seen = EpochMark.newBuilder().setIncarnation(7).setTerm(1).build();
+        FakeAgent late =
+                bench.agent("late")
+                        .say(
+                                FromAgent.newBuilder()
+                                        .setRegister(
+                                                Register.newBuilder()
+                                                        .setVersion("0.1.0")
+                                                        .setEpoch(seen)));
+        FakeAgent removed = bench.agent("removed").register(ByteString.EMPTY, 1);
+        bench.settle();
+
+        assertThat(late.refusals()).containsExactly("epoch_behind");
         assertThat(removed.refusals()).containsExactly("removed");
     }
 

@@ -1,5 +1,6 @@
 package dev.covey.master.wiring;
 
+import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.master.addresses.HostAddresses;
 import dev.covey.master.cluster.PackageSource;
 import dev.covey.master.instances.NodeRequestBroker;
@@ -76,6 +77,12 @@ public final class ApiFixture implements AutoCloseable {
 
     /** Cluster time; the monotonic clock is real. */
     public final FakeClock time = new FakeClock();
+
+    /** Cluster time as a master derives it from {@link #time}. */
+    final ClusterTime clusterTime = new ClusterTime(time);
+
+    /** Whether the API goes by {@link #clusterTime}, which holds jumps; set it before the start. */
+    boolean judgesByClusterTime;
 
     /** Live figures. */
     public final ClusterMetrics telemetry = new ClusterMetrics();
@@ -186,7 +193,8 @@ public final class ApiFixture implements AutoCloseable {
                 self,
                 new ApiDependencies.Machine(
                         Clock.system(),
-                        time,
+                        judgesByClusterTime ? clusterTime::now : time,
+                        clusterTime,
                         ids,
                         tasks,
                         new BlobStore(Path.of("target", "images", ids.id()))),

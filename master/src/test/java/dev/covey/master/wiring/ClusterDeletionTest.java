@@ -137,7 +137,7 @@ final class ClusterDeletionTest {
         assertThat(
                         DeletionRecord.committed(
                                 new KeySpaceView(
-                                        StoreIncarnation.next(fixture.store.view().keys()))))
+                                        StoreIncarnation.next(fixture.store.view().keys(), 2))))
                 .as("after a restore")
                 .isEmpty();
     }

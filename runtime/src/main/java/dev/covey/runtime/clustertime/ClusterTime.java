@@ -14,15 +14,21 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides cluster time on a master: a wall clock that never goes backwards and ignores implausible
- * jumps. Thread-safe.
+ * Provides cluster time on a master: a wall clock that ignores implausible jumps, and goes
+ * backwards only when an administrator sets it. Thread-safe.
  */
 public final class ClusterTime {
     /** The row that carries the last reading. */
     public static final String ROW = "t/now";
 
+    /** The row that changes whenever an administrator sets the time. */
+    private static final String SETTING_ROW = "t/set";
+
+    /** The largest jump that a clock may make without another clock to confirm it. */
+    public static final Duration MAX_UNCONFIRMED_JUMP = Duration.ofHours(1);
+
     private static final Duration MAX_BETWEEN_MASTERS = Duration.ofSeconds(60);
-    private static final Duration MAX_ALONE = Duration.ofHours(1);
+
     private static final Duration READING_LASTS = Duration.ofSeconds(60);
     private static final Duration GRACE = Duration.ofSeconds(30);
 
@@ -32,8 +38,27 @@ public final class ClusterTime {
     /** The stored form of the row. */
     private record Now(long millis) {}
 
+    /**
+     * A cluster time that a master has seen. An idle cluster stores none, so only this tells how
+     * long the master was down.
+     *
+     * @param setting identifies when an administrator last set the time, which voids older marks
+     */
+    public record Mark(Instant time, long setting) {}
+
+    private enum Role {
+        STARTING,
+        FOLLOWING,
+        LEADING
+    }
+
     private final Clock clock;
     private final Map<String, Reading> others = new HashMap<>();
+    private final Map<String, Reading> workers = new HashMap<>();
+    private Role role = Role.STARTING;
+    private @Nullable Mark known;
+    private long knownNanos;
+    private long setting;
     private Instant anchor;
     private long anchorNanos;
     private Instant last;
@@ -67,7 +92,14 @@ public final class ClusterTime {
         long nanos = clock.nanos();
         Instant wall = clock.instant();
         Instant replicated = read(view).orElse(wall);
+        this.setting = setting(view);
+        if (known != null && known.setting() == setting) {
+            Instant seen = known.time().plusNanos(nanos - knownNanos);
+            replicated = seen.isAfter(replicated) ? seen : replicated;
+        }
+        this.role = Role.LEADING;
         this.others.clear();
+        this.workers.clear();
         this.begun = nanos;
         this.othersExpected = othersExpected;
         this.fresh = true;
@@ -77,6 +109,65 @@ public final class ClusterTime {
         this.anchorNanos = nanos;
         this.last = replicated;
         this.lastNanos = nanos;
+    }
+
+    /** Ends a leader term. */
+    public synchronized void end() {
+        role = Role.STARTING;
+    }
+
+    /**
+     * Continues from the mark that this master saved before it stopped. Call it before {@link
+     * #begin}.
+     */
+    public synchronized void resume(Mark mark) {
+        known = mark;
+        knownNanos = clock.nanos();
+        setting = mark.setting();
+        moveTo(mark.time());
+    }
+
+    /**
+     * Makes a standby go by the active master's time and not by its own clock. Does nothing in a
+     * leader term.
+     */
+    public synchronized void follow(Instant active, StoreView view) {
+        if (role != Role.LEADING) {
+            resume(new Mark(active, setting(view)));
+            role = Role.FOLLOWING;
+            jump = null;
+        }
+    }
+
+    private void moveTo(Instant time) {
+        anchor = time;
+        anchorNanos = clock.nanos();
+        last = time;
+        lastNanos = anchorNanos;
+    }
+
+    /**
+     * Returns the mark to save for {@link #resume}; empty while this master does not know the time.
+     */
+    public synchronized Optional<Mark> mark() {
+        Instant now = now();
+        if (role == Role.STARTING || (role == Role.LEADING && settling)) {
+            return Optional.empty();
+        }
+        known = new Mark(now, setting);
+        knownNanos = clock.nanos();
+        return Optional.of(known);
+    }
+
+    private static long setting(StoreView view) {
+        return view.get(SETTING_ROW)
+                .map(row -> Json.read(row.value(), Now.class).millis())
+                .orElse(0L);
+    }
+
+    /** Returns the local clock. */
+    public Clock clock() {
+        return clock;
     }
 
     /** Returns the current monotonic time. */
@@ -91,23 +182,39 @@ public final class ClusterTime {
                 .map(v -> Instant.ofEpochMilli(Json.read(v, Now.class).millis()));
     }
 
-    /** Returns the current cluster time, which never decreases. */
+    /** Returns the current cluster time, which only {@link #set} decreases on the active master. */
     public synchronized Instant now() {
         long nanos = clock.nanos();
         Instant wall = clock.instant();
         Instant kept = anchor.plusNanos(nanos - anchorNanos);
-        Optional<String> distrust = distrust(wall, kept, nanos);
+        if (role == Role.FOLLOWING) {
+            return kept;
+        }
+        Optional<String> distrust = distrust(wall, kept, nanos).or(() -> farBehind(wall, kept));
         if (distrust.isEmpty()) {
             anchor = wall;
             anchorNanos = nanos;
             fresh = false;
         }
-        settling = fresh && othersExpected && others.isEmpty() && !graceIsOver(nanos);
+        settling =
+                fresh
+                        && (othersExpected || wall.isAfter(kept))
+                        && others.isEmpty()
+                        && !graceIsOver(nanos);
         jump =
                 distrust.filter(why -> !settling)
                         .map(why -> new ClockJump(wall, kept, why))
                         .orElse(null);
         return advance(distrust.isEmpty() ? wall : kept, nanos);
+    }
+
+    /**
+     * However many clocks agree, going back undoes decisions, so an administrator must ask for it.
+     */
+    private static Optional<String> farBehind(Instant wall, Instant kept) {
+        return Optional.of(Duration.between(wall, kept))
+                .filter(behind -> behind.compareTo(MAX_UNCONFIRMED_JUMP) > 0)
+                .map(behind -> "is behind cluster time by " + shown(behind));
     }
 
     /** Advances to the target, or runs at half speed until a target in the past catches up. */
@@ -122,7 +229,7 @@ public final class ClusterTime {
         others.values().removeIf(r -> nanos - r.nanos() > READING_LASTS.toNanos());
         Duration step = Duration.between(kept, wall).abs();
         if (!others.isEmpty()) {
-            Duration apart = apart(wall, nanos);
+            Duration apart = apart(others, wall, nanos);
             boolean agree = apart.compareTo(MAX_BETWEEN_MASTERS) <= 0;
             confirmed &= !agree;
             if (!confirmed) {
@@ -134,28 +241,39 @@ public final class ClusterTime {
         if (fresh) {
             return distrustAtStart(wall, kept, step, nanos);
         }
-        Duration most = othersExpected ? MAX_BETWEEN_MASTERS : MAX_ALONE;
-        return step.compareTo(most) <= 0
+        Duration most = othersExpected ? MAX_BETWEEN_MASTERS : MAX_UNCONFIRMED_JUMP;
+        return step.compareTo(most) <= 0 || isVouchedFor(wall, nanos)
                 ? Optional.empty()
                 : Optional.of("stepped by " + shown(step));
     }
 
     /**
-     * A forward clock jump is indistinguishable from downtime, so a clock ahead of the stored time
-     * is trusted after the other masters have had time to report theirs.
+     * One clock cannot tell a forward jump from downtime, so a long gap needs a second opinion. A
+     * master without a mark is new or restored and has nothing to measure a gap from.
      */
     private Optional<String> distrustAtStart(
             Instant wall, Instant kept, Duration step, long nanos) {
         boolean close = step.compareTo(MAX_BETWEEN_MASTERS) <= 0;
         boolean asked = !othersExpected || graceIsOver(nanos);
-        boolean ahead = !wall.isBefore(kept) || step.compareTo(MAX_ALONE) <= 0;
-        if (close || (asked && ahead)) {
+        boolean ahead = wall.isAfter(kept);
+        if (close
+                || (asked
+                        && (step.compareTo(MAX_UNCONFIRMED_JUMP) <= 0
+                                || (ahead && (known == null || isVouchedFor(wall, nanos)))))) {
             return Optional.empty();
         }
         return Optional.of(
-                ahead
-                        ? "is ahead of the last recorded time by " + shown(step)
-                        : "is behind the last recorded time by " + shown(step));
+                (ahead ? "is ahead of" : "is behind")
+                        + " the last recorded time by "
+                        + shown(step));
+    }
+
+    /** Returns whether NTP or most workers confirm the wall clock. */
+    private boolean isVouchedFor(Instant wall, long nanos) {
+        workers.values().removeIf(r -> nanos - r.nanos() > READING_LASTS.toNanos());
+        return clock.isSynchronized()
+                || (!workers.isEmpty()
+                        && apart(workers, wall, nanos).compareTo(MAX_BETWEEN_MASTERS) <= 0);
     }
 
     private boolean graceIsOver(long nanos) {
@@ -165,9 +283,9 @@ public final class ClusterTime {
     /**
      * Returns the smallest clock difference within which this master and others form a majority.
      */
-    private Duration apart(Instant wall, long nanos) {
+    private static Duration apart(Map<String, Reading> readings, Instant wall, long nanos) {
         List<Duration> sorted =
-                others.values().stream()
+                readings.values().stream()
                         .map(r -> r.wall().plusNanos(nanos - r.nanos()))
                         .map(other -> Duration.between(other, wall).abs())
                         .sorted()
@@ -180,9 +298,14 @@ public final class ClusterTime {
         others.put(master, new Reading(wall, clock.nanos()));
     }
 
+    /** Records a worker's current wall clock time, which counts where no other master reports. */
+    public synchronized void recordWorkerTime(String worker, Instant wall) {
+        workers.put(worker, new Reading(wall, clock.nanos()));
+    }
+
     /**
      * Returns whether, as of the last {@link #now}, a new leader term is still waiting for another
-     * master's clock. Cluster time may lag until then.
+     * clock. Cluster time may lag until then.
      */
     public synchronized boolean settling() {
         return settling;
@@ -194,15 +317,18 @@ public final class ClusterTime {
     }
 
     /**
-     * Accepts the local wall clock on an administrator's request. Other masters' clocks are ignored
-     * until they agree with it.
+     * Sets cluster time to the local wall clock, forwards or backwards. Other masters' clocks are
+     * ignored until they agree with it.
+     *
+     * @return the change that the caller must commit
      */
-    public synchronized void confirm() {
-        anchor = clock.instant();
-        anchorNanos = clock.nanos();
+    public synchronized RowMutation.Put set() {
+        moveTo(clock.instant());
+        setting = anchor.toEpochMilli();
         fresh = false;
         confirmed = true;
         jump = null;
+        return new RowMutation.Put(SETTING_ROW, Json.bytes(new Now(setting)));
     }
 
     /** Returns the change that stores a cluster time. */
@@ -211,6 +337,9 @@ public final class ClusterTime {
     }
 
     private static String shown(Duration step) {
+        if (step.toDays() >= 2) {
+            return step.toDays() + " d";
+        }
         return step.toHours() >= 1 ? step.toHours() + " h" : step.toSeconds() + " s";
     }
 }

@@ -222,12 +222,12 @@ public final class ControllerEngine implements StepLoop.Step {
         return more ? Duration.ZERO : wait.compareTo(IDLE) < 0 ? wait : IDLE;
     }
 
-    /**
-     * Resyncs all keys after cluster time jumps forward, because monotonic timers miss such a jump.
-     */
+    /** Resyncs all keys after cluster time jumps, because monotonic timers miss such a jump. */
     private void sweepIfTimeStepped(Instant time, long nanos) {
         boolean stepped =
-                timed != null && time.isAfter(timed.plusNanos(nanos - timedAt).plus(MAX_DRIFT));
+                timed != null
+                        && (time.isBefore(timed)
+                                || time.isAfter(timed.plusNanos(nanos - timedAt).plus(MAX_DRIFT)));
         if (stepped) {
             sweepAt = nanos;
         }

@@ -1,27 +1,61 @@
 package dev.covey.runtime.store;
 
+import java.time.Duration;
+import java.time.Instant;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.kv.KvTransaction;
+import dev.covey.kv.KeyValue;
+import dev.covey.kv.Bytes;
 import dev.covey.kv.KeySpace;
 import java.util.List;
 
 /**
- * Counts restores and forced recoveries, from 1. Each incarnation has its own range of 2^40
- * revisions, so no client can mistake a revision from before a restore for a current one.
+ * Identifies the life of a database between restores and forced recoveries. A new cluster has
+ * incarnation 1. A later one consists of its starting time and a random number, so two that start
+ * from the same data differ, and the later one is higher. Its revisions start there too, so no
+ * client can mistake another incarnation's revision for a current one (decision 43).
  */
 public final class StoreIncarnation {
 
-    private static final int SHIFT = 40;
+    private static final Bytes ROW = Bytes.of("t/incarnation");
+
+    /** Without the row, each incarnation has a range of 2^40 revisions. */
+    private static final int RANGE_BITS = 40;
+
+    /** More revisions than a cluster writes after its last backup. */
+    private static final long MIN_LEAP = 1L << 32;
+
+    /** With these limits, a revision fits the 53 bits of a JSON number. */
+    private static final int RANDOM_BITS = 22;
+
+    private static final long MAX_SECONDS = (1L << 31) - (1L << 24);
+    private static final Instant ORIGIN = Instant.parse("2020-01-01T00:00:00Z");
 
     private StoreIncarnation() {}
 
     /** Returns the incarnation of a database. */
     public static long of(KeySpace keys) {
-        return (keys.revision() >> SHIFT) + 1;
+        KeyValue row = keys.get(ROW);
+        return row == null
+                ? (keys.revision() >> RANGE_BITS) + 1
+                : Long.parseLong(row.value().utf8());
     }
 
-    /** Returns the same rows in the next incarnation, without claim, request ids and history. */
-    public static KeySpace next(KeySpace old) {
-        long first = of(old) << SHIFT;
+    /** Picks the incarnation that follows a database's. It is higher even if the clock is wrong. */
+    public static long choose(KeySpace old, Instant now, IdGenerator ids) {
+        long seconds = Math.clamp(Duration.between(ORIGIN, now).toSeconds(), 0, MAX_SECONDS);
+        return Math.max(old.revision() + MIN_LEAP, seconds << RANDOM_BITS)
+                + ids.below(1L << RANDOM_BITS);
+    }
+
+    /** Returns the same rows in a higher incarnation, without claim, request ids and history. */
+    public static KeySpace next(KeySpace old, long incarnation) {
+        long first = Math.max(incarnation, old.revision() + MIN_LEAP);
         return KeySpace.of(first, old.list(KeySpaceView.range("")))
-                .apply(List.of(RequestLog.forgetUpTo(first)));
+                .apply(
+                        List.of(
+                                RequestLog.forgetUpTo(first),
+                                new KvTransaction.Write(
+                                        ROW, Bytes.of(Long.toString(incarnation)))));
     }
 }

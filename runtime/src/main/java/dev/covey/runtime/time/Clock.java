@@ -16,6 +16,11 @@ public interface Clock extends InstantSource {
     @Override
     Instant instant();
 
+    /** Returns whether an NTP client, such as chrony, keeps the wall clock right. */
+    default boolean isSynchronized() {
+        return false;
+    }
+
     /** The monotonic time that has passed since an earlier {@link #nanos()}. */
     default Duration since(long nanos) {
         return Duration.ofNanos(nanos() - nanos);

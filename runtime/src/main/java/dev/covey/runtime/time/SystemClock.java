@@ -14,4 +14,9 @@ final class SystemClock implements Clock {
     public Instant instant() {
         return Instant.now();
     }
+
+    @Override
+    public boolean isSynchronized() {
+        return NtpStatus.isSynchronized(instant());
+    }
 }

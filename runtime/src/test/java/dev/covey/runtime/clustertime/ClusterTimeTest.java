@@ -2,6 +2,7 @@ package dev.covey.runtime.clustertime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.runtime.time.Clock;
 import dev.covey.model.Epoch;
 import dev.covey.runtime.control.ScriptedStore;
 import dev.covey.runtime.time.FakeClock;
@@ -39,7 +40,7 @@ class ClusterTimeTest {
         assertThat(time.now()).isEqualTo(START.plusSeconds(10));
         assertThat(time.jump()).map(ClockJump::ahead).contains(Duration.ofDays(1));
 
-        time.confirm();
+        time.set();
 
         assertThat(time.now()).isEqualTo(START.plusSeconds(10).plus(Duration.ofDays(1)));
         assertThat(time.jump()).isEmpty();
@@ -174,9 +175,108 @@ class ClusterTimeTest {
         time.recordPeerTime("m2", clock.instant());
         time.now();
         clock.step(Duration.ofMinutes(5));
-        time.confirm();
+        time.set();
         time.recordPeerTime("m2", clock.instant().minus(Duration.ofMinutes(5)));
 
         assertThat(time.now()).isEqualTo(START.plus(Duration.ofMinutes(5)));
+    }
+
+    private void restartAfter(Duration down) {
+        recorded(START.minus(down).minus(Duration.ofDays(20))); // it was idle for long
+        time.resume(new ClusterTime.Mark(START.minus(down), 0));
+        time.begin(store.view(), false);
+    }
+
+    @Test
+    void alone_a_short_downtime_is_believed_however_long_it_was_idle() {
+        restartAfter(Duration.ofMinutes(50));
+        assertThat(time.now()).isEqualTo(START);
+    }
+
+    @Test
+    void alone_a_year_ahead_at_start_is_held_also_across_the_next_restart() {
+        Instant right = START.minus(Duration.ofDays(365));
+        restartAfter(Duration.ofDays(365));
+        assertThat(time.now()).isEqualTo(right);
+        clock.advance(Duration.ofSeconds(30));
+        ClusterTime.Mark mark = time.mark().orElseThrow();
+        assertThat(mark.time()).isEqualTo(right.plusSeconds(30));
+        assertThat(time.jump())
+                .map(ClockJump::why)
+                .contains("is ahead of the last recorded time by 365 d");
+
+        clock.step(Duration.ofDays(-365));
+        ClusterTime next = new ClusterTime(clock);
+        next.resume(mark);
+        next.begin(store.view(), false);
+        assertThat(next.now()).isEqualTo(clock.instant());
+        assertThat(next.jump()).isEmpty();
+    }
+
+    @Test
+    void alone_a_month_of_downtime_is_believed_once_a_worker_agrees() {
+        restartAfter(Duration.ofDays(30));
+        time.recordWorkerTime("w1", Instant.EPOCH);
+        assertThat(time.now()).isEqualTo(START.minus(Duration.ofDays(30)));
+        time.recordWorkerTime("w2", clock.instant());
+        assertThat(time.now()).isEqualTo(START);
+    }
+
+    @Test
+    void alone_a_month_of_downtime_is_believed_if_ntp_keeps_the_clock() {
+        ClusterTime kept =
+                new ClusterTime(
+                        new Clock() {
+                            @Override
+                            public long nanos() {
+                                return clock.nanos();
+                            }
+
+                            @Override
+                            public Instant instant() {
+                                return clock.instant();
+                            }
+
+                            @Override
+                            public boolean isSynchronized() {
+                                return true;
+                            }
+                        });
+        recorded(START.minus(Duration.ofDays(30)));
+        kept.resume(new ClusterTime.Mark(START.minus(Duration.ofDays(30)), 0));
+        kept.begin(store.view(), false);
+        assertThat(kept.now()).isEqualTo(START);
+    }
+
+    @Test
+    void masters_that_agree_on_an_earlier_year_raise_an_alarm_until_the_time_is_set() {
+        recorded(START.plus(Duration.ofDays(365)));
+        time.begin(store.view(), true);
+        time.recordPeerTime("m2", clock.instant());
+        assertThat(time.now()).isEqualTo(START.plus(Duration.ofDays(365)));
+        assertThat(time.jump()).isPresent();
+        time.set();
+        assertThat(time.now()).isEqualTo(START);
+        assertThat(time.jump()).isEmpty();
+    }
+
+    @Test
+    void a_master_that_missed_the_setting_does_not_bring_the_wrong_time_back() {
+        recorded(START);
+        store.put("t/set", "{\"millis\":" + START.toEpochMilli() + "}");
+        time.resume(new ClusterTime.Mark(START.plus(Duration.ofDays(365)), 0));
+        time.begin(store.view(), true);
+        assertThat(time.now()).isEqualTo(START);
+    }
+
+    @Test
+    void a_standby_goes_by_the_active_master_and_the_active_master_by_nobody() {
+        Instant active = START.minus(Duration.ofMinutes(30));
+        time.follow(active, store.view());
+        clock.advance(Duration.ofSeconds(5));
+        assertThat(time.now()).isEqualTo(active.plusSeconds(5));
+        time.begin(store.view(), false);
+        time.follow(Instant.EPOCH, store.view());
+        assertThat(time.now()).isEqualTo(clock.instant());
     }
 }

@@ -43,7 +43,7 @@ class RequestLogTest {
     @Test
     void aRestoreForgetsRequestsAndTheClaim() {
         RequestId old = applied("old");
-        KeySpace next = StoreIncarnation.next(store.view().keys());
+        KeySpace next = StoreIncarnation.next(store.view().keys(), 2);
         assertThat(RequestLog.outcome(next, old))
                 .contains(new CommitOutcome.Unknown(Optional.of(old)));
         assertThat(LeaderClaim.of(next)).isEmpty();

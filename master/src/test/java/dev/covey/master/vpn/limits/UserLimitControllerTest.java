@@ -108,7 +108,7 @@ class UserLimitControllerTest {
         assertThat(state()).isEqualTo(State.ACTIVE);
         assertThat(bench.time.jump()).isPresent();
 
-        bench.time.confirm();
+        bench.time.set();
         bench.pass(Duration.ofSeconds(2));
 
         assertThat(state()).isEqualTo(State.EXPIRED);

@@ -189,7 +189,11 @@ public final class MemoryCluster {
 
     /** Begins the next incarnation on all members, as a restore does. Elect a leader next. */
     public void renew() {
-        step(() -> committed = StoreIncarnation.next(committed));
+        step(
+                () ->
+                        committed =
+                                StoreIncarnation.next(
+                                        committed, StoreIncarnation.of(committed) + 1));
     }
 
     /** Suspends automatic commits. */

@@ -1,0 +1,49 @@
+import { useState } from "react";
+import { call } from "~/api/client";
+import { paths } from "~/api/paths";
+import type { Time } from "~/api/types/cluster";
+import { Notice } from "~/ui/Notice";
+import { tell } from "~/ui/toasts";
+import { exact } from "~/util/time";
+import { FormDialog } from "./FormDialog";
+import { useAction } from "./useAction";
+
+const DISAGREEMENT_MILLIS = 5 * 60_000;
+
+function send(_: undefined, requestId: string) {
+  return call<Time>(paths.timeSet, { method: "POST", body: {}, requestId });
+}
+
+/** Sets cluster time to the active master's clock, after saying what that does to users. */
+export default function SetClusterTime(props: { time: Time; onClose(): void }) {
+  const { time, onClose } = props;
+  const action = useAction(send, () => {
+    tell("Cluster time is set");
+    onClose();
+  });
+  const [ownClock] = useState(Date.now);
+  const doubtful = Math.abs(Date.parse(time.clock) - ownClock) > DISAGREEMENT_MILLIS;
+  return (
+    <FormDialog
+      title="Set cluster time"
+      submit="Set cluster time"
+      action={action}
+      fields={[]}
+      onSubmit={() => void action.run(undefined)}
+      onClose={onClose}
+    >
+      <p>
+        Cluster time changes from <b>{exact(time.clusterTime)}</b> to <b>{exact(time.clock)}</b>,
+        the time on {time.master}.
+      </p>
+      {time.usersToExpire > 0 ? <p>Users who expire at once: {time.usersToExpire}</p> : null}
+      {time.usersToRestore > 0 ? <p>Users who can connect again: {time.usersToRestore}</p> : null}
+      {doubtful ? (
+        <Notice tone="warn">
+          Your own clock says {exact(ownClock)}. If that is right, correct the clock of{" "}
+          {time.master} instead.
+        </Notice>
+      ) : null}
+    </FormDialog>
+  );
+}

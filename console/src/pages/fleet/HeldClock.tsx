@@ -1,0 +1,38 @@
+import { useQuery } from "@tanstack/react-query";
+import { lazy, Suspense, useState } from "react";
+import { call } from "~/api/client";
+import { paths } from "~/api/paths";
+import type { Time } from "~/api/types/cluster";
+import { useWriteReason } from "~/app/useWriteReason";
+import { Button } from "~/ui/Button";
+import styles from "./ClusterCard.module.css";
+
+const SetClusterTime = lazy(() => import("~/forms/SetClusterTime"));
+
+/** Offers to set cluster time while it does not follow the active master's clock. */
+export function HeldClock(props: { warnings: readonly string[] }) {
+  const [open, setOpen] = useState(false);
+  const reason = useWriteReason();
+  // A held clock always comes with a warning, so the warnings say when to ask again.
+  const { data: time, refetch } = useQuery({
+    queryKey: ["time", props.warnings],
+    queryFn: ({ signal }) => call<Time>(paths.time, { signal }),
+    enabled: props.warnings.length > 0,
+    gcTime: 0,
+  });
+  if (!time?.held) {
+    return null;
+  }
+  return (
+    <div className={styles["notice"]}>
+      <Button reason={reason} onClick={() => void refetch().then(() => setOpen(true))}>
+        Set cluster time
+      </Button>
+      {open ? (
+        <Suspense>
+          <SetClusterTime time={time} onClose={() => setOpen(false)} />
+        </Suspense>
+      ) : null}
+    </div>
+  );
+}
