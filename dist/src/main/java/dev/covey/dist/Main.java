@@ -24,6 +24,12 @@ public final class Main {
         if (Arrays.asList(arguments).contains("server")) {
             System.setProperty(LoggingSetup.LEVEL, "INFO");
         }
+        // A virtual thread that waits for a stalled disk keeps its carrier, so one or two are too
+        // few.
+        System.getProperties()
+                .putIfAbsent(
+                        "jdk.virtualThreadScheduler.parallelism",
+                        String.valueOf(Math.max(4, Runtime.getRuntime().availableProcessors())));
         boolean training = arguments.length == 0 && System.getenv("COVEY_TRAIN") != null;
         int exit = training ? train() : run(arguments);
         // System.exit searches every jar for a logger, which takes a fifth of a short command.

@@ -1,8 +1,8 @@
 package dev.covey.model;
 
-import java.util.Optional;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The observed state of a node, written by the membership controller. Live metrics (CPU, traffic)

@@ -1,8 +1,8 @@
 package dev.covey.store;
 
-import dev.covey.runtime.quorum.MemberHealth;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.runtime.quorum.MemberHealth;
 import dev.covey.runtime.quorum.PeerSpec;
 import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumMembership;

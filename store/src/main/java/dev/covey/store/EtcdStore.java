@@ -65,6 +65,8 @@ public final class EtcdStore implements Store, AutoCloseable {
     private final EtcdQuorum quorum;
     private final StepLoop control;
     private final StepLoop mirroring;
+    private final DiskWatchdog disk;
+    private final StepLoop checking;
     private long settledAt;
 
     /**
@@ -98,6 +100,17 @@ public final class EtcdStore implements Store, AutoCloseable {
         reader = new LinearizableReader(local, tasks, clock);
         leadership = new LeadershipTracker(local, peers, reader, tasks);
         quorum = new EtcdQuorum(local, peers, directory, leadership, tasks, clock);
+        disk = new DiskWatchdog(local, leadership::step, clock);
+        // It writes to the disk, and a virtual thread that waits for one blocks others.
+        ReplicaChecker checker = new ReplicaChecker(local, peers, quorum, clock);
+        checking =
+                new StepLoop(
+                        "store-checker",
+                        _ -> {
+                            checker.check().ifPresent(ended::complete);
+                            return Duration.ofSeconds(1);
+                        },
+                        clock);
     }
 
     /**
@@ -138,8 +151,8 @@ public final class EtcdStore implements Store, AutoCloseable {
                             "Expected to listen on %s for the other masters, but: %s."
                                     .formatted(local.config.listen(), e.getMessage())));
         }
-        ReplicaChecker checker = new ReplicaChecker(local, peers, quorum, clock);
-        tasks.every(Duration.ofSeconds(1), () -> checker.check().ifPresent(ended::complete));
+        checking.start();
+        disk.start();
         tasks.every(Duration.ofSeconds(10), new HistoryCompactor(local)::step);
     }
 
@@ -301,6 +314,8 @@ public final class EtcdStore implements Store, AutoCloseable {
      */
     @Override
     public void close() {
+        disk.close();
+        checking.close();
         control.close();
         peers.close();
         local.client.close();

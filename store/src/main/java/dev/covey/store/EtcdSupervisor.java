@@ -64,10 +64,19 @@ final class EtcdSupervisor {
 
     /** Says why etcd does not run, for operators; empty if it runs or is starting. Thread-safe. */
     String trouble() {
-        return trouble;
+        return local.isDiskStalled()
+                ? "The disk of %s does not complete writes. The database continues when it does."
+                        .formatted(directory.root())
+                : trouble;
     }
 
     void step() {
+        if (local.isDiskStalled()) {
+            // A restart cannot help, and etcd must keep hearing from Covey or it exits.
+            local.refresh();
+            answeredAt = clock.nanos();
+            return;
+        }
         process.trimLog();
         Optional<MemberStatus> leader = peers.leader();
         leader.ifPresent(this::followAdmission);

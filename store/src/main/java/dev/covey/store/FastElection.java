@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Starts a Raft election immediately when the leader's process is known to have exited. The
- * election timeout then applies only to an unresponsive leader, so it can be long. Not thread-safe.
+ * Starts a Raft election immediately when the leader's process is known to have exited, or its disk
+ * has stalled. The election timeout then applies only to an unresponsive leader, so it can be long.
+ * Not thread-safe.
  */
 final class FastElection {
 
@@ -36,6 +37,11 @@ final class FastElection {
             term = own.getTerm();
             downSince = OptionalLong.empty();
             stood = false;
+        }
+        if (peers.state(leader).isHealthy()
+                && own.getLeader().equals(peers.state(leader).status().getLeader())
+                && !own.getLeader().isEmpty()) {
+            downSince = OptionalLong.empty();
         }
         if (downSince.isEmpty() && peers.state(leader).isDown()) {
             downSince = OptionalLong.of(now);

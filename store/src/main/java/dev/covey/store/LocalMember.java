@@ -21,6 +21,7 @@ final class LocalMember implements PeerNetwork.Owner {
     final EtcdMirror mirror;
     private volatile MemberStatus raft;
     private volatile String crashLoop = "";
+    private volatile boolean diskStalled;
 
     LocalMember(
             StoreConfig config,
@@ -49,7 +50,7 @@ final class LocalMember implements PeerNetwork.Owner {
         MemberRecord.Membership membership = record.membership();
         boolean loaded = mirror.isLoaded();
         KeySpace keys = mirror.keys();
-        return raft.toBuilder()
+        return effective().toBuilder()
                 .setClusterId(membership.clusterId())
                 .setMemberId(membership.memberId())
                 .setDamage(membership.damage().isEmpty() ? crashLoop : membership.damage())
@@ -65,13 +66,29 @@ final class LocalMember implements PeerNetwork.Owner {
         return record.isRolledBack(peer, status);
     }
 
+    /** A member whose disk has stalled counts as stopped, so that the other voters take over. */
+    private MemberStatus effective() {
+        boolean withdrawn = diskStalled && !voters().equals(List.of(node()));
+        return withdrawn
+                ? raft.toBuilder().setDiskStalled(true).setRunning(false).clearLeader().build()
+                : raft;
+    }
+
+    boolean isDiskStalled() {
+        return diskStalled;
+    }
+
+    void setDiskStalled(boolean stalled) {
+        diskStalled = stalled;
+    }
+
     /** Returns the node that leads Raft, which may not have claimed yet. */
     Optional<String> leader() {
-        return Optional.of(raft.getLeader()).filter(node -> !node.isEmpty());
+        return Optional.of(effective().getLeader()).filter(node -> !node.isEmpty());
     }
 
     boolean leads() {
-        return raft.getLeader().equals(node());
+        return effective().getLeader().equals(node());
     }
 
     Map<String, MemberEntry> members() {

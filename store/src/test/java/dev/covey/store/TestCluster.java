@@ -83,7 +83,8 @@ final class TestCluster implements AutoCloseable {
                         "127.%d.%d.%d".formatted(1 + (pid >> 16), (pid >> 8) & 255, pid & 255),
                         PORTS.incrementAndGet());
         // Longer than the address of a Unix socket may be.
-        Path directory = root.resolve("deep".repeat(30)).resolve(node + address.port());
+        Path directory =
+                root.resolve(node).resolve("deep".repeat(30)).resolve(node + address.port());
         members.add(new TestMember(this, node, mode, directory, address));
         return members.getLast();
     }

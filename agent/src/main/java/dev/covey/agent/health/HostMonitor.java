@@ -22,9 +22,8 @@ public final class HostMonitor implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(HostMonitor.class);
 
-    /** The shortest pause that counts. A sync is slow from a quarter of it. Tests raise it. */
-    private static final Duration PAUSE =
-            Duration.ofMillis(Long.getLong("covey.pauseMillis", 1000));
+    /** The shortest pause that counts. A sync is slow from a quarter of it. */
+    private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final PauseDetector pauses = new PauseDetector(PAUSE, CpuTimes::read);
     private final StarvationDetector starvation;

@@ -1,9 +1,9 @@
 package dev.covey.agent.health;
 
 import dev.covey.agent.host.KernelFiles;
-import java.util.stream.Stream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.stream.Stream;
 
 /**
  * The kernel's counters of the time that this process was kept waiting. Missing ones are zero.

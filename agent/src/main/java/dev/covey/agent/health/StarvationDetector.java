@@ -1,10 +1,11 @@
 package dev.covey.agent.health;
 
 import static java.time.temporal.ChronoUnit.MICROS;
+
 import dev.covey.model.HostAlert;
-import java.util.function.Supplier;
-import java.util.Optional;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Notices that this process gets too little processor time, and names the cause. A busy machine

@@ -1,14 +1,14 @@
 package dev.covey.agent.session;
 
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.runtime.time.AdaptiveTimeout;
 import dev.covey.runtime.time.SingletonTimeouts;
-import dev.covey.model.OwnClusterSpec;
-import java.util.function.BooleanSupplier;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.Map;
 import java.util.List;
-import java.time.Duration;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /**
  * Decides how long an agent waits for a master. It starts short, so that a dead master is left

@@ -1,8 +1,9 @@
 package dev.covey.agent.session;
 
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
+import org.junit.jupiter.api.Test;
 
 final class SessionTimeoutsTest {
     private boolean starved;

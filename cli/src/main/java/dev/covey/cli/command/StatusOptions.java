@@ -10,8 +10,9 @@ public final class StatusOptions {
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
-            defaultValue = "${sys:covey.statusTimeout:-1s}",
-            description = "Time to wait for each master, up to 1m. Defaults to 1s.")
+            description =
+                    "Time to wait for each master, up to 1m. Defaults to 1s, and grows to 9s for"
+                            + " slow ones.")
     String timeout = "1s";
 
     /** How long to wait for each master; between a second and a minute. */

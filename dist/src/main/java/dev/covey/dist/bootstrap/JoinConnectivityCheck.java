@@ -1,12 +1,16 @@
 package dev.covey.dist.bootstrap;
 
-import dev.covey.model.ShellWords;
+import dev.covey.agent.host.LocalAddresses;
 import dev.covey.dist.bootstrap.ParallelCalls.Call;
+import dev.covey.dist.preflight.AddressDetector;
+import dev.covey.model.HostLiterals;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
 import dev.covey.model.ProblemException;
+import dev.covey.model.ShellWords;
 import dev.covey.pki.join.DialProof;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -14,21 +18,17 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
-import dev.covey.agent.host.LocalAddresses;
-import dev.covey.dist.preflight.AddressDetector;
-import dev.covey.model.HostLiterals;
-import dev.covey.runtime.ids.IdGenerator;
-import java.util.LinkedHashMap;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Checks before a join that this machine reaches every master and, if it will vote, that they reach

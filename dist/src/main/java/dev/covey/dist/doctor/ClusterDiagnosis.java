@@ -6,7 +6,6 @@ import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -36,11 +35,13 @@ final class ClusterDiagnosis {
     StatusReport report() {
         ObjectNode status = seen.answered() ? (ObjectNode) seen.best().deepCopy() : fromDisk();
         ObjectNode masters = status.withObjectProperty("masters");
-        if (!status.path("active").asBoolean(false)) {
-            correctMasters(masters);
-            noteMissingVote(status.withObject("/cluster/status"));
+        if (seen.hasQuorum() && !status.path("active").asBoolean(false)) {
+            masters.withObjectProperty("quorum")
+                    .put("certain", true)
+                    .put("summary", quorum.summary());
         }
         if (!seen.hasQuorum()) {
+            correctMasters(masters);
             correctCluster(status.withObjectProperty("cluster").putObject("status"));
             status.at("/nodes/items").forEach(node -> forgetState((ObjectNode) node));
         }
@@ -81,10 +82,10 @@ final class ClusterDiagnosis {
         return status;
     }
 
-    /** Fills in reachability from the probes, because only the active master tracks it. */
+    /** Fills in reachability from the probes, because the database has no answer without quorum. */
     private void correctMasters(ObjectNode masters) {
         boolean present = quorum.state() == QuorumVerdict.State.PRESENT;
-        if (present && !seen.hasQuorum()) {
+        if (present) {
             masters.put("leader", seen.self().session().orElse(""));
         }
         ObjectNode votes = masters.withObjectProperty("quorum");
@@ -92,9 +93,7 @@ final class ClusterDiagnosis {
                 .put("certain", quorum.state() != QuorumVerdict.State.UNKNOWN)
                 .put("summary", quorum.summary());
         if (seen.answered()) {
-            int reached = QuorumVerdict.reached(seen);
-            votes.put("reached", reached)
-                    .put("mayLose", seen.hasQuorum() ? reached - QuorumVerdict.needed(seen) : 0);
+            votes.put("reached", QuorumVerdict.reached(seen)).put("mayLose", 0);
         }
         for (JsonNode member : masters.path("items")) {
             ((ObjectNode) member)
@@ -120,22 +119,6 @@ final class ClusterDiagnosis {
             return witness ? "witness" : "standby";
         }
         return member.path("observer").asBoolean(false) ? "observer" : "learner";
-    }
-
-    /** A standby shows the stored state, which does not know of a voter that has just gone. */
-    private void noteMissingVote(ObjectNode status) {
-        Optional<String> missing =
-                seen.voters().stream()
-                        .filter(
-                                id ->
-                                        !seen.runs(id)
-                                                && QuorumVerdict.reached(seen)
-                                                        < seen.voters().size())
-                        .findFirst();
-        if (missing.isPresent() && status.path("state").asString("").equals("Active")) {
-            status.put("state", "Degraded")
-                    .put("why", "The vote of '%s' is missing.".formatted(seen.name(missing.get())));
-        }
     }
 
     private void correctCluster(ObjectNode status) {

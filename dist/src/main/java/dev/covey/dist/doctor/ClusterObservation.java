@@ -119,4 +119,26 @@ record ClusterObservation(
                         .min(Comparator.naturalOrder())
                         .equals(Optional.of(PortProbe.Result.REFUSED));
     }
+
+    /** Whether a majority of the voters knows a leader, confirmed or not. */
+    boolean mostKnowALeader() {
+        return answers()
+                        .filter(answer -> !answer.path("believedLeader").asString("").isEmpty())
+                        .count()
+                > voters().size() / 2;
+    }
+
+    /** Whether something that runs has not answered yet, so that waiting longer may tell more. */
+    boolean isInconclusive() {
+        boolean awaited =
+                replies.entrySet().stream()
+                        .filter(reply -> reply.getValue() instanceof MasterReply.TimedOut)
+                        .anyMatch(
+                                reply ->
+                                        !member(reply.getKey())
+                                                .path("state")
+                                                .asString("")
+                                                .equals("unreachable"));
+        return awaited || self.hung() || (!hasQuorum() && mostKnowALeader());
+    }
 }

@@ -31,20 +31,34 @@ import java.util.stream.Stream;
  */
 final class ClusterObserver {
 
+    private static final Duration PATIENCE = Duration.ofSeconds(9);
+
     private final DataDirectory directory;
     private final NodeFile file;
     private final StatusClient client;
     private final Clock clock;
 
-    ClusterObserver(DataDirectory directory, NodeFile file, Clock clock, Duration timeout) {
+    private ClusterObserver(DataDirectory directory, NodeFile file, Clock clock, Duration timeout) {
         this.directory = directory;
         this.file = file;
         this.clock = clock;
         this.client = new StatusClient(clock, timeout, true);
     }
 
+    /**
+     * Observes the cluster. While machines are only slow, it asks again with three times the
+     * time-out, until that has reached nine seconds.
+     */
+    static ClusterObservation observe(
+            DataDirectory directory, NodeFile file, Clock clock, Duration timeout) {
+        ClusterObservation seen = new ClusterObserver(directory, file, clock, timeout).observe();
+        return seen.isInconclusive() && timeout.compareTo(PATIENCE) < 0
+                ? observe(directory, file, clock, timeout.multipliedBy(3))
+                : seen;
+    }
+
     /** Blocks for about the time-out, and for three times as long at most. */
-    ClusterObservation observe() {
+    private ClusterObservation observe() {
         KnownMasters known = new KnownMasters(directory, clock);
         List<Known> masters = masters(known);
         NodeIdentity identity = known.identity();
@@ -148,7 +162,7 @@ final class ClusterObserver {
             Thread.currentThread().interrupt();
             return new MasterReply.Unreachable();
         } catch (TimeoutException e) {
-            return new MasterReply.Unreachable();
+            return new MasterReply.TimedOut();
         } catch (ExecutionException e) {
             throw new IllegalStateException(e);
         }

@@ -2,13 +2,13 @@ package dev.covey.dist.doctor;
 
 import static java.time.temporal.ChronoUnit.SECONDS;
 
-import dev.covey.model.Epoch;
 import dev.covey.dist.contact.EpochClient;
 import dev.covey.dist.contact.KnownMasters;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.health.NodeHealth;
 import dev.covey.dist.program.XrayLocator;
+import dev.covey.model.Epoch;
 import dev.covey.model.HostAlert;
 import dev.covey.runtime.time.Clock;
 import java.security.cert.X509Certificate;
@@ -48,8 +48,7 @@ public final class DoctorChecks {
                             "there is none in " + directory.root(),
                             "Create one with 'covey up' or 'covey join', or set --data-dir."));
         }
-        ClusterObservation seen =
-                new ClusterObserver(directory, node.get(), clock, timeout).observe();
+        ClusterObservation seen = ClusterObserver.observe(directory, node.get(), clock, timeout);
         List<CheckResult> findings = new ArrayList<>(new ClusterDiagnosis(seen).findings());
         if (seen.hasQuorum()) {
             findings.addAll(cluster(seen.best().at("/cluster/status")));

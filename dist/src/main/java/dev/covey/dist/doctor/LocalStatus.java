@@ -36,9 +36,8 @@ public final class LocalStatus implements StatusReport.Source {
                     true);
         }
         return new ClusterDiagnosis(
-                        new ClusterObserver(
-                                        directory, directory.node().orElseThrow(), clock, timeout)
-                                .observe())
+                        ClusterObserver.observe(
+                                directory, directory.node().orElseThrow(), clock, timeout))
                 .report();
     }
 

@@ -6,7 +6,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Compares the probes of several machines to tell a stopped node from a blocked port. */
 record NetworkChecks(ClusterObservation seen) {
@@ -37,7 +40,74 @@ record NetworkChecks(ClusterObservation seen) {
                             "Check its network and firewall: 'ping %s', 'nft list ruleset'.%s"
                                     .formatted(seen.host(others.getFirst()), moved)));
         }
-        return members.stream().flatMap(id -> member(id).stream()).toList();
+        return Stream.concat(deadLinks(), members.stream().flatMap(id -> member(id).stream()))
+                .toList();
+    }
+
+    /** Makes one finding for each dead link that the cluster's own warnings do not name yet. */
+    private Stream<CheckResult> deadLinks() {
+        List<String> warnings =
+                seen.best()
+                        .at("/cluster/status/warnings")
+                        .valueStream()
+                        .map(warning -> warning.asString(""))
+                        .toList();
+        Map<String, String> inUse = new TreeMap<>();
+        for (List<PortProbe> round : seen.probes().values()) {
+            for (PortProbe probe : round) {
+                detour(probe, round).ifPresent(open -> inUse.putIfAbsent(link(probe), link(open)));
+            }
+        }
+        return inUse.entrySet().stream()
+                .filter(
+                        each ->
+                                !seen.hasQuorum()
+                                        || warnings.stream()
+                                                .noneMatch(
+                                                        warning ->
+                                                                warning.startsWith(
+                                                                        each.getKey()
+                                                                                + " is down")))
+                .map(
+                        each ->
+                                CheckResult.warn(
+                                        "links",
+                                        "%s is down, %s is in use"
+                                                .formatted(each.getKey(), each.getValue()),
+                                        "Check that network; 'covey links' has details."));
+    }
+
+    /**
+     * If no port answers at a probe's address, returns an open port on another link of its node.
+     */
+    private Optional<PortProbe> detour(PortProbe probe, List<PortProbe> round) {
+        List<PortProbe> sameNode =
+                round.stream().filter(other -> other.node().equals(probe.node())).toList();
+        boolean dead =
+                sameNode.stream()
+                        .filter(other -> link(other).equals(link(probe)))
+                        .allMatch(other -> other.result() == PortProbe.Result.SILENT);
+        return sameNode.stream()
+                .filter(other -> dead && other.result() == PortProbe.Result.OPEN)
+                .findFirst();
+    }
+
+    /** Names the link that a probe tried, or else its address. */
+    private String link(PortProbe probe) {
+        String host = probe.address().host();
+        return seen.node(probe.node())
+                .path("links")
+                .valueStream()
+                .filter(
+                        link ->
+                                link.valueStream()
+                                        .anyMatch(
+                                                value ->
+                                                        value.isString()
+                                                                && value.asString().equals(host)))
+                .map(link -> "link" + link.path("number").asInt(0))
+                .findFirst()
+                .orElse(host);
     }
 
     private boolean isSelf(String id) {
@@ -77,7 +147,9 @@ record NetworkChecks(ClusterObservation seen) {
             findings.add(
                     CheckResult.warn(
                             check,
-                            "runs, but its database does not follow the leader",
+                            seen.node(id).has("slow")
+                                    ? "is slow. " + seen.node(id).path("slow").asString("")
+                                    : "runs, but its database does not follow the leader",
                             "Run 'covey doctor' there, and read its log: 'journalctl -u covey'."));
         }
         return findings.isEmpty() ? List.of(CheckResult.ok(check, "answers")) : findings;
@@ -106,6 +178,7 @@ record NetworkChecks(ClusterObservation seen) {
                             probe ->
                                     probe.node().equals(id)
                                             && probe.result() != PortProbe.Result.OPEN)
+                    .filter(probe -> detour(probe, from.getValue()).isEmpty())
                     .forEach(
                             probe ->
                                     sources.computeIfAbsent(probe, _ -> new ArrayList<>())

@@ -56,13 +56,11 @@ record QuorumVerdict(State state, String summary, String remedy) {
                         "Workers keep serving users. Run 'covey doctor' on a master.");
     }
 
-    /** Only the active master knows who votes now; otherwise this counts the voters that run. */
+    /** With quorum the database counts the votes. Without one, this counts the voters that run. */
     static int reached(ClusterObservation seen) {
-        if (seen.best().path("active").asBoolean(false)) {
-            return seen.best().at("/masters/quorum/reached").asInt(0);
-        }
-        int running = (int) seen.voters().stream().filter(seen::runs).count();
-        return seen.hasQuorum() ? Math.max(running, needed(seen)) : running;
+        return seen.hasQuorum()
+                ? seen.best().at("/masters/quorum/reached").asInt(0)
+                : (int) seen.voters().stream().filter(seen::runs).count();
     }
 
     static int needed(ClusterObservation seen) {
@@ -109,10 +107,7 @@ record QuorumVerdict(State state, String summary, String remedy) {
                     "They cannot reach each other's database port. Open it in both directions;"
                             + " they then elect a leader by themselves.");
         }
-        if (seen.answers()
-                        .filter(answer -> !answer.path("believedLeader").asString("").isEmpty())
-                        .count()
-                >= needed(seen)) {
+        if (seen.mostKnowALeader()) {
             return new QuorumVerdict(
                     State.UNKNOWN,
                     "unknown (" + running + ", but did not confirm their leader in time)",

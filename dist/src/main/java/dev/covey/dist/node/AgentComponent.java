@@ -24,6 +24,7 @@ import dev.covey.agent.session.MasterAddressBook;
 import dev.covey.agent.session.MasterConnector;
 import dev.covey.agent.session.MasterSessionHandler;
 import dev.covey.agent.session.NodeRequestListener;
+import dev.covey.agent.session.SessionStorage;
 import dev.covey.agent.time.ClusterTimeEstimate;
 import dev.covey.agent.watchdog.ProcessWatchdog;
 import dev.covey.agent.watchdog.SingletonLeases;
@@ -104,12 +105,15 @@ final class AgentComponent implements AutoCloseable {
         tunnels = DriverFactory.tunnels(context.directory(), context.node(), context.ids());
         firewall = stack.add(new DriverFactory(context).firewall(desired, report, time));
 
+        SessionStorage storage =
+                new SessionStorage(
+                        journal, MasterAddressBook.TextStorage.file(context.directory().masters()));
         MasterSessionHandler.Dependencies dependencies =
                 new MasterSessionHandler.Dependencies(
                         self(links),
                         desired,
                         report,
-                        journal,
+                        storage,
                         certificates,
                         manager::onRoleAssigned,
                         attendant(),
@@ -117,9 +121,7 @@ final class AgentComponent implements AutoCloseable {
                         leases,
                         Optional.of(stack.add(new DriverFactory(context).prober(report))));
         manager.onTrouble(now -> report.warnings("master", now));
-        MasterAddressBook book =
-                new MasterAddressBook(
-                        context.directory().masters(), certificates, Optional.of(own()));
+        MasterAddressBook book = new MasterAddressBook(storage, certificates, Optional.of(own()));
         connector =
                 new MasterConnector(
                         links,
@@ -135,20 +137,31 @@ final class AgentComponent implements AutoCloseable {
         // driver, so a planned stop loses no usage.
         stack.add(() -> driver.stop(coreOnClose));
         stack.add(() -> meter.finish(coreOnClose == VpnDriver.StopMode.ENDS));
-        StepLoop talking = loop("session", connector);
-        connector.onWork(talking::wake);
+        StepLoop talking = sessionLoop(storage, meter);
         StepLoop working = loop("worker", reconciler);
         desired.onChange(working::wake);
         time.onStep(working::wake);
         leases.onChange(talking::wake, guests::wake);
         driver.onChange(working::wake);
         report.onChange(talking::wake);
-        meter.onChange(talking::wake);
+
         working.start();
         loop("meter", meter).start();
         guests.start(capacity(), leases, () -> connector.status().live());
         others(desired, guests.names(), report).forEach(StepLoop::start);
         talking.start();
+    }
+
+    /** Starts the session's storage, and returns the session's loop, which is not started yet. */
+    private StepLoop sessionLoop(SessionStorage storage, TrafficMeter meter) {
+        stack.add(storage::saveMasters);
+        StepLoop saving = loop("session-storage", storage);
+        StepLoop talking = loop("session", connector);
+        connector.onWork(talking::wake);
+        storage.onChange(saving::wake, talking::wake);
+        meter.onChange(saving::wake);
+        saving.start();
+        return talking;
     }
 
     private void monitor(StatusReporter report, NodeRoleManager manager) throws IOException {

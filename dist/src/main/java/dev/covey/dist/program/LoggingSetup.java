@@ -54,7 +54,10 @@ public final class LoggingSetup extends ContextAwareBase implements Configurator
         appender.start();
         var root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.toLevel(System.getProperty(LEVEL), Level.WARN));
-        root.addAppender(appender);
+        var tolerant = new StallTolerantAppender(appender::doAppend);
+        tolerant.setContext(context);
+        tolerant.start();
+        root.addAppender(tolerant);
         // Routes java.util.logging through this configuration too.
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();

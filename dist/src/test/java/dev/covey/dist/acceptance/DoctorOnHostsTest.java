@@ -3,7 +3,6 @@ package dev.covey.dist.acceptance;
 import static dev.covey.dist.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.BuiltProgram;
 import dev.covey.dist.lab.LabHost;
 import dev.covey.dist.lab.RunningProcess;
 import dev.covey.dist.lab.ShellRunner;
@@ -37,13 +36,7 @@ final class DoctorOnHostsTest {
         void run() {
             String join = "join " + machines.value(cluster.one, "join-info");
             RunningProcess process =
-                    TestMachines.ready(
-                            worker,
-                            worker.start(
-                                    "node",
-                                    "env "
-                                            + machines.command(join)
-                                                    .replace(BuiltProgram.IGNORE_PAUSES, "")));
+                    TestMachines.ready(worker, machines.start(worker, "node", join));
             assertThat(machines.covey(worker, join)).contains("as 'work' already");
             assertThat(awaitOutput(worker, "nodes -o json", "three", "Ready"))
                     .doesNotContain("keyPin", "labels");

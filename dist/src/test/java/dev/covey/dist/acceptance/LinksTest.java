@@ -145,8 +145,18 @@ final class LinksTest {
 
         void itComesBack() {
             assertThat(of(0, "answers")).isZero();
+            String down = "link0 is down, link1 is in use to reach 'one'";
+            until("the link is reported", () -> machines.covey(one, "status").contains(down));
+            String doctor = machines.tried(one, "doctor");
+            System.out.println(doctor);
+            assertThat(doctor).containsOnlyOnce("link0 is down").doesNotContain("Allow TCP port");
+            assertThat(machines.covey(one, "events --last 200")).contains(down);
             heal();
             until("the best link carries again", () -> of(0, "carries") == 3);
+            until(
+                    "the warning ends",
+                    () -> !machines.covey(one, "status").contains("link0 is down"));
+            assertThat(machines.covey(one, "events --last 200")).contains("link0 is up again");
         }
 
         void aLinkIsTakenAwayWhileItIsUsed() {

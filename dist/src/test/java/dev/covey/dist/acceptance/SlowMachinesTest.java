@@ -1,16 +1,17 @@
 package dev.covey.dist.acceptance;
 
-import dev.covey.dist.lab.RunningProcess;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.covey.dist.lab.HostCondition;
 import dev.covey.dist.lab.LabHost;
-import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import org.awaitility.Awaitility;
-import java.util.concurrent.Callable;
+import dev.covey.dist.lab.RunningProcess;
 import java.nio.file.Files;
-import java.util.List;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Three masters and a worker, each with a tenth of a core from its first command on. */
 @Tag("acceptance")

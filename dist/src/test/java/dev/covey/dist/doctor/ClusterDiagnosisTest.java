@@ -31,6 +31,7 @@ final class ClusterDiagnosisTest {
     private final Map<String, MasterReply> replies = new TreeMap<>();
     private final Map<String, Result> closed = new HashMap<>();
     private Predicate<String> lacks = _ -> false;
+    private List<Integer> links = List.of();
 
     private void answer(String leader, String... who) {
         for (String id : who) {
@@ -46,27 +47,37 @@ final class ClusterDiagnosisTest {
                                 .put("id", each)
                                 .put("name", each);
                 node.putObject("ports").put("raft", 8445);
+                for (int link : links) {
+                    node.withArray("links")
+                            .addObject()
+                            .put("number", link)
+                            .put("address", host(each, link));
+                }
                 node.putObject("status").put("state", "Ready");
             }
             replies.put(id, new MasterReply.Answered(status, Duration.ZERO));
         }
     }
 
+    private static String host(String node, int link) {
+        return link == 0 ? node : node + link;
+    }
+
     private Stream<PortProbe> probes(String from, String to) {
-        return Stream.of(8443, 8444, 8445)
-                .map(
-                        port ->
-                                new PortProbe(
-                                        to,
-                                        new HostPort(to, port),
-                                        closed.entrySet().stream()
-                                                .filter(
-                                                        rule ->
-                                                                (from + ">" + to + ":" + port)
-                                                                        .matches(rule.getKey()))
-                                                .map(Map.Entry::getValue)
-                                                .findFirst()
-                                                .orElse(Result.OPEN)));
+        return (links.isEmpty() ? Stream.of(0) : links.stream())
+                .flatMap(
+                        link ->
+                                Stream.of(8443, 8444, 8445)
+                                        .map(port -> new HostPort(host(to, link), port)))
+                .map(address -> new PortProbe(to, address, result(from + ">" + address)));
+    }
+
+    private Result result(String path) {
+        return closed.entrySet().stream()
+                .filter(rule -> path.matches(rule.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse(Result.OPEN);
     }
 
     private StatusReport report() {
@@ -182,10 +193,25 @@ final class ClusterDiagnosisTest {
     }
 
     @Test
-    void aStandbyDoesNotCallAClusterWithAMissingVoteActive() {
+    void withQuorumVotesComeFromTheDatabaseAndNotFromOpenPorts() {
         answer("b", "a");
-        closed.put("a>b:8443|a>c.*", Result.SILENT);
-        assertThat(report().cluster().at("/status/state").asString()).isEqualTo("Degraded");
+
+        assertThat(report().masters().at("/quorum/reached").asInt()).isEqualTo(2);
         assertThat(report().masters().at("/quorum/summary").asString()).startsWith("yes (2 of 3");
+    }
+
+    @Test
+    void aDeadLinkIsOneLineAndOneClosedPortIsNoDeadLink() {
+        links = List.of(0, 1);
+        answer("b", "a", "b", "c");
+        closed.put(".>.:.*", Result.SILENT);
+        assertThat(report().problems())
+                .singleElement()
+                .asString()
+                .contains("link0 is down, link1 is in use");
+
+        closed.clear();
+        closed.put(".>b:8445", Result.SILENT);
+        assertThat(report().problems()).singleElement().asString().contains("cannot reach b:8445");
     }
 }

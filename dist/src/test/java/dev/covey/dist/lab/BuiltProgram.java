@@ -17,9 +17,6 @@ import java.util.stream.Stream;
 /** The program as Maven made it. */
 public final class BuiltProgram {
 
-    /** Keeps the pauses of a busy test machine out of the events and warnings. */
-    public static final String IGNORE_PAUSES = "-Dcovey.pauseMillis=600000";
-
     private static final Duration BOUND = Duration.ofMinutes(5);
     private static final Path HOME = quick(made());
 
@@ -36,8 +33,6 @@ public final class BuiltProgram {
      */
     public static String flags() {
         return "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
-                + " -Dcovey.statusTimeout=20s "
-                + IGNORE_PAUSES
                 + " -XX:-AOTRecordTraining -XX:-AOTReplayTraining";
     }
 

@@ -32,6 +32,7 @@ final class FileWritesTest {
                     ContainerMigration ContainerRoots CloudInitSeed RootDiskExporter VolumeMounts
                     ConfigFileTools ConfigWriter FetchedBackup ReleaseKeyring StoreDirectory
                     HostMonitor
+                    DiskWatchdog
                     """,
                     "sockets, locks, logs and other files that end with a process",
                     """

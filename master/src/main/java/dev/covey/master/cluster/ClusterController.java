@@ -1,10 +1,10 @@
 package dev.covey.master.cluster;
 
-import dev.covey.master.membership.RivalIncarnation;
 import dev.covey.master.backups.BackupHistory;
 import dev.covey.master.certificates.CertificateWarnings;
 import dev.covey.master.certificates.PublicOrderHistory;
 import dev.covey.master.membership.ObservedNode;
+import dev.covey.master.membership.RivalIncarnation;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ClusterStatus.State;
 import dev.covey.model.EventSpec;
@@ -32,6 +32,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Computes this cluster's overall state and warnings. Uses a single key. */
 public final class ClusterController implements Controller {
@@ -39,6 +40,7 @@ public final class ClusterController implements Controller {
     private static final Duration OFTEN = Duration.ofSeconds(5);
 
     private final LeaderHealth health;
+    private final LinkMonitor links = new LinkMonitor();
 
     /** Creates the controller with the active master's quorum and clock state. */
     public ClusterController(LeaderHealth health) {
@@ -87,6 +89,8 @@ public final class ClusterController implements Controller {
         List<Resource<NodeSpec, NodeStatus>> nodes = context.resources().list(Type.NODE);
         List<String> warnings =
                 new ArrayList<>(ClusterWarnings.of(nodes, health, cluster.status()));
+        List<String> known = cluster.status().map(ClusterStatus::warnings).orElse(List.of());
+        warnings.addAll(links.warnings(nodes, health.metrics(), known, context.nanos()));
         // Operations change constantly, so read them without adding commit conditions.
         Resources glance = new Resources(context.untrackedView());
         warnings.addAll(ClusterWarnings.of(BackupHistory.of(glance), context.time()));
@@ -102,8 +106,42 @@ public final class ClusterController implements Controller {
         TransactionBuilder builder = context.newTransaction();
         builder.status(cluster.key(), now);
         emitEvents(context, builder, cluster, now);
+        linkEvents(cluster.key().toString(), known, warnings)
+                .forEach(event -> context.event(builder, event));
         String why = now.why().isEmpty() ? "" : ": " + now.why();
         return ReconcilePlan.of(builder, "the cluster is " + EnumNames.of(now.state()) + why);
+    }
+
+    /** Returns one event for each link that has gone down or come back, whoever is affected. */
+    private List<EventSpec> linkEvents(String subject, List<String> before, List<String> now) {
+        List<Integer> wereDown =
+                before.stream().flatMap(text -> LinkMonitor.link(text).stream()).toList();
+        List<Integer> areDown =
+                now.stream().flatMap(text -> LinkMonitor.link(text).stream()).toList();
+        return Stream.concat(
+                        now.stream()
+                                .filter(
+                                        text ->
+                                                LinkMonitor.link(text)
+                                                        .filter(link -> !wereDown.contains(link))
+                                                        .isPresent())
+                                .map(
+                                        text ->
+                                                new EventSpec(
+                                                        Severity.ALARM,
+                                                        "link_down",
+                                                        subject,
+                                                        text)),
+                        wereDown.stream()
+                                .filter(link -> !areDown.contains(link) && links.isUp(link))
+                                .map(
+                                        link ->
+                                                new EventSpec(
+                                                        Severity.NOTICE,
+                                                        "link_up",
+                                                        subject,
+                                                        "link%d is up again.".formatted(link))))
+                .toList();
     }
 
     /** Names a node that holds the database and has reported that it cannot write. */
@@ -171,7 +209,7 @@ public final class ClusterController implements Controller {
         }
         List<String> known = before.map(ClusterStatus::warnings).orElse(List.of());
         now.warnings().stream()
-                .filter(w -> !known.contains(w))
+                .filter(w -> !known.contains(w) && !ClusterWarnings.hasOwnEvent(w))
                 .forEach(
                         w ->
                                 context.event(

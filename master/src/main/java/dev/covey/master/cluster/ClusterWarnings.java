@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 
 /** Collects the warnings in the cluster's status. */
 final class ClusterWarnings {
+    private static final String SLOW = " slow; 'covey events' says why.";
     private static final String CLOCK = "The active master's clock ";
 
     /** Returns the clock and quorum warnings. An existing clock warning keeps its text. */
@@ -40,7 +41,29 @@ final class ClusterWarnings {
         FaultTolerance tolerance = tolerance(nodes, quorum);
         tolerance.warning().ifPresent(warnings::add);
         tolerance.fatalZones().forEach(zone -> warnings.add(zone(tolerance, zone)));
+        slowNodes(nodes).ifPresent(warnings::add);
         return warnings;
+    }
+
+    private static Optional<String> slowNodes(List<Resource<NodeSpec, NodeStatus>> nodes) {
+        List<String> slow =
+                nodes.stream()
+                        .filter(node -> node.status().flatMap(NodeStatus::slowness).isPresent())
+                        .map(Resource::name)
+                        .toList();
+        return slow.stream()
+                .findFirst()
+                .map(
+                        first ->
+                                (slow.size() == 1
+                                                ? "Node '" + first + "' is"
+                                                : slow.size() + " nodes are")
+                                        + SLOW);
+    }
+
+    /** Returns whether another event already announces this warning. */
+    static boolean hasOwnEvent(String warning) {
+        return warning.endsWith(SLOW) || LinkMonitor.link(warning).isPresent();
     }
 
     private static boolean awaitsVote(Resource<NodeSpec, NodeStatus> node) {

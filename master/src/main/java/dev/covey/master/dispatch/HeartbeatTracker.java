@@ -1,10 +1,10 @@
 package dev.covey.master.dispatch;
 
-import java.util.function.LongSupplier;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 
 /**
  * Tracks each node's last heartbeat and clock offset. Kept in memory only, so a new active master

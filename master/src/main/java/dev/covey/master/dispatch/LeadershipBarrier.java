@@ -1,12 +1,12 @@
 package dev.covey.master.dispatch;
 
-import java.util.OptionalLong;
 import dev.covey.model.Epoch;
 import dev.covey.runtime.store.StoreLeadership;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,10 +1,5 @@
 package dev.covey.master.membership;
 
-import dev.covey.runtime.resource.Resources;
-import dev.covey.model.OwnClusterSpec;
-import dev.covey.runtime.quorum.QuorumView;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
 import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.model.EventSpec;
 import dev.covey.model.EventSpec.Severity;
@@ -14,6 +9,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.NodeStatus.State;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.EnumNames;
@@ -21,6 +17,8 @@ import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.quorum.QuorumView;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreView;
@@ -31,6 +29,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Writes each node's status from its heartbeats and rolls back abandoned joins. Keyed by node id.

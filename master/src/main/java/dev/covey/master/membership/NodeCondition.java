@@ -1,15 +1,15 @@
 package dev.covey.master.membership;
 
-import java.util.Optional;
+import dev.covey.model.HostAlert;
+import dev.covey.model.NodeStatus.State;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.runtime.quorum.MemberHealth;
 import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumView;
-import dev.covey.model.NodeStatus.State;
-import dev.covey.model.OwnClusterSpec;
-import dev.covey.model.HostAlert;
-import java.util.stream.Collectors;
-import java.util.List;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Tells a slow node from a lost one, by its heartbeats, its own alerts and the database's view of

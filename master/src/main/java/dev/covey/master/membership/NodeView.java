@@ -1,9 +1,9 @@
 package dev.covey.master.membership;
 
-import dev.covey.master.platform.http.OmittedIfEmpty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.master.vpn.limits.UsageMark;
 import dev.covey.model.NodeLink;

@@ -39,6 +39,7 @@ import dev.covey.master.openstack.StackEffectHandler;
 import dev.covey.master.openstack.StackReconciler;
 import dev.covey.master.operations.OperationsController;
 import dev.covey.master.platform.metrics.NodeLiveness;
+import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.master.platform.operations.OperationEffect;
 import dev.covey.master.repositories.RepositoryController;
 import dev.covey.master.vpn.InboundStatusController;
@@ -288,6 +289,11 @@ final class LeaderTerm {
 
     private LeaderHealth health() {
         return new LeaderHealth() {
+            @Override
+            public List<NodeMetrics> metrics() {
+                return context.metrics().latest();
+            }
+
             @Override
             public QuorumView quorum() {
                 return context.store().quorum().view();

@@ -1,8 +1,8 @@
 package dev.covey.master.cluster;
 
-import dev.covey.runtime.quorum.MemberHealth;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.ClusterStatus;
@@ -10,6 +10,7 @@ import dev.covey.model.ClusterStatus.State;
 import dev.covey.model.HostPort;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.Kind;
+import dev.covey.model.NodeLink;
 import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
@@ -18,6 +19,7 @@ import dev.covey.model.OperationStatus;
 import dev.covey.model.Type;
 import dev.covey.runtime.clustertime.ClockJump;
 import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.quorum.MemberHealth;
 import dev.covey.runtime.quorum.PeerSpec;
 import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumView;
@@ -37,11 +39,17 @@ import org.junit.jupiter.api.Test;
 class ClusterControllerTest {
     private List<String> voters = List.of("m1");
     private List<String> unreachable = List.of();
+    private List<NodeMetrics> metrics = List.of();
     private Optional<ClockJump> jump = Optional.empty();
     private final EngineFixture bench =
             new EngineFixture(
                     new ClusterController(
                             new LeaderHealth() {
+                                @Override
+                                public List<NodeMetrics> metrics() {
+                                    return metrics;
+                                }
+
                                 @Override
                                 public QuorumView quorum() {
                                     return group();
@@ -249,5 +257,79 @@ class ClusterControllerTest {
         bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.withAcme(Optional.empty()));
         bench.pass(Duration.ofSeconds(10));
         assertThat(status().warnings()).doesNotContain(warning);
+    }
+
+    @Test
+    void a_dead_link_is_one_alarm_across_failovers_and_one_notice_when_it_is_back() {
+        bench.seed.node("m2", NodeRole.MASTER);
+        for (String id : List.of("m1", "m2")) {
+            List<NodeLink> links =
+                    List.of(new NodeLink(0, id + ".a", 9), new NodeLink(1, id + ".b", 0));
+            bench.seed.change(
+                    Type.NODE,
+                    id,
+                    was ->
+                            new NodeSpec(
+                                    was.roles(),
+                                    "",
+                                    links,
+                                    was.publicAddress(),
+                                    was.ports(),
+                                    was.keyPin(),
+                                    was.availability(),
+                                    was.coefficientMilli()));
+        }
+        metrics = List.of(sees("m1", "m2", false, false));
+        bench.pass(Duration.ofSeconds(20));
+        assertThat(linkEvents()).as("a dead master is no dead link").isEmpty();
+
+        metrics = List.of(sees("m1", "m2", false, true));
+        bench.pass(Duration.ofSeconds(11));
+        metrics = List.of();
+        bench.reign();
+        bench.pass(Duration.ofSeconds(6));
+        metrics = List.of(sees("m1", "m2", false, true), sees("m2", "m1", false, true));
+        bench.pass(Duration.ofSeconds(30));
+        assertThat(status().warnings())
+                .anyMatch(
+                        text ->
+                                text.startsWith(
+                                        "link0 is down, link1 is in use to reach 'm1', 'm2'."));
+
+        metrics = List.of(sees("m1", "m2", true, true), sees("m2", "m1", true, true));
+        bench.pass(Duration.ofSeconds(6));
+        assertThat(linkEvents()).containsExactly("ALARM link_down", "NOTICE link_up");
+        assertThat(status().warnings()).noneMatch(text -> text.contains("link0"));
+    }
+
+    private List<String> linkEvents() {
+        return bench.resources().list(Type.EVENT).stream()
+                .map(event -> event.spec())
+                .filter(event -> event.text().contains("link0"))
+                .map(event -> event.severity().name() + " " + event.reason())
+                .toList();
+    }
+
+    private static NodeMetrics sees(String node, String master, boolean link0, boolean link1) {
+        var links =
+                List.of(
+                        new NodeMetrics.LinkMetrics(master, master + ".a", link0, link0, 0, 0),
+                        new NodeMetrics.LinkMetrics(master, master + ".b", link1, !link0, 0, 0));
+        return new NodeMetrics(
+                node,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                Instant.EPOCH,
+                Optional.empty(),
+                List.of(),
+                links,
+                List.of(),
+                List.of());
     }
 }

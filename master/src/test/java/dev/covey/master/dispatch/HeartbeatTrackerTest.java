@@ -1,9 +1,10 @@
 package dev.covey.master.dispatch;
 
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.Optional;
+
 import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 final class HeartbeatTrackerTest {
     private long now;

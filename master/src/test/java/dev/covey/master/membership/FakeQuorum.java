@@ -1,7 +1,7 @@
 package dev.covey.master.membership;
 
-import dev.covey.runtime.quorum.MemberHealth;
 import dev.covey.model.HostPort;
+import dev.covey.runtime.quorum.MemberHealth;
 import dev.covey.runtime.quorum.PeerSpec;
 import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumMembership;

@@ -1,17 +1,11 @@
 package dev.covey.master.membership;
 
-import dev.covey.model.HostAlert;
-import java.util.OptionalLong;
-import dev.covey.runtime.quorum.MemberHealth;
-import dev.covey.runtime.quorum.VotingRole;
-import dev.covey.model.HostPort;
-import dev.covey.runtime.quorum.PeerSpec;
-import dev.covey.runtime.quorum.QuorumMember;
-import dev.covey.runtime.quorum.QuorumView;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.model.EventSpec;
+import dev.covey.model.HostAlert;
+import dev.covey.model.HostPort;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.JoinStringStatus;
 import dev.covey.model.Kind;
@@ -21,12 +15,18 @@ import dev.covey.model.NodeStatus.State;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.quorum.MemberHealth;
+import dev.covey.runtime.quorum.PeerSpec;
+import dev.covey.runtime.quorum.QuorumMember;
+import dev.covey.runtime.quorum.QuorumView;
+import dev.covey.runtime.quorum.VotingRole;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

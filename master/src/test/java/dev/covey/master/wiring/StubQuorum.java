@@ -1,9 +1,9 @@
 package dev.covey.master.wiring;
 
-import dev.covey.runtime.quorum.MemberHealth;
 import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.runtime.quorum.MemberHealth;
 import dev.covey.runtime.quorum.PeerSpec;
 import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumMembership;

@@ -1,7 +1,7 @@
 package dev.covey.runtime.quorum;
 
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**

@@ -1,10 +1,10 @@
 package dev.covey.store.peer;
 
-import dev.covey.model.OwnClusterSpec;
-import dev.covey.runtime.time.AdaptiveTimeout;
 import dev.covey.model.HostPort;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.AdaptiveTimeout;
 import dev.covey.runtime.time.Clock;
 import dev.covey.store.proto.MemberStatus;
 import java.io.EOFException;
@@ -56,6 +56,9 @@ final class PeerLink implements AutoCloseable {
     private final AdaptiveTimeout delays = new AdaptiveTimeout();
     private volatile long answeredAt;
 
+    /** From a stall of its disk until it has caught up again. */
+    private volatile boolean recovering;
+
     private volatile PeerState state = PeerState.UNKNOWN;
     private volatile @Nullable Session session;
     private long committedAtLastPoll = Long.MAX_VALUE;
@@ -100,9 +103,10 @@ final class PeerLink implements AutoCloseable {
     /** Returns whether the member has recently answered with a sound, running database. */
     boolean isReachable() {
         Duration limit = timeout().plus(RESTART_GRACE);
-        PeerState last = state;
-        return !last.status().getDiskStalled()
-                && last.healthyAt().filter(at -> clock.since(at).compareTo(limit) <= 0).isPresent();
+        return !recovering
+                && state.healthyAt()
+                        .filter(at -> clock.since(at).compareTo(limit) <= 0)
+                        .isPresent();
     }
 
     /** Giving up on a slow member costs it several TLS handshakes, which make it slower still. */
@@ -199,6 +203,7 @@ final class PeerLink implements AutoCloseable {
                         && status.getRevision() >= Math.max(1, revisionAtLastPoll)
                         && !status.getLeader().isEmpty()
                         && committedAtLastPoll - status.getApplied() <= MAX_LAG_ENTRIES;
+        recovering = status.getDiskStalled() || (recovering && !caughtUp);
         lastError = "";
         answeredAt = clock.nanos();
         update(

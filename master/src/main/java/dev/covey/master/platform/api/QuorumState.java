@@ -1,13 +1,13 @@
 package dev.covey.master.platform.api;
 
-import java.util.stream.Stream;
-import dev.covey.runtime.quorum.FaultTolerance;
 import dev.covey.model.ClusterStatus;
+import dev.covey.runtime.quorum.FaultTolerance;
 import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumView;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Decides for all API responses whether the cluster has quorum. A stored status cannot report lost

@@ -1,6 +1,5 @@
 package dev.covey.master.membership.quorum;
 
-import dev.covey.runtime.quorum.MemberHealth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.HostPort;
@@ -13,6 +12,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.quorum.MemberHealth;
 import dev.covey.runtime.quorum.PeerSpec;
 import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumMembership;
