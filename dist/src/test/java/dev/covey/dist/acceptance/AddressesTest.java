@@ -28,8 +28,13 @@ final class AddressesTest {
     }
 
     @Test
-    void machinesWithOnlyIpv6OrNoAddressNeedNoOptions() {
+    void machinesWithOnlyIpv6NeedNoOptions() {
         TestMachines.play(AddressesTest::withIpv6);
+    }
+
+    @Test
+    void aMachineWithoutAnAddressUsesLoopbackUntilItHasOne() {
+        TestMachines.play(AddressesTest::offline);
     }
 
     @Test
@@ -49,7 +54,7 @@ final class AddressesTest {
         until("all three vote", () -> machines.tried(one, "quorum show").contains("3 of 3"));
 
         // The first master is stopped and the others keep running. The masters exchange addresses.
-        first.close();
+        stop(one, first);
         move(one, "10.77.0.2");
         move(two, "10.77.0.1");
         move(three, "10.77.0.33");
@@ -84,12 +89,17 @@ final class AddressesTest {
                     () -> two.exitOf(BOUND, machines.command("node readdress " + change)) == 0);
         }
         List.of(one, two, three).forEach(host -> awaitHealthy(machines, host));
-        worker.close();
+        stop(work, worker);
         machines.covey(work, "reconnect 10.77.0.42");
         run(machines, work, "server");
         awaitHealthy(machines, work);
         first.signal("KILL");
         until("the witness votes", () -> machines.writes(two, "witnessed"));
+    }
+
+    private static void stop(LabHost host, RunningProcess node) {
+        node.close();
+        until("it has ended", () -> !host.run("ps -e -o args=").contains("covey.jar"));
     }
 
     private static void move(LabHost host, String address) {
@@ -186,7 +196,9 @@ final class AddressesTest {
         assertThat(connect(machines, one, work, work.address())).contains("2001:db8:77::3");
         List.of(one, two, work).forEach(host -> awaitHealthy(machines, host));
         assertThat(machines.tried(two, "doctor")).contains("10.77.0.2 and 2001:db8:77::2");
+    }
 
+    private static void offline(TestMachines machines) {
         LabHost laptop = machines.host("laptop", 4);
         laptop.run("ip address flush dev eth0");
         assertThat(machines.tried(laptop, "create lab")).contains("has no network address");
@@ -197,7 +209,7 @@ final class AddressesTest {
                 .containsPattern("address +warn +127.0.0.1 is loopback");
 
         // The only master gets an address while it is stopped.
-        offline.close();
+        stop(laptop, offline);
         move(laptop, "10.77.0.4");
         machines.covey(laptop, "node readdress laptop --link0 10.77.0.4");
         run(machines, laptop, "server");
