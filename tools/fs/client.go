@@ -31,8 +31,9 @@ type (
 		Write     *write `json:"write,omitempty"`
 	}
 	write struct {
-		User   string `json:"user"`
-		Change change `json:"change"`
+		User        string `json:"user"`
+		Change      change `json:"change"`
+		Placeholder bool   `json:"placeholder,omitempty"`
 	}
 	change struct {
 		Action         string  `json:"action"`
@@ -114,8 +115,21 @@ func (c *client) prepareWrite(path string) syscall.Errno {
 
 // commit returns once a majority of the masters has the change.
 func (c *client) commit(user string, ch change) syscall.Errno {
-	_, errno := c.call(c.writes, request{"write", cmp.Or(ch.Target, ch.Path), &write{user, ch}})
+	_, errno := c.call(c.writes,
+		request{"write", cmp.Or(ch.Target, ch.Path), &write{User: user, Change: ch}})
 	return errno
+}
+
+// claim creates an empty file unless the path exists. It does nothing, and returns false, where a
+// rule's command would see the empty file.
+func (c *client) claim(user, path string, a attributes) (bool, syscall.Errno) {
+	put := change{Action: "put", Path: path, Content: []byte{}, ExpectedDigest: new(""),
+		attributes: a}
+	rep, errno := c.call(c.writes, request{"write", path, &write{user, put, true}})
+	if rep.Error == "has_rule" {
+		return false, 0
+	}
+	return errno == 0, errno
 }
 
 func (c *client) call(pool chan net.Conn, req request) (reply, syscall.Errno) {

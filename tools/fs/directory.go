@@ -197,8 +197,9 @@ func (d *dirNode) Mkdir(ctx context.Context, name string, mode uint32,
 	return d.inode(ctx, name, syscall.S_IFDIR), 0
 }
 
-// Create keeps the file local until it is closed, so other nodes never see it empty.
-func (d *dirNode) Create(ctx context.Context, name string, _, mode uint32,
+// Create keeps the file local until it is closed, so other nodes never see it empty. O_EXCL is the
+// exception: programs use it as a lock, so the master decides it at once.
+func (d *dirNode) Create(ctx context.Context, name string, flags, mode uint32,
 	out *fuse.EntryOut) (*fs.Inode, fs.FileHandle, uint32, syscall.Errno) {
 	a, errno := initial(ctx, mode)
 	if errno == 0 {
@@ -213,7 +214,17 @@ func (d *dirNode) Create(ctx context.Context, name string, _, mode uint32,
 	}
 	file := &fileNode{node: node{agent: d.agent}}
 	file.draft = &draft{base: entry{Attributes: a}, changed: a, data: []byte{}, dirty: true}
+	if file.draft.exclusive = flags&syscall.O_EXCL != 0; file.draft.exclusive {
+		claimed, errno := d.agent.claim(author(ctx), d.child(name), a)
+		if errno != 0 {
+			return nil, nil, 0, errno
+		}
+		if claimed {
+			file.draft.saved()
+		}
+	}
 	h := file.newWriter(ctx)
+	h.appends = flags&syscall.O_APPEND != 0
 	file.publish()
 	file.draft.entry().fill(&out.Attr)
 	return d.NewInode(ctx, file, fs.StableAttr{Mode: syscall.S_IFREG}), h, fuse.FOPEN_DIRECT_IO, 0
@@ -249,6 +260,8 @@ func (d *dirNode) Rename(ctx context.Context, name string, parent fs.InodeEmbedd
 		rename.ExpectedDigest = new("")
 	} else if flags != 0 {
 		return syscall.EINVAL
+	} else {
+		rename.ExpectedDigest = recentReads.take(caller(ctx).Pid, rename.Target)
 	}
 	if file := d.file(name); file != nil {
 		defer file.lock()()

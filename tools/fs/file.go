@@ -33,6 +33,22 @@ type draft struct {
 	dirty   bool
 	failure syscall.Errno // once set, the draft is never saved
 	writers int
+	// exclusive means that its creator must fail if another node creates the file too.
+	exclusive bool
+	// truncated is the base's content if the draft has discarded all of it, and otherwise nil.
+	truncated []byte
+}
+
+// onlyCreates returns whether saving the draft only has to make the file exist.
+func (d *draft) onlyCreates() bool {
+	return d.base.Digest == "" && len(d.data) == 0 && !d.exclusive
+}
+
+// saved records that the cluster has the draft's content.
+func (d *draft) saved() {
+	d.base = d.entry()
+	d.base.Digest = fmt.Sprintf("%x", sha256.Sum256(d.data))
+	d.dirty, d.changed, d.truncated = false, attributes{}, nil
 }
 
 func (d *draft) entry() entry {
@@ -47,6 +63,9 @@ func (d *draft) resize(size uint64) syscall.Errno {
 		d.failure = syscall.EFBIG
 	}
 	if d.failure == 0 {
+		if size == 0 && !d.dirty {
+			d.truncated = append([]byte{}, d.data...)
+		}
 		d.data = append(d.data, make([]byte, max(0, int(size)-len(d.data)))...)[:size]
 		d.dirty, d.changed.ModifiedAt = true, time.Now().UTC()
 	}
@@ -117,18 +136,54 @@ func (f *fileNode) save(d *draft, user string) syscall.Errno {
 	if d.failure != 0 || !d.dirty || !linked {
 		return d.failure
 	}
-	d.failure = f.agent.commit(user, change{Action: "put", Path: at, Content: d.data,
-		ExpectedDigest: &d.base.Digest, attributes: d.changed})
+	if d.onlyCreates() {
+		d.failure = f.append(d, user, []byte{})
+		return d.failure
+	}
+	put := change{Action: "put", Path: at, Content: d.data, ExpectedDigest: &d.base.Digest,
+		attributes: d.changed}
+	d.failure = f.agent.commit(user, put)
+	if d.failure == syscall.ESTALE && f.hasOnlyGrown(at, d) {
+		put.ExpectedDigest = nil
+		d.failure = f.agent.commit(user, put)
+	}
 	switch d.failure {
 	case 0:
-		d.base = d.entry()
-		d.base.Digest = fmt.Sprintf("%x", sha256.Sum256(d.data))
-		d.dirty, d.changed = false, attributes{}
+		d.saved()
 		f.reported.Store(nil)
 	case syscall.EEXIST:
 		d.failure = syscall.ESTALE
 	}
 	return d.failure
+}
+
+// hasOnlyGrown returns whether others have only appended to content that the draft has discarded.
+// The draft then replaces those appends too, as if they had come before it.
+func (f *fileNode) hasOnlyGrown(at string, d *draft) bool {
+	return d.truncated != nil && f.agent.prepareWrite(at) == 0 && f.load() == 0 &&
+		bytes.HasPrefix(f.latest.data, d.truncated)
+}
+
+// append has the master add data to the current content, and makes the result the draft's base.
+// The draft must have no content to save.
+func (f *fileNode) append(d *draft, user string, data []byte) syscall.Errno {
+	at, _ := f.location()
+	ifNew := d.entry().Attributes
+	ifNew.ModifiedAt = time.Time{}
+	if len(data) == 0 {
+		ifNew.ModifiedAt = d.changed.ModifiedAt // touch and cp -p set it before they close
+	}
+	errno := f.agent.commit(user, change{Action: "append", Path: at, Content: data,
+		attributes: ifNew})
+	if errno != 0 {
+		return errno
+	}
+	d.saved()
+	f.reported.Store(nil)
+	if f.load() == 0 {
+		d.base, d.data = f.latest.entry, append([]byte{}, f.latest.data...)
+	}
+	return 0
 }
 
 func (f *fileNode) Getattr(_ context.Context, fh fs.FileHandle, out *fuse.AttrOut) syscall.Errno {
@@ -204,6 +259,9 @@ func (f *fileNode) Open(ctx context.Context, flags uint32) (fs.FileHandle, uint3
 		}
 	}
 	defer f.lock()()
+	if at, _ := f.location(); writing {
+		recentReads.take(caller(ctx).Pid, at)
+	}
 	if f.isNew() {
 		f.latest = &version{entry: f.draft.base}
 	} else if errno := f.load(); errno == syscall.ENOENT {
@@ -213,7 +271,8 @@ func (f *fileNode) Open(ctx context.Context, flags uint32) (fs.FileHandle, uint3
 	}
 	if !writing {
 		f.handles++
-		return &handle{file: f, version: f.latest}, fuse.FOPEN_DIRECT_IO | fuse.FOPEN_NOFLUSH, 0
+		reader := &handle{file: f, version: f.latest, opener: caller(ctx).Pid}
+		return reader, fuse.FOPEN_DIRECT_IO | fuse.FOPEN_NOFLUSH, 0
 	}
 	if d := f.draft; d == nil || d.failure != 0 || d.base.Digest != f.latest.entry.Digest {
 		f.draft = &draft{base: f.latest.entry, data: append([]byte{}, f.latest.data...)}
@@ -267,6 +326,8 @@ func (h *handle) Read(_ context.Context, dest []byte, off int64) (fuse.ReadResul
 		return nil, errno
 	} else {
 		data = h.version.data
+		at, _ := h.file.location()
+		recentReads.add(h.opener, at, h.version.entry.Digest)
 	}
 	count := copy(dest, data[min(off, int64(len(data))):])
 	return fuse.ReadResultData(dest[:count]), 0
@@ -297,16 +358,26 @@ func (h *handle) follow(off int64) syscall.Errno {
 	return 0
 }
 
+// Write saves an append before it returns, because shells ignore errors from close.
 func (h *handle) Write(_ context.Context, data []byte, off int64) (uint32, syscall.Errno) {
-	defer h.file.lock()()
-	start, size := uint64(off), uint64(len(h.draft.data))
+	f, d := h.file, h.draft
+	defer f.lock()()
+	_, linked := f.location()
+	if h.appends && linked && d.failure == 0 && (!d.dirty || d.onlyCreates()) {
+		return uint32(len(data)), f.append(d, h.user, data)
+	}
+	start, size := uint64(off), uint64(len(d.data))
 	if h.appends {
 		start = size
 	}
-	if errno := h.draft.resize(max(size, start+uint64(len(data)))); errno != 0 {
+	if errno := d.resize(max(size, start+uint64(len(data)))); errno != 0 {
 		return 0, errno
 	}
-	return uint32(copy(h.draft.data[start:], data)), 0
+	copy(d.data[start:], data)
+	if h.appends {
+		return uint32(len(data)), f.save(d, h.user)
+	}
+	return uint32(len(data)), 0
 }
 
 // Flush runs at every close of a descriptor. For "command > file", a shell opens the file,

@@ -184,6 +184,10 @@ public final class ConfigSocketServer implements AutoCloseable {
                         e.getCause() instanceof ProblemException refusal
                                 ? refusal.problem()
                                 : new Problem.Failed("internal", e.toString());
+                if (problem.code().equals(ConfigProtocol.HAS_RULE)) {
+                    throw new ProblemException(
+                            problem); // the mount saves the file when it is closed
+                }
                 // A validator's output may quote the file.
                 LOG.warn(
                         "Cannot change configuration file {}: {}",

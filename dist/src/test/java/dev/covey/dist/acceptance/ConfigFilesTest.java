@@ -1,5 +1,8 @@
 package dev.covey.dist.acceptance;
 
+import java.util.concurrent.CompletableFuture;
+import java.nio.charset.StandardCharsets;
+
 import static dev.covey.dist.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,6 +16,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -42,6 +46,7 @@ final class ConfigFilesTest {
                     scenario.start();
                     scenario.ordinaryToolsWork();
                     scenario.oneOfTwoWritersWins();
+                    scenario.concurrentWritesLoseNothing();
                     scenario.rulesCheckFilesAndRunCommands();
                     scenario.aWorkerCannotBypassRules();
                     scenario.theMountReturnsAfterTheAgentDies();
@@ -141,6 +146,26 @@ final class ConfigFilesTest {
                 on(worker, "eventually grep -q ^c contested");
                 assertThat(reader).hasContent("b".repeat(299_999));
             }
+        }
+
+        void concurrentWritesLoseNothing() throws IOException {
+            on(one, "echo start >edits");
+            CompletableFuture<String> other =
+                    CompletableFuture.supplyAsync(
+                            () -> on(two, "contend two worker"), Thread.ofVirtual()::start);
+            on(worker, "contend worker two");
+            other.join();
+            on(one, "eventually contended");
+
+            try (OutputStream _ =
+                    Files.newOutputStream(file(worker, "held"), StandardOpenOption.CREATE_NEW)) {
+                on(two, "fails 'exist' sh -Cc ': >held'");
+            }
+            try (OutputStream rotation = Files.newOutputStream(file(worker, "log"))) {
+                on(two, "echo late >>log");
+                rotation.write("rotated\n".getBytes(StandardCharsets.UTF_8));
+            }
+            on(two, "eventually holds log rotated");
         }
 
         void rulesCheckFilesAndRunCommands() {

@@ -100,6 +100,18 @@ limits() {
     cmp /root/large large
 }
 
+# contend OWN OTHER: two nodes run it at once. Only the first append finds no file.
+contend() {
+    touch "ready-$1" && eventually test -e "ready-$2"
+    for i in {1..20}; do echo "$1 $i" >>log; done
+    for i in {1..5}; do eventually sed -i "\$a $1 $i" edits; done
+}
+
+contended() {
+    diff <(sort log) <(printf '%s\n' {two,worker}\ {1..20} | sort) &&
+        diff <(sort edits) <(printf '%s\n' start {two,worker}\ {1..5} | sort)
+}
+
 validators() {
     covey config rule set proxy --suffix .cfg --check 'haproxy -c -f $FILE'
     mkdir proxy schemas
@@ -110,6 +122,8 @@ validators() {
     fails '' vi -N -u NONE -es -c '%s/bind/bond/' -c wq proxy/a.cfg
     VISUAL='sed -i s/bind/bond/' fails 'Your version is in.*unknown keyword' \
         covey config edit proxy/a.cfg
+    fails 'Bad message' bash -c 'echo nonsense >>proxy/a.cfg'
+    cp proxy/a.cfg proxy/b.cfg && rm proxy/b.cfg
     grep -q 'bind :8081' proxy/a.cfg
 
     covey config rule set rules.nft --check 'nft -c -f $FILE'

@@ -34,6 +34,7 @@ record ConfigEditor(
         request.expectedDigest().ifPresent(this::requireDigest);
         switch (request.action()) {
             case PUT -> put(digest, sizeBytes, defaults(path, 0644));
+            case APPEND -> throw new IllegalArgumentException("ConfigWriter turns it into a put");
             case REVERT -> {
                 ConfigEntry old =
                         request.version()

@@ -65,6 +65,13 @@ record ConfigPolicy(List<ConfigRule> rules) {
                 .toList();
     }
 
+    /** Returns whether a check or an on-change command would run for a file with this path. */
+    boolean hasCommand(String path) {
+        return rules.stream()
+                .flatMap(rule -> Stream.concat(rule.validator().stream(), rule.hook().stream()))
+                .anyMatch(command -> command.coversFile(path));
+    }
+
     Stream<ConfigCommand> validators(ConfigEntry entry) {
         return rules.stream()
                 .flatMap(rule -> rule.validator().stream())

@@ -1,5 +1,9 @@
 package dev.covey.master.files;
 
+import java.util.Base64;
+import java.io.ByteArrayOutputStream;
+import java.util.stream.Stream;
+
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.command.CommandActor;
@@ -27,6 +31,8 @@ import java.util.Set;
 final class ConfigWriter {
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_ROUNDS = 3;
+    private static final int MAX_APPEND_ROUNDS = 10;
+    private static final int APPEND_LOCKS = 16;
 
     /** The launcher gives a node an eighth of its machine's memory as heap, and at least this. */
     private static final long MIN_HEAP_BYTES = 192L << 20;
@@ -35,6 +41,8 @@ final class ConfigWriter {
     private final ConfigContentCipher cipher;
     private final Clock clock;
     private final Runnable guard;
+    private final List<Object> appendLocks =
+            Stream.generate(Object::new).limit(APPEND_LOCKS).toList();
 
     ConfigWriter(
             CommandExecutor executor, ConfigContentCipher cipher, Clock clock, Runnable guard) {
@@ -61,6 +69,54 @@ final class ConfigWriter {
     }
 
     CommandResult write(
+            ApiCall call,
+            CommandActor actor,
+            Optional<NodeSpec> node,
+            String source,
+            ConfigWriteRequest request) {
+        if (request.action() != ConfigWriteRequest.Action.APPEND) {
+            return commit(call, actor, node, source, request);
+        }
+        ConfigPolicy policy = new ConfigTree(executor.reader().local().view()).policy();
+        node.ifPresent(writer -> policy.requireWrite(writer, request.path()));
+        // Appends take turns, so only another kind of change makes one start over.
+        synchronized (appendLocks.get(Math.floorMod(request.path().hashCode(), APPEND_LOCKS))) {
+            for (int round = 1; ; round++) {
+                try {
+                    return commit(call, actor, node, source, asPut(request));
+                } catch (ProblemException e) {
+                    if (round == MAX_APPEND_ROUNDS
+                            || !List.of("file_changed", "file_exists")
+                                    .contains(e.problem().code())) {
+                        throw e;
+                    }
+                }
+            }
+        }
+    }
+
+    /** Returns the change that replaces the current content, and only that, with the longer one. */
+    private ConfigWriteRequest asPut(ConfigWriteRequest append) {
+        ConfigTree tree = new ConfigTree(executor.reader().local().view());
+        Optional<ConfigEntry> old = tree.entry(append.path());
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        old.filter(ConfigEntry::hasContent)
+                .ifPresent(file -> content.writeBytes(cipher.read(tree, file)));
+        content.writeBytes(append.decodeContent());
+        return new ConfigWriteRequest(
+                ConfigWriteRequest.Action.PUT,
+                append.path(),
+                Optional.of(Base64.getEncoder().encodeToString(content.toByteArray())),
+                Optional.of(old.map(ConfigEntry::digest).orElse("")),
+                Optional.empty(),
+                Optional.empty(),
+                append.mode().filter(_ -> old.isEmpty()),
+                append.owner().filter(_ -> old.isEmpty()),
+                append.group().filter(_ -> old.isEmpty()),
+                append.modifiedAt());
+    }
+
+    private CommandResult commit(
             ApiCall call,
             CommandActor actor,
             Optional<NodeSpec> node,

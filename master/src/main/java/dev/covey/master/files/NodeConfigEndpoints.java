@@ -174,6 +174,12 @@ final class NodeConfigEndpoints {
     private ApiResponse write(ApiCall call, Resource<NodeSpec, NodeStatus> node) {
         try (var _ = uploads.acquire(node.id())) {
             var request = call.body(ConfigProtocol.Write.class);
+            ConfigPolicy policy = new ConfigTree(executor.reader().local().view()).policy();
+            if (request.placeholder().orElse(false) && policy.hasCommand(request.change().path())) {
+                throw new ProblemException(
+                        new Problem.Conflict(
+                                ConfigProtocol.HAS_RULE, "A rule's command covers this path."));
+            }
             return committed(
                     writer.write(
                             call,

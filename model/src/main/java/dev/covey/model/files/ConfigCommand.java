@@ -16,9 +16,12 @@ import java.util.HexFormat;
 public record ConfigCommand(String path, String suffix, String script, long version) {
     /** Returns whether an entry is one of the command's files. */
     public boolean covers(ConfigEntry entry) {
-        return entry.hasContent()
-                && ConfigPaths.contains(path, entry.path())
-                && entry.path().endsWith(suffix);
+        return entry.hasContent() && coversFile(entry.path());
+    }
+
+    /** Returns whether it would apply to a file with this path. */
+    public boolean coversFile(String file) {
+        return ConfigPaths.contains(path, file) && file.endsWith(suffix);
     }
 
     /** Returns a digest that changes with the rule and with the names and contents of its files. */

@@ -57,8 +57,16 @@ public final class ConfigProtocol {
     /** Asks for the content of one version of a file. */
     public record Read(String path, long version) {}
 
-    /** A change that a local user made through a mount. */
-    public record Write(String user, ConfigWriteRequest change) {
+    /** The problem code with which a master declines a placeholder. */
+    public static final String HAS_RULE = "has_rule";
+
+    /**
+     * A change that a local user made through a mount.
+     *
+     * @param placeholder whether it only claims a name with an empty file. That is declined where a
+     *     check or an on-change command would take the empty file for the real one.
+     */
+    public record Write(String user, ConfigWriteRequest change, Optional<Boolean> placeholder) {
         public Write {
             FieldChecks.that(user.matches("[\\w.-]{1,32}"), "user", "a user name", user);
         }

@@ -10,7 +10,8 @@ import java.util.Optional;
 /**
  * One atomic change to the configuration files.
  *
- * @param content For put: the whole file in base64, at most 1 MiB before encoding.
+ * @param content For put: the whole file in base64, at most 1 MiB before encoding. For append: what
+ *     is added to its current end.
  * @param expectedDigest Refuses the change unless the file has this SHA-256. An empty string
  *     requires that the path does not exist. For rename, it applies to the target.
  * @param target For rename: the new path.
@@ -28,14 +29,18 @@ public record ConfigWriteRequest(
         Optional<ConfigEntry.Account> owner,
         Optional<ConfigEntry.Account> group,
         Optional<Instant> modifiedAt) {
-    /** The kind of change. {@code UPDATE} changes only attributes. */
+    /**
+     * The kind of change. {@code UPDATE} changes only attributes. {@code APPEND} creates a missing
+     * file, and uses the attributes only then.
+     */
     public enum Action {
         PUT,
         MKDIR,
         UPDATE,
         RENAME,
         DELETE,
-        REVERT
+        REVERT,
+        APPEND
     }
 
     private static final long LAST_SECOND = 253_402_300_799L;
@@ -44,15 +49,20 @@ public record ConfigWriteRequest(
         ConfigPaths.check(path);
         target.ifPresent(ConfigPaths::check);
         FieldChecks.that(
-                content.isPresent() == (action == Action.PUT),
+                content.isPresent() == (action == Action.PUT || action == Action.APPEND),
                 "content",
-                "set if and only if the action is put",
+                "set if and only if the action is put or append",
                 content.isPresent() ? "set" : "missing");
         FieldChecks.that(
                 target.isPresent() == (action == Action.RENAME),
                 "target",
                 "set if and only if the action is rename",
                 target.orElse("missing"));
+        FieldChecks.that(
+                expectedDigest.isEmpty() || action != Action.APPEND,
+                "expectedDigest",
+                "absent if the action is append",
+                "set");
         mode.ifPresent(
                 bits ->
                         FieldChecks.that(
