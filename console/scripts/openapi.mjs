@@ -33,7 +33,9 @@ function typeOf(schema, indent) {
     return schema.$ref.split("/").at(-1);
   }
   if (schema.enum !== undefined) {
-    return schema.enum.map((word) => JSON.stringify(word)).join(" | ");
+    const words = schema.enum.map((word) => JSON.stringify(word));
+    const line = words.join(" | ");
+    return line.length > 90 ? words.join(`\n${indent}  | `) : line;
   }
   const choices = schema.anyOf ?? schema.oneOf;
   if (choices !== undefined) {

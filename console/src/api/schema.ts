@@ -340,7 +340,7 @@ export interface ConfigRules {
 }
 
 export interface ConfigWriteRequest {
-  action: "put" | "mkdir" | "update" | "rename" | "delete" | "revert";
+  action: "put" | "mkdir" | "update" | "rename" | "delete" | "revert" | "append";
   path: string;
   content?: string | null;
   expectedDigest?: string | null;
@@ -1000,6 +1000,18 @@ export interface Instance {
       generation: number;
       afterRestart: string[];
       addresses: string[];
+    } | null;
+    lastExit: {
+      at: string;
+      reason: "exited"
+        | "signal"
+        | "outOfMemory"
+        | "diskQuota"
+        | "poweredOff"
+        | "guestPanic"
+        | "qemuFailed";
+      code: number | null;
+      message: string;
     } | null;
     nodeName: string;
     beforeName: string;

@@ -64,6 +64,12 @@ function Overview(props: { instance: Instance }) {
       <Fact name="State">
         <InstanceStatus instance={instance} />
       </Fact>
+      {instance.status.lastExit ? (
+        <Fact name="Last exit">
+          <div>{instance.status.lastExit.message}</div>
+          <div>{exact(instance.status.lastExit.at)}</div>
+        </Fact>
+      ) : null}
       <Fact name="Image">{instance.imageName || "None"}</Fact>
       <Fact name="Class">{instance.class}</Fact>
       {policy ? <Fact name="Restarts">{policy.label}</Fact> : null}

@@ -10,9 +10,15 @@ import java.util.Optional;
  * @param why the reason for the state, in one sentence
  * @param before id of the previous worker; empty if it was never moved
  * @param applied absent until its worker reports on it, or the scheduler finds none
+ * @param lastExit how its last run ended, unless it was asked to; stays when it starts again
  */
 public record InstanceStatus(
-        State state, String node, String why, String before, Optional<Applied> applied)
+        State state,
+        String node,
+        String why,
+        String before,
+        Optional<Applied> applied,
+        Optional<InstanceExit> lastExit)
         implements ResourceStatus {
 
     /**
@@ -28,6 +34,17 @@ public record InstanceStatus(
             afterRestart = List.copyOf(afterRestart);
             addresses = List.copyOf(addresses);
         }
+    }
+
+    /** Creates the status of an instance that has never ended. */
+    public InstanceStatus(
+            State state, String node, String why, String before, Optional<Applied> applied) {
+        this(state, node, why, before, applied, Optional.empty());
+    }
+
+    /** Returns a copy with another last exit. */
+    public InstanceStatus after(Optional<InstanceExit> exit) {
+        return new InstanceStatus(state, node, why, before, applied, exit);
     }
 
     /** Creates a status that does not rest on a worker's report. */
@@ -47,7 +64,7 @@ public record InstanceStatus(
 
     /** Returns a copy with another reason. */
     public InstanceStatus because(String reason) {
-        return new InstanceStatus(state, node, reason, before, applied);
+        return new InstanceStatus(state, node, reason, before, applied, lastExit);
     }
 
     /** Creates the status of an instance that was never moved. */

@@ -1,5 +1,7 @@
 package dev.covey.agent.instance;
 
+import java.util.Optional;
+
 import dev.covey.agent.desired.DesiredState;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.InstanceItem;
@@ -54,15 +56,18 @@ public final class DiskQuotaEnforcer implements StepLoop.Step {
     /**
      * Stops an instance if a new measurement exceeds its limit. It is restarted like one that
      * exited, and runs long enough for a user to free space.
+     *
+     * @return why it was stopped, without a full stop; empty if it was not
      */
-    void enforce(InstanceItem instance) throws InstanceException {
+    Optional<String> enforce(InstanceItem instance) throws InstanceException {
         Long bytes = written.remove(instance.getId());
         long most = instance.getDiskBytes();
         if (bytes != null && most > 0 && bytes > most) {
             engine.stop(instance.getId(), 0);
-            throw new InstanceException(
-                    "The instance was stopped because it wrote %d MB and its flavor allows %d MB of disk."
+            return Optional.of(
+                    "The instance was stopped because it wrote %d MB and its flavor allows %d MB of disk"
                             .formatted(bytes / MEGABYTE, most / MEGABYTE));
         }
+        return Optional.empty();
     }
 }

@@ -5,13 +5,11 @@ import dev.covey.wire.v1.Content;
 import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.Pull;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
@@ -21,8 +19,6 @@ import java.util.HexFormat;
  * @param directory holds the temporary files
  */
 public record ImageExporter(InstanceOperations operations, Path directory) {
-
-    private static final int CHUNK_BYTES = 256 << 10;
 
     /** Writes an image as {@code docker save} does. */
     @FunctionalInterface
@@ -48,14 +44,7 @@ public record ImageExporter(InstanceOperations operations, Path directory) {
         Path file = file(directory);
         try {
             out.send(NodeReply.newBuilder().setContent(saved(image, file)));
-            try (InputStream in = Files.newInputStream(file)) {
-                byte[] piece = new byte[CHUNK_BYTES];
-                for (int n = in.readNBytes(piece, 0, CHUNK_BYTES);
-                        n > 0;
-                        n = in.readNBytes(piece, 0, CHUNK_BYTES)) {
-                    out.output(Arrays.copyOf(piece, n));
-                }
-            }
+            out.sendFile(file);
         } finally {
             Files.deleteIfExists(file);
         }

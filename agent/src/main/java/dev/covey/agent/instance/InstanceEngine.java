@@ -1,5 +1,7 @@
 package dev.covey.agent.instance;
 
+import dev.covey.model.InstanceExit;
+
 import dev.covey.wire.v1.InstanceItem;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,17 +30,13 @@ public interface InstanceEngine {
      * The process of an instance.
      *
      * @param id by which the kernel's control groups know it
-     * @param exitCode of its last run, if it does not run
-     * @param outOfMemory whether the kernel killed its last run for exceeding the memory limit
+     * @param exitCode of its last run, if it does not run; negative if there is none
+     * @param reason why its last run ended, as far as the engine knows
      */
-    record Container(String id, boolean running, int exitCode, boolean outOfMemory) {
-        /** One that did not run out of memory. */
+    record Container(String id, boolean running, int exitCode, InstanceExit.ExitReason reason) {
+        /** One of which the engine knows only the exit code. */
         public Container(String id, boolean running, int exitCode) {
-            this(id, running, exitCode, false);
-        }
-
-        String exitReason() {
-            return "code " + exitCode + (outOfMemory ? " (out of memory)" : "");
+            this(id, running, exitCode, InstanceExit.ExitReason.EXITED);
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.covey.agent.instance;
 
+import dev.covey.model.InstanceExit;
+
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.MigrationItem;
@@ -30,6 +32,8 @@ final class InstanceLifecycle {
     private Optional<RetryState> retry = Optional.empty();
     private Optional<BackgroundWork> work = Optional.empty();
     private InstanceEngine.Details details = InstanceEngine.Details.NONE;
+    private Optional<InstanceExit> lastExit = Optional.empty();
+    private boolean firstStep = true;
     private String refusal = "";
     private String lastState = "preparing";
 
@@ -169,6 +173,17 @@ final class InstanceLifecycle {
         }
         boolean running = container.filter(InstanceEngine.Container::running).isPresent();
         neverStarted &= !running;
+        if (firstStep && !running && one.getRunning() && !marks.hasExited(one.getId())) {
+            // It may have ended while no agent ran, or never have started.
+            lastExit =
+                    container
+                            .map(_ -> ports.exits().inspect(one, listed))
+                            .filter(
+                                    exit ->
+                                            exit.reason() == InstanceExit.ExitReason.OUT_OF_MEMORY
+                                                    || exit.code().orElse(0) > 0);
+        }
+        firstStep = false;
         if (!one.getRunning() || restart.isPresent()) {
             started = false;
             ports.boot().forget(one.getId());
@@ -211,7 +226,18 @@ final class InstanceLifecycle {
         if (!mayRun(one, container)) {
             return waitingForLease(one);
         }
-        ports.disks().enforce(one);
+        Optional<String> overQuota = ports.disks().enforce(one);
+        if (overQuota.isPresent()) {
+            int code = current(one).map(InstanceEngine.Container::exitCode).orElse(-1);
+            lastExit =
+                    Optional.of(
+                            ports.exits()
+                                    .exit(
+                                            InstanceExit.ExitReason.DISK_QUOTA,
+                                            code,
+                                            overQuota.get()));
+            throw new InstanceException(lastExit.get().message());
+        }
         awaitsImage = one.hasMachine() && !loadImage(one); // a new ISO is inserted at once
         details = engine.update(one);
         ports.boot().settled(one, now);
@@ -234,7 +260,11 @@ final class InstanceLifecycle {
         started = false;
         if (marks.hasExited(one.getId()) && restartsOnlyOnRequest(one)) {
             ports.boot().settled(one, now);
-            return report(one, "stopped", "It exited, and its restart policy leaves it stopped.");
+            return report(
+                    one,
+                    "stopped",
+                    lastExit.map(InstanceExit::message).orElse("It has ended.")
+                            + " Its restart policy leaves it stopped.");
         }
         if (container.isPresent() && !one.getRunning()) {
             return report(one, "stopped", "");
@@ -296,17 +326,14 @@ final class InstanceLifecycle {
     private void noteExit(InstanceItem one, Optional<InstanceEngine.Container> container)
             throws InstanceException {
         started = false;
-        boolean clean = container.filter(exited -> exited.exitCode() == 0).isPresent();
-        if (one.getRestartPolicy().equals("never") || (clean && restartsOnlyOnRequest(one))) {
+        InstanceExit exit = ports.exits().inspect(one, container);
+        lastExit = Optional.of(exit);
+        if (one.getRestartPolicy().equals("never")
+                || (exit.endedCleanly() && restartsOnlyOnRequest(one))) {
             marks.set(one, InstanceMarks.Mark.EXITED);
             return;
         }
-        throw new InstanceException(
-                "It ended with %s and is started again."
-                        .formatted(
-                                container
-                                        .map(InstanceEngine.Container::exitReason)
-                                        .orElse("code 0")));
+        throw new InstanceException(exit.message() + " It is started again.");
     }
 
     private static boolean restartsOnlyOnRequest(InstanceItem one) {
@@ -443,6 +470,7 @@ final class InstanceLifecycle {
     private ItemStatus report(InstanceItem one, String state, String why) {
         lastState = state;
         ItemStatus.Builder status = status(one, state, why).toBuilder();
+        lastExit.map(ExitInspector::report).ifPresent(status::setExit);
         // The masters end a migration on this, so a target says it only once it has decided.
         if (one.hasMigration() && !isArriving(one)) {
             status.setMigration(one.getMigration());

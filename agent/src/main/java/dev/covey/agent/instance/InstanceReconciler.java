@@ -72,6 +72,7 @@ public final class InstanceReconciler implements StepLoop.Step {
             SingletonLeases leases,
             InstanceLoadSampler sampler,
             DiskQuotaEnforcer disks,
+            ExitInspector exits,
             InstanceMarks marks,
             BootSequence boot,
             Executor background) {}

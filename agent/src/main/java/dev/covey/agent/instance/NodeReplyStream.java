@@ -1,45 +1,53 @@
 package dev.covey.agent.instance;
 
+import java.nio.file.Path;
+
 import com.google.protobuf.ByteString;
-import dev.covey.wire.request.BlockingBidiStream;
 import dev.covey.wire.v1.NodeReply;
-import dev.covey.wire.v1.NodeRequestInput;
 import dev.covey.wire.v1.Size;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.function.Consumer;
 
 /**
- * The response to one request from a master. The master waits 18 seconds for its first message, so
- * a long task calls {@link #begun} first. Thread-safe.
+ * The response to one request from a master. The master waits 18 seconds for the first message of
+ * an interactive request, so a long task calls {@link #begun} first. The request of an operation
+ * survives a lost session: its caller disconnects only by cancelling it. Thread-safe.
  */
 public final class NodeReplyStream implements InstanceOperations.Output {
+    private final ReplyChannel master;
 
-    private final String errand;
-    private final BlockingBidiStream<NodeRequestInput, NodeReply> master;
-    private boolean begun;
     private volatile boolean gone;
 
-    NodeReplyStream(String errand, BlockingBidiStream<NodeRequestInput, NodeReply> master) {
-        this.errand = errand;
+    NodeReplyStream(ReplyChannel master) {
         this.master = master;
     }
 
     /** Sends a message; throws if the caller has disconnected. */
-    public synchronized void send(NodeReply.Builder message) throws IOException {
-        if (!begun) {
-            begun = true;
-            message.setErrand(errand);
-        }
+    public void send(NodeReply.Builder message) throws IOException {
         try {
-            gone |= !master.send(message.build());
+            require(!gone && master.send(message));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            require(false);
+        }
+    }
+
+    /** Sends a file as output, which the next master can read again. The file may be deleted. */
+    void sendFile(Path file) throws IOException {
+        require(master.sendFile(file));
+    }
+
+    private void require(boolean sent) throws IOException {
+        if (!sent) {
             gone = true;
+            throw new IOException("The request was cancelled, or its caller has disconnected.");
         }
-        if (gone) {
-            throw new IOException("the caller has disconnected");
-        }
+    }
+
+    /** Returns whether a master is receiving the replies now. */
+    public boolean isAttached() {
+        return master.isAttached();
     }
 
     /** Returns what the caller sends, for one thread to read. */
@@ -64,6 +72,6 @@ public final class NodeReplyStream implements InstanceOperations.Output {
 
     @Override
     public boolean isDisconnected() {
-        return gone || master.isLost();
+        return gone || master.isCancelled();
     }
 }

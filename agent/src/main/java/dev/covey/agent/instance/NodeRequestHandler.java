@@ -20,37 +20,52 @@ public final class NodeRequestHandler implements NodeRequestListener {
 
     private final Map<NodeRequest.TaskCase, NodeTask> handlers;
     private final TaskRunner tasks;
+    private final ResumableRequests resumable;
     private final Semaphore free = new Semaphore(MAX_CONCURRENT);
 
     /** Creates a handler that runs requests on {@code tasks}. */
     public NodeRequestHandler(Map<NodeRequest.TaskCase, NodeTask> handlers, TaskRunner tasks) {
         this.handlers = Map.copyOf(handlers);
         this.tasks = tasks;
+        this.resumable = new ResumableRequests(tasks);
+    }
+
+    @Override
+    public void onSession(Supplier<BlockingBidiStream<NodeRequestInput, NodeReply>> calls) {
+        resumable.onSession(calls);
     }
 
     /** Uses platform threads, because tasks hash disks and call native code. */
     @Override
     public void onRequest(
-            NodeRequest errand, Supplier<BlockingBidiStream<NodeRequestInput, NodeReply>> answer) {
-        tasks.executeHeavy(
-                () -> {
-                    boolean isFree = free.tryAcquire();
-                    try (BlockingBidiStream<NodeRequestInput, NodeReply> master = answer.get()) {
-                        NodeReplyStream reply = new NodeReplyStream(errand.getId(), master);
-                        reply.send(
-                                isFree
-                                        ? execute(errand, reply)
-                                        : failure(
-                                                "Too many requests are running on the worker. Try"
-                                                        + " again later."));
-                    } catch (IOException e) {
-                        // The caller has disconnected.
-                    } finally {
-                        if (isFree) {
-                            free.release();
-                        }
-                    }
-                });
+            NodeRequest request, Supplier<BlockingBidiStream<NodeRequestInput, NodeReply>> answer) {
+        if (request.hasAttachment()) {
+            resumable
+                    .attach(request, answer)
+                    .ifPresent(begun -> tasks.executeHeavy(() -> runResumable(request, begun)));
+        } else {
+            tasks.executeHeavy(() -> runDirect(request, answer));
+        }
+    }
+
+    private void runResumable(NodeRequest request, ResumableRequest channel) {
+        NodeReply.Builder result = failure("The task failed unexpectedly. See the worker's log.");
+        try {
+            result = execute(request, new NodeReplyStream(channel));
+        } finally {
+            channel.finish(result);
+        }
+    }
+
+    private void runDirect(
+            NodeRequest request, Supplier<BlockingBidiStream<NodeRequestInput, NodeReply>> answer) {
+        try (BlockingBidiStream<NodeRequestInput, NodeReply> master = answer.get()) {
+            NodeReplyStream reply =
+                    new NodeReplyStream(new DirectReplyChannel(request.getId(), master));
+            reply.send(execute(request, reply));
+        } catch (IOException e) {
+            // The caller has disconnected.
+        }
     }
 
     private NodeReply.Builder execute(NodeRequest errand, NodeReplyStream reply) {
@@ -58,10 +73,15 @@ public final class NodeRequestHandler implements NodeRequestListener {
         if (task == null) {
             return failure("The worker runs an older version of Covey.");
         }
+        if (!free.tryAcquire()) {
+            return failure("Too many requests are running on the worker. Try again later.");
+        }
         try {
             return NodeReply.newBuilder().setExitCode(task.run(errand, reply));
         } catch (InstanceException | IOException | ProblemException e) {
             return failure(InstanceException.reason(e));
+        } finally {
+            free.release();
         }
     }
 

@@ -1,8 +1,6 @@
 package dev.covey.agent.instance;
 
 import com.google.protobuf.ByteString;
-import dev.covey.wire.request.BlockingBidiStream;
-import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.NodeRequestInput;
 import dev.covey.wire.v1.Size;
 import java.io.IOException;
@@ -19,12 +17,12 @@ final class RemoteStdin extends InputStream {
 
     private static final Duration POLL_TIMEOUT = Duration.ofMinutes(1);
 
-    private final BlockingBidiStream<NodeRequestInput, NodeReply> master;
+    private final ReplyChannel master;
     private final Consumer<Size> resized;
     private ByteString left = ByteString.EMPTY;
     private boolean ended;
 
-    RemoteStdin(BlockingBidiStream<NodeRequestInput, NodeReply> master, Consumer<Size> resized) {
+    RemoteStdin(ReplyChannel master, Consumer<Size> resized) {
         this.master = master;
         this.resized = resized;
     }
@@ -53,14 +51,14 @@ final class RemoteStdin extends InputStream {
         try {
             Optional<NodeRequestInput> told = master.next(POLL_TIMEOUT);
             if (told.isEmpty()) {
-                ended = master.isExhausted();
+
                 return;
             }
             switch (told.get().getWhatCase()) {
                 case INPUT -> left = told.get().getInput();
                 case END_OF_INPUT -> ended = true;
                 case SIZE -> resized.accept(told.get().getSize());
-                case WHAT_NOT_SET -> {}
+                case ACKNOWLEDGED, RELEASE, WHAT_NOT_SET -> {}
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -93,6 +93,14 @@ public record MigrationSender(
                 migration.check(); // it knows why a connection was closed
                 throw e;
             }
+            if (offer.getRunning()) {
+                // Until the hand-over, the source can still resume the instance by itself.
+                BoundedWait.until(
+                        client.clock(),
+                        "No master was available for the switch, so the instance stays where it"
+                                + " is.",
+                        () -> Optional.of(reply).filter(NodeReplyStream::isAttached));
+            }
             pausedMillis = migration.pausedMillis();
         }
         // From the next message on, the masters may give the instance to the target at any time.

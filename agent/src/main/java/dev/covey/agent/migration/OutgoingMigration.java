@@ -1,5 +1,8 @@
 package dev.covey.agent.migration;
 
+import dev.covey.agent.watchdog.FreezeGuard;
+import org.jspecify.annotations.Nullable;
+
 import dev.covey.agent.instance.NodeReplyStream;
 import dev.covey.agent.transfer.TransferChannel;
 import dev.covey.agent.volume.BlockSync;
@@ -30,6 +33,7 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class OutgoingMigration implements AutoCloseable {
 
     private static final Duration PING_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final Duration PING_TIMEOUT = Duration.ofSeconds(10);
 
     /** Preparing may include the download of an ISO, and finishing the import of an image. */
@@ -50,6 +54,7 @@ public final class OutgoingMigration implements AutoCloseable {
     private MigrationProgress.Stage stage = MigrationProgress.Stage.PREPARE;
     private long reportedAt;
     private long pausedAt;
+    private @Nullable FreezeGuard guard;
 
     OutgoingMigration(
             MigrationSender sender,
@@ -148,6 +153,27 @@ public final class OutgoingMigration implements AutoCloseable {
         }
     }
 
+    /** Keeps a guard, which resumes the instance without this agent, until the migration closes. */
+    public void guardWith(FreezeGuard started) {
+        guard = started;
+    }
+
+    /** Returns whether a master is following the migration now. */
+    public boolean hasMaster() {
+        return reply.isAttached();
+    }
+
+    /**
+     * Waits until a master is attached. Call it before a step that stops the instance, because only
+     * a master can end the pause.
+     */
+    public void awaitMaster() throws IOException {
+        while (!hasMaster()) {
+            check();
+            TaskRunner.pause(POLL_INTERVAL);
+        }
+    }
+
     /** Records that the instance has stopped serving just now. */
     public void paused() {
         pausedAt = clock.nanos();
@@ -238,9 +264,13 @@ public final class OutgoingMigration implements AutoCloseable {
         }
     }
 
+    /** Throws if the guard has resumed the instance, which must then not be handed over. */
     @Override
-    public void close() {
+    public void close() throws IOException {
         timers.forEach(TaskRunner.Cancel::cancel);
         channels.forEach(TransferChannel::close);
+        if (guard != null) {
+            guard.close();
+        }
     }
 }

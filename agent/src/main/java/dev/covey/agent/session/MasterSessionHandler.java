@@ -273,6 +273,7 @@ public final class MasterSessionHandler {
         heartbeatAt = now;
         dependencies.time().synchronize(welcome.getClusterMillis());
         dependencies.report().resetAcknowledgement();
+        dependencies.requests().onSession(stream::openReply);
         welcome.getCommittedList().forEach(this::committed);
         return AT_ONCE;
     }

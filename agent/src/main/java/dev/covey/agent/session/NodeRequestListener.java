@@ -23,4 +23,11 @@ public interface NodeRequestListener {
      */
     void onRequest(
             NodeRequest errand, Supplier<BlockingBidiStream<NodeRequestInput, NodeReply>> answer);
+
+    /**
+     * Reports that a master has accepted a new session. Must not block.
+     *
+     * @param calls opens reply streams to that master, which are lost once the session has ended
+     */
+    default void onSession(Supplier<BlockingBidiStream<NodeRequestInput, NodeReply>> calls) {}
 }

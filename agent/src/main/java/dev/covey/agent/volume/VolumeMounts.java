@@ -1,6 +1,9 @@
 package dev.covey.agent.volume;
 
 import dev.covey.model.disk.DurableFiles;
+import dev.covey.agent.watchdog.FreezeGuard;
+import dev.covey.runtime.task.TaskRunner;
+
 import dev.covey.agent.network.HostPrograms;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.wire.v1.VolumeItem;
@@ -32,6 +35,7 @@ public final class VolumeMounts implements VolumeUser {
 
     private final VolumeStore store;
     private final HostPrograms programs;
+    private final TaskRunner tasks;
 
     /** Runs while volumes are mounted. */
     @FunctionalInterface
@@ -41,7 +45,8 @@ public final class VolumeMounts implements VolumeUser {
     }
 
     /** Creates the mounts of a store's volumes. */
-    public VolumeMounts(VolumeStore store, HostPrograms programs) {
+    public VolumeMounts(VolumeStore store, HostPrograms programs, TaskRunner tasks) {
+        this.tasks = tasks;
         this.store = store;
         this.programs = programs;
     }
@@ -169,27 +174,26 @@ public final class VolumeMounts implements VolumeUser {
                 store.snapshotQuiet(volume, id); // a first pass, to keep the freeze short
             }
         }
-        whileMounted(
-                volumes,
-                () -> {
-                    try {
-                        for (VolumeItem volume : volumes) {
-                            programs.output(
-                                    onHost("fsfreeze", "--freeze", mountPoint(volume).toString()));
-                        }
-                        for (VolumeItem volume : volumes) {
-                            store.snapshotQuiet(volume, id);
-                        }
-                    } finally {
-                        volumes.forEach(
-                                volume ->
-                                        programs.tryRun(
-                                                onHost(
-                                                        "fsfreeze",
-                                                        "--unfreeze",
-                                                        store.mountPoint(volume.getId())
-                                                                .toString())));
-                    }
-                });
+        whileMounted(volumes, () -> snapshotWhileFrozen(volumes, id));
+    }
+
+    private void snapshotWhileFrozen(List<VolumeItem> volumes, String id) throws IOException {
+        List<List<String>> thaw = fsfreeze("--unfreeze", volumes);
+        try (FreezeGuard _ = FreezeGuard.start(fsfreeze("--freeze", volumes), thaw, tasks)) {
+            try {
+                for (VolumeItem volume : volumes) {
+                    store.snapshotQuiet(volume, id);
+                }
+            } finally {
+                thaw.forEach(command -> programs.tryRun(command.toArray(String[]::new)));
+            }
+        }
+    }
+
+    private List<List<String>> fsfreeze(String option, List<VolumeItem> volumes) {
+        return volumes.stream()
+                .map(volume -> store.mountPoint(volume.getId()).toString())
+                .map(directory -> List.of(onHost("fsfreeze", option, directory)))
+                .toList();
     }
 }

@@ -1,5 +1,9 @@
 package dev.covey.agent.instance;
 
+import dev.covey.wire.v1.ExitReport;
+import dev.covey.runtime.time.FakeClock;
+import dev.covey.agent.host.OomKillLog;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -143,6 +147,8 @@ final class InstanceReconcilerTest {
     private final FakeWatchdog leash = new FakeWatchdog();
     private final SingletonLeases leases = new SingletonLeases(() -> now, leash);
     private final DiskQuotaEnforcer disks = new DiskQuotaEnforcer(desired, engine);
+    private final FakeClock clock = new FakeClock();
+    private final OomKillLog oomKills = new OomKillLog(clock);
     private boolean inTouch = true;
     private InstanceMarks marks;
     private InstanceReconciler reconciler;
@@ -164,6 +170,7 @@ final class InstanceReconcilerTest {
                                 new InstanceLoadSampler(
                                         new ControlGroups(directory), Clock.system()),
                                 disks,
+                                new ExitInspector(oomKills, () -> now / 1_000_000),
                                 marks,
                                 new BootSequence(),
                                 Runnable::run),
@@ -428,6 +435,52 @@ final class InstanceReconcilerTest {
         restarts.onRequested(this::step);
         restarts.restart("a");
         assertThat(engine.runs()).isTrue();
+    }
+
+    private String end(InstanceEngine.Container how) {
+        engine.containers.put("a", how);
+        assertThat(step()).isEqualTo("failed");
+        String why = report.current().getItems(0).getWhy();
+        assertThat(step(Duration.ofMinutes(2))).isEqualTo("active");
+        ExitReport exit = report.current().getItems(0).getExit();
+        assertThat(why).startsWith(exit.getMessage());
+        return exit.getReason() + ": " + exit.getMessage();
+    }
+
+    @Test
+    void anExitIsReportedWithItsReasonAndStaysAfterTheRestart() {
+        String id = "c".repeat(64);
+        String kill =
+                "6,9,8,-;oom-kill:constraint=CONSTRAINT_%s,nodemask=(null),cpuset=x,mems_allowed=0,task_memcg=/libpod_parent/libpod-%s,task=sh,pid=7,uid=0";
+        InstanceEngine.Container killed = new InstanceEngine.Container(id, false, 137);
+        Item.Builder item = item(true).toBuilder();
+        item.getInstanceBuilder().setMemoryBytes(64 << 20);
+        engine.delivered = true;
+        want(item.build());
+        step();
+        assertThat(report.current().getItems(0).hasExit()).isFalse();
+
+        assertThat(end(new InstanceEngine.Container(id, false, 7)))
+                .isEqualTo("EXITED: It exited (exit code 7).");
+        oomKills.add(kill.formatted("MEMCG", id));
+        assertThat(end(killed))
+                .startsWith("OUT_OF_MEMORY")
+                .endsWith("limit of 64 MiB (exit code 137).");
+        assertThat(end(killed)).isEqualTo("SIGNAL: It was killed by SIGKILL (exit code 137).");
+        oomKills.add(kill.formatted("NONE", id));
+        assertThat(end(killed)).contains("its worker ran out of memory");
+        oomKills.add(kill.formatted("MEMCG", id));
+        clock.advance(Duration.ofMinutes(1));
+        assertThat(end(killed)).as("it had survived that kill").startsWith("SIGNAL");
+    }
+
+    @Test
+    void anExitWhileNoAgentRanIsReported() {
+        engine.delivered = true;
+        engine.containers.put("a", new InstanceEngine.Container("c", false, 139));
+        want(item(true));
+        assertThat(step()).isEqualTo("active");
+        assertThat(report.current().getItems(0).getExit().getMessage()).contains("SIGSEGV");
     }
 
     @Test

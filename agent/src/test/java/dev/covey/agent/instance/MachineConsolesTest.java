@@ -61,7 +61,11 @@ final class MachineConsolesTest {
                 new Viewer(
                         master,
                         new FutureTask<>(
-                                () -> consoles.run(request, new NodeReplyStream("id", master))));
+                                () ->
+                                        consoles.run(
+                                                request,
+                                                new NodeReplyStream(
+                                                        new DirectReplyChannel("id", master)))));
         viewers.add(viewer);
         tasks.execute(viewer.exit());
         return viewer;

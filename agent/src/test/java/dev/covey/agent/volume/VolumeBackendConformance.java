@@ -1,5 +1,7 @@
 package dev.covey.agent.volume;
 
+import dev.covey.runtime.task.TaskRunner;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -355,7 +357,7 @@ abstract class VolumeBackendConformance {
         Assumptions.assumeTrue(PROGRAMS.find("mkfs.xfs").isPresent(), "needs xfsprogs");
         VolumeItem volume = volume(VolumeSpec.MIN_FILE_SYSTEM_BYTES);
         VolumeStore store = prepared(volume, directory);
-        VolumeMounts mounts = new VolumeMounts(store, PROGRAMS);
+        VolumeMounts mounts = new VolumeMounts(store, PROGRAMS, new TaskRunner("test"));
         store.register(mounts);
         Path file = mounts.mountPoint(volume).resolve("file");
         Path container = Files.createDirectory(directory.resolve("container"));

@@ -40,6 +40,7 @@ public final class InstanceCommands {
                         new TableColumn("SIZE", InstanceCommands::size),
                         new TableColumn("ADDRESS", InstanceCommands::address),
                         new TableColumn("PORTS", InstanceCommands::ports),
+                        new TableColumn("LAST EXIT", InstanceCommands::lastExit),
                         new TableColumn("WHY", InstanceCommands::why));
         globalOptions
                 .output()
@@ -75,6 +76,14 @@ public final class InstanceCommands {
         String why = CellFormatter.text(instance.at("/status/why"));
         String pending = InstanceWaiter.afterRestart(instance);
         return why.isEmpty() && !pending.isEmpty() ? "After restart: " + pending : why;
+    }
+
+    private static String lastExit(JsonNode instance) {
+        JsonNode exit = instance.at("/status/lastExit");
+        String reason = CellFormatter.text(exit.path("reason"));
+        return exit.path("code").isInt()
+                ? "%s (%d)".formatted(reason, exit.path("code").asInt())
+                : reason;
     }
 
     private static String ports(JsonNode instance) {

@@ -1,5 +1,8 @@
 package dev.covey.dist.node;
 
+import dev.covey.agent.instance.ExitInspector;
+import dev.covey.agent.host.OomKillLog;
+
 import dev.covey.agent.archive.ArchiveTasks;
 import dev.covey.agent.desired.DesiredState;
 import dev.covey.agent.host.ControlGroups;
@@ -74,6 +77,7 @@ final class GuestComponent implements AutoCloseable {
     private final RestartRequests restarts = new RestartRequests();
     private final GuestEngines engines;
     private final InstanceMarks marks;
+    private final ExitInspector exits;
     private final InstanceLoadSampler sampler;
     private final TransferClient transfers;
     private final VolumeReplicator replicator;
@@ -94,6 +98,7 @@ final class GuestComponent implements AutoCloseable {
                                 context.clock(),
                                 context.ids(),
                                 context.tasks()));
+        exits = new ExitInspector(new OomKillLog(context.clock()), time::millis);
         marks = new InstanceMarks(memory("instance-marks"));
         sampler =
                 new InstanceLoadSampler(
@@ -175,6 +180,7 @@ final class GuestComponent implements AutoCloseable {
                                             context.tasks(),
                                             context.clock()));
         }
+        context.tasks().executeHeavy(exits.oomKills()::follow);
         engines.storage().mounts().recover();
         DiskQuotaEnforcer disks = new DiskQuotaEnforcer(desired, engines.docker());
         BootSequence boot = new BootSequence();
@@ -194,6 +200,7 @@ final class GuestComponent implements AutoCloseable {
                             leases,
                             sampler,
                             disks,
+                            exits,
                             marks,
                             boot,
                             context.tasks()::executeHeavy);

@@ -44,7 +44,7 @@ record GuestEngines(
                 new DockerEngine.Storage(
                         directory.guests().resolve("containers"),
                         volumes,
-                        new VolumeMounts(volumes, programs));
+                        new VolumeMounts(volumes, programs, tasks));
         DockerEngine docker =
                 new DockerEngine(
                         id,

@@ -71,6 +71,7 @@ import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.Store;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.store.EtcdStore;
 import dev.covey.wire.MastersList;
@@ -172,7 +173,7 @@ final class MasterComponent implements MemberComponent {
         zone = stack.add(new ZoneServer(store, node.nodeId(), context.tasks(), context.clock()));
         new StoreInitializer(context, store).initializeOnce();
         String token = new BearerTokens(context.ids()::secret).api();
-        broker = new NodeRequestBroker(this::offer, context.tasks(), context.ids());
+        broker = requestBroker(store);
         control = stack.add(new ControlPlane(seat(token), StepScheduler.threads(context.clock())));
         control.start();
         var at = new InetSocketAddress(node.listen(), node.ports().agents());
@@ -289,7 +290,7 @@ final class MasterComponent implements MemberComponent {
         all.add(new PoolJob(broker, commands));
         var images = new ImageReceiver(broker, commands, context.images().blobs());
         all.addAll(InstanceCopyJob.all(images, keys, context.tasks()));
-        all.addAll(RepositoryJob.all(images, keys, context.ids(), context.tasks()));
+        all.addAll(RepositoryJob.all(images, keys, context.tasks()));
         all.add(new MigrationJob(broker, commands, context.clock(), TaskRunner::pause));
         return all;
     }
@@ -300,6 +301,15 @@ final class MasterComponent implements MemberComponent {
                 new JoinCommandFormatter(
                         keys.chosen()::authorities, this::serverPin, context.node().nodeId());
         return formatter.line(resources, formatter.text(resources, id, string, secret));
+    }
+
+    private NodeRequestBroker requestBroker(Store store) {
+        return new NodeRequestBroker(
+                this::offer,
+                context.tasks(),
+                context.ids(),
+                store::view,
+                NodeRequestBroker.RECONNECT_TIMEOUT);
     }
 
     /** Only called once the API has started, so the control plane exists. */

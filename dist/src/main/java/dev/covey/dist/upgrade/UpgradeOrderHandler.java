@@ -64,6 +64,11 @@ public final class UpgradeOrderHandler implements NodeRequestListener {
                 });
     }
 
+    @Override
+    public void onSession(Supplier<BlockingBidiStream<NodeRequestInput, NodeReply>> calls) {
+        others.onSession(calls);
+    }
+
     private synchronized UpgradeReport handle(UpgradeOrder order) {
         UpgradeReport.Builder report =
                 UpgradeReport.newBuilder()

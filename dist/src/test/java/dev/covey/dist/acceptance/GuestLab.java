@@ -1,5 +1,7 @@
 package dev.covey.dist.acceptance;
 
+import dev.covey.dist.lab.RunningProcess;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -131,6 +133,72 @@ final class GuestLab {
     /** Kills Covey's own process on a host, and nothing that it has started. */
     void killAgent(LabHost host) {
         host.run("kill -9 $(cat /var/lib/covey/run/ready)");
+    }
+
+    /** Stops Covey's own process on a host for longer than its sessions last. */
+    static void pause(LabHost host) {
+        host.run("pid=$(cat /var/lib/covey/run/ready); kill -STOP $pid; sleep 12; kill -CONT $pid");
+    }
+
+    /** Starts a snapshot of a volume on the master, and runs a script once its guard waits. */
+    void duringFreeze(String volume, String script) {
+        String watch =
+                """
+                pid=$(cat /var/lib/covey/run/ready); echo watching
+                for _ in $(seq 6000); do
+                    pgrep -f '^timeout -s KILL . sh -c read' && break
+                    sleep 0.01
+                done
+                %s
+                echo interrupted
+                """
+                        .formatted(script);
+        master.run("cat >/root/interrupt <<'END'\n%sEND".formatted(watch));
+        try (RunningProcess watcher = master.start("interrupt-" + ++starts, "sh /root/interrupt")) {
+            VpnTestCluster.until("it watches", () -> watcher.output().contains("watching"));
+            machines.start(
+                    master, "snapshot-" + starts, "volume snapshot " + volume + " interrupted");
+            VpnTestCluster.until("it has struck", () -> watcher.output().contains("interrupted"));
+        }
+    }
+
+    /** Waits until no snapshot is being taken, and checks that a volume has none. */
+    void assertNoSnapshot(String volume) {
+        await("the snapshot has failed")
+                .atMost(BOUND)
+                .ignoreExceptions()
+                .until(
+                        () ->
+                                api("operations")
+                                        .path("items")
+                                        .valueStream()
+                                        .noneMatch(
+                                                each ->
+                                                        each.at("/status/result")
+                                                                .asString("")
+                                                                .isEmpty()));
+        assertThat(covey("volume snapshots " + volume)).doesNotContain("interrupted");
+    }
+
+    /** Starts an operation and returns its id. */
+    String start(String arguments) {
+        return Json.readTree(Json.utf8(covey(arguments + " --no-wait -o json")))
+                .path("id")
+                .asString();
+    }
+
+    /** Waits until an operation has ended, and returns its status. */
+    JsonNode awaitEnd(String operation) {
+        await("the end of " + operation)
+                .atMost(BOUND.multipliedBy(2))
+                .ignoreExceptions()
+                .until(
+                        () ->
+                                !api("operations/" + operation)
+                                        .at("/status/result")
+                                        .asString("")
+                                        .isEmpty());
+        return api("operations/" + operation).path("status");
     }
 
     /** Starts Covey on a host again, and waits until the master has heard from it. */

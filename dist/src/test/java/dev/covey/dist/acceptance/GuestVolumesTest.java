@@ -42,6 +42,8 @@ final class GuestVolumesTest {
                     fillAPool(lab);
                     isLimitedAndGrows(lab);
                     rollsBack(lab);
+                    thawsWithoutTheAgent(lab);
+                    saysWhyItEnded(lab);
                     changesAndKeepsItsFiles(lab);
                     moves(lab, two);
                     VpnTestCluster.until(
@@ -97,6 +99,36 @@ final class GuestVolumesTest {
         lab.covey("volume rollback data good --yes");
         lab.covey("instance start app");
         assertThat(lab.exec("app", "cat /data/file")).isEqualTo("before");
+    }
+
+    private static void thawsWithoutTheAgent(GuestLab lab) {
+        String write =
+                "podman exec covey-%s sh -c 'echo >>/data/writes'"
+                        .formatted(lab.api("instances/app").path("id").asString());
+        lab.exec("app", "busybox yes | busybox head -c 250m >/data/big"); // makes the freeze last
+
+        lab.duringFreeze("data", "kill -STOP $pid");
+        lab.master.run(write + "; kill -CONT $(cat /var/lib/covey/run/ready)");
+        lab.assertNoSnapshot("data");
+
+        lab.duringFreeze("data", "systemctl kill -s KILL covey; systemctl stop covey");
+        lab.master.run(write + "; systemctl start covey");
+        lab.awaitExec("app", "busybox rm -f /data/big");
+    }
+
+    private static void saysWhyItEnded(GuestLab lab) {
+        lab.covey(
+                "instance create hog --image web --memory 32M --restart-policy never --node master"
+                        + " -- /bin/sh -c 'until [ -e /go ]; do sleep 1; done; busybox rm /go; x=x;"
+                        + " while :; do x=$x$x; done'");
+        lab.exec("hog", ": >/go");
+        lab.awaitState("hog", "Stopped");
+        String why = "It ran out of memory and was killed at its limit of 32 MiB (exit code 137).";
+        assertThat(lab.covey("instance list")).contains(why, "outOfMemory (137)");
+        assertThat(lab.api("events").toString()).contains("Instance 'hog' has ended. " + why);
+        lab.covey("instance start hog");
+        assertThat(lab.covey("instance show hog")).contains("Running", why);
+        lab.covey("instance delete hog --yes");
     }
 
     private static void changesAndKeepsItsFiles(GuestLab lab) {

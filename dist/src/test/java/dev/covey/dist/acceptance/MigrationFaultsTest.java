@@ -45,7 +45,8 @@ final class MigrationFaultsTest {
         TARGET_AGENT,
         TARGET_QEMU,
         CANCEL,
-        MASTER
+        MASTER,
+        MASTER_PAUSED
     }
 
     @Test
@@ -64,6 +65,7 @@ final class MigrationFaultsTest {
                     story.interrupt(MigrationStage.DISKS, MigrationFault.CANCEL);
                     story.interrupt(MigrationStage.MEMORY, MigrationFault.CANCEL);
                     story.interrupt(MigrationStage.MEMORY, MigrationFault.MASTER);
+                    story.interrupt(MigrationStage.MEMORY, MigrationFault.MASTER_PAUSED);
                     story.damageTheCopy();
                     story.finish();
                 });
@@ -95,12 +97,14 @@ final class MigrationFaultsTest {
             LabHost source = workers.get(lab.workerOf("vm").equals("one") ? 0 : 1);
             LabHost target = workers.get(source.equals(workers.getFirst()) ? 1 : 0);
             String operation = reach(stage, target);
+            List<String> copies = GuestLab.disks(target);
             switch (fault) {
                 case SOURCE_AGENT -> lab.killAgent(source);
                 case TARGET_AGENT -> lab.killAgent(target);
                 case TARGET_QEMU -> target.run("pkill -9 qemu-system");
                 case CANCEL -> lab.covey("operation cancel " + operation);
                 case MASTER -> lab.killAgent(lab.master);
+                case MASTER_PAUSED -> GuestLab.pause(lab.master);
             }
             if (stage != MigrationStage.SWITCH && fault != MigrationFault.SOURCE_AGENT) {
                 client.awaitAnswers(); // before anything is repaired
@@ -110,7 +114,7 @@ final class MigrationFaultsTest {
                 case SOURCE_AGENT -> lab.startAgent(source);
                 case TARGET_AGENT -> lab.startAgent(target);
                 case MASTER -> lab.startAgent(lab.master);
-                case TARGET_QEMU, CANCEL -> {}
+                case TARGET_QEMU, CANCEL, MASTER_PAUSED -> {}
             }
             VpnTestCluster.until(
                     "%s at %s: the migration has ended".formatted(fault, stage),
@@ -121,10 +125,15 @@ final class MigrationFaultsTest {
                                             .asString()
                                             .isEmpty());
             System.out.println("  " + status(operation).path("result").asString());
-            // After the switch only a target that has lost the guest gives it back. A new master
-            // starts over.
+            boolean continues =
+                    fault == MigrationFault.MASTER || fault == MigrationFault.MASTER_PAUSED;
+            if (continues) {
+                // The name of a copy contains the number of its migration.
+                assertThat(copies).as("it did not start over").containsAll(GuestLab.disks(target));
+            }
+            // After the switch only a target that has lost the guest gives it back.
             boolean moved =
-                    fault == MigrationFault.MASTER
+                    continues
                             || (stage == MigrationStage.SWITCH
                                     && fault != MigrationFault.TARGET_QEMU);
             if (stage != MigrationStage.PREPARE

@@ -25,6 +25,7 @@ final class VirtualMachineTest {
                     getsVolumesWhileItRuns(lab);
                     outlivesTheAgent(lab);
                     rollsBackToASnapshot(lab);
+                    thawsWithoutTheAgent(lab);
                     followsItsRestartPolicy(lab);
                     refusesWhatCannotWork(lab);
                     bootsFromAnIsoAndWithUefiInOrder(lab);
@@ -168,9 +169,52 @@ final class VirtualMachineTest {
         assertThat(lab.covey("volume snapshots vm-root")).contains("no snapshots");
     }
 
+    private static void thawsWithoutTheAgent(GuestLab lab) {
+        // The guest needs seconds to flush this, so the agent stops in the middle of the freeze.
+        lab.exec(
+                "vm",
+                "timeout 60 sh -c 'while :; do yes | head -c 12m >/data/big; done' >/dev/null 2>&1"
+                        + " &");
+        lab.duringFreeze("vm-root", "sleep 0.2; kill -STOP $pid");
+        assertThat(
+                        lab.master.run(
+                                Duration.ofMinutes(2),
+                                "curl -sm 100 -w ' after %{time_total} s' -d 'killall yes timeout;"
+                                        + " echo >/data/x && echo written'"
+                                        + " http://10.77.0.1:8081/cgi-bin/run | tee /root/written"))
+                .contains("written");
+        System.out.println(lab.master.run("cat /root/written"));
+        lab.master.run(
+                Duration.ofMinutes(2),
+                "while pgrep -f '[c]ovey-freeze-guard' >/dev/null; do sleep 0.2; done; kill -CONT"
+                        + " $(cat /var/lib/covey/run/ready)");
+        lab.assertNoSnapshot("vm-root");
+    }
+
+    private static void awaitExit(GuestLab lab, String message) {
+        VpnTestCluster.until(
+                message,
+                () ->
+                        lab.api("instances/vm")
+                                .at("/status/lastExit/message")
+                                .asString("")
+                                .equals(message));
+    }
+
     private static void followsItsRestartPolicy(GuestLab lab) {
+        // A panicking kernel writes this byte to the port of QEMU's pvpanic device.
+        lab.awaitExec(
+                "vm",
+                "[ -c /dev/port ] && { (sleep 1; printf '\\1' | dd of=/dev/port bs=1 seek=1285)"
+                        + " >/dev/null 2>&1 & }");
+        awaitExit(lab, "The guest's kernel panicked.");
+        lab.awaitState("vm", "Running");
+        lab.master.run("pkill -9 qemu-system");
+        awaitExit(lab, "Its QEMU process was killed by SIGKILL (exit code 137).");
+        lab.awaitBoot("vm");
         lab.exec("vm", "(sleep 1; poweroff -f) >/dev/null 2>&1 &");
         lab.awaitState("vm", "Stopped");
+        awaitExit(lab, "The guest powered itself off.");
         lab.covey("instance start vm");
         lab.awaitBoot("vm");
         lab.exec("vm", "touch /tmp/ignore-shutdown");

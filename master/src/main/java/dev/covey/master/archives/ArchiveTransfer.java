@@ -1,5 +1,7 @@
 package dev.covey.master.archives;
 
+import dev.covey.master.instances.JobRequest;
+
 import dev.covey.master.instances.NodeRequestBroker;
 import dev.covey.master.instances.UploadQueues;
 import dev.covey.master.platform.operations.JobContext;
@@ -11,19 +13,22 @@ import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.NodeRequestInput;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /**
  * An archive on its way from a source to a sink. One worker does both if it can; otherwise this
- * master passes the compressed archive on. For a job's thread, which must close it.
+ * master passes the compressed archive on. A resumed job continues where the sink has read to. For
+ * a job's thread, which must close it.
  */
 public final class ArchiveTransfer implements AutoCloseable {
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration UPLOAD_TIMEOUT = Duration.ofMinutes(2);
 
-    private final NodeRequestBroker.ActiveRequest sink;
-    private final Runnable closeSource;
+    /** The position of the end of input, which follows any other. */
+    private static final long END = Long.MAX_VALUE;
+
+    private final JobContext job;
+    private final JobRequest sink;
+    private Runnable closeSource = () -> {};
     private volatile String sourceFailure = "";
 
     /**
@@ -37,6 +42,11 @@ public final class ArchiveTransfer implements AutoCloseable {
             return broker.ask(node, NodeRequest.newBuilder().setArchive(request));
         }
 
+        private JobRequest start(JobContext job, String step, NodeRequestBroker broker)
+                throws InterruptedException {
+            return broker.start(job, step, node, NodeRequest.newBuilder().setArchive(request));
+        }
+
         @Override
         public String toString() {
             return "End[" + node + "]";
@@ -44,94 +54,119 @@ public final class ArchiveTransfer implements AutoCloseable {
     }
 
     private interface Pump {
-        /** Returns why the source failed; empty if it did not. */
-        String run() throws InterruptedException;
+        void run() throws InterruptedException;
     }
 
-    private ArchiveTransfer(NodeRequestBroker.ActiveRequest sink, Runnable closeSource) {
+    private ArchiveTransfer(JobContext job, JobRequest sink) {
+        this.job = job;
         this.sink = sink;
-        this.closeSource = closeSource;
     }
 
-    /** Starts a transfer between workers. */
+    /**
+     * Starts or resumes a transfer between workers.
+     *
+     * @param step names the transfer within the operation's attempt
+     */
     public static ArchiveTransfer between(
-            End source, End sink, NodeRequestBroker broker, Executor threads) {
+            JobContext job,
+            String step,
+            End source,
+            End sink,
+            NodeRequestBroker broker,
+            Executor threads)
+            throws InterruptedException {
         if (source.node().equals(sink.node())) {
             ArchiveRequest both = source.request().toBuilder().mergeFrom(sink.request()).build();
-            return new ArchiveTransfer(new End(sink.node(), both).start(broker), () -> {});
+            return new ArchiveTransfer(job, new End(sink.node(), both).start(job, step, broker));
         }
-        NodeRequestBroker.ActiveRequest from = source.start(broker);
-        ArchiveTransfer transfer = into(sink, broker, from::close);
-        threads.execute(() -> transfer.feed(() -> transfer.relay(from)));
-        return transfer;
-    }
-
-    /** Starts a transfer of a file of this size, which a client uploads. */
-    static ArchiveTransfer uploaded(
-            String operation, long bytes, End sink, NodeRequestBroker broker, Executor threads) {
-        UploadQueues.Upload upload = broker.uploads().open(operation);
-        ArchiveTransfer transfer = into(sink, broker, upload::close);
-        threads.execute(() -> transfer.feed(() -> transfer.relay(upload, bytes)));
-        return transfer;
-    }
-
-    private static ArchiveTransfer into(End sink, NodeRequestBroker broker, Runnable closeSource) {
+        ArchiveTransfer transfer = new ArchiveTransfer(job, sink.start(job, step, broker));
+        long position = transfer.sink.inputPosition();
+        if (position == END) {
+            return transfer;
+        }
         try {
-            return new ArchiveTransfer(sink.start(broker), closeSource);
-        } catch (ProblemException e) {
-            closeSource.run();
+            JobRequest from =
+                    position == 0
+                            ? source.start(job, step + " source", broker)
+                            : broker.resume(job, step + " source", source.node(), position);
+            transfer.closeSource = from::close;
+            threads.execute(() -> transfer.feed(() -> transfer.relay(from)));
+            return transfer;
+        } catch (ProblemException | InterruptedException e) {
+            transfer.close();
             throw e;
         }
+    }
+
+    /** Starts or resumes a transfer of a file of this size, which a client uploads. */
+    static ArchiveTransfer uploaded(
+            JobContext job, long bytes, End sink, NodeRequestBroker broker, Executor threads)
+            throws InterruptedException {
+        ArchiveTransfer transfer = new ArchiveTransfer(job, sink.start(job, "upload", broker));
+        long position = Math.min(bytes, transfer.sink.inputPosition());
+        UploadQueues.Upload upload = broker.uploads().open(job.operation(), position);
+        transfer.closeSource = upload::close;
+        threads.execute(() -> transfer.feed(() -> transfer.relay(upload, position, bytes)));
+        return transfer;
     }
 
     /** The sink notices an archive that ends early, and then fails. */
     private void feed(Pump pump) {
         try {
-            sourceFailure = pump.run();
-            var _ = sink.stream().send(NodeRequestInput.newBuilder().setEndOfInput(true).build());
+            try {
+                pump.run();
+            } catch (ProblemException e) {
+                if (job.isSuspended()) {
+                    return;
+                }
+                sourceFailure = e.problem().message();
+            }
+            var _ = sink.send(END, NodeRequestInput.newBuilder().setEndOfInput(true));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private String relay(NodeRequestBroker.ActiveRequest from) throws InterruptedException {
-        while (!sink.stream().isLost() && !from.stream().isExhausted()) {
-            NodeReply reply =
-                    from.stream().next(POLL_INTERVAL).orElse(NodeReply.getDefaultInstance());
-            if (reply.hasExitCode() || reply.hasFailure()) {
-                return reply.getFailure();
-            }
-            if (reply.hasOutput()) {
-                var _ = sink.stream().send(MessageBytes.outputAsInput(reply).build());
-            }
+    /** The source keeps its output until the sink has read it, so that any master can go on. */
+    private void relay(JobRequest from) throws InterruptedException {
+        NodeReply reply = from.nextUnacknowledged();
+        while (!reply.hasExitCode()
+                && sink.send(reply.getSequence(), MessageBytes.outputAsInput(reply))) {
+            from.acknowledge(sink.inputPosition());
+            reply = from.nextUnacknowledged();
         }
-        return sink.stream().isLost() ? "" : "The worker that was sending it disconnected.";
     }
 
-    private String relay(UploadQueues.Upload upload, long bytes) throws InterruptedException {
-        long sent = 0;
-        while (sent < bytes && !sink.stream().isLost()) {
-            Optional<byte[]> chunk = upload.next(UPLOAD_TIMEOUT);
-            if (chunk.isEmpty()) {
-                return "The upload stopped. Import the file again.";
+    private void relay(UploadQueues.Upload upload, long position, long bytes)
+            throws InterruptedException {
+        for (long sent = position; sent < bytes; ) {
+            byte[] chunk =
+                    upload.next(UPLOAD_TIMEOUT)
+                            .orElseThrow(
+                                    () ->
+                                            new ProblemException(
+                                                    new Problem.Failed(
+                                                            "errand_failed",
+                                                            "The upload stopped. Import the file"
+                                                                    + " again.")));
+            sent += chunk.length;
+            if (!sink.send(sent, MessageBytes.inputMessage(chunk))) {
+                return;
             }
-            var _ = sink.stream().send(MessageBytes.inputMessage(chunk.get()).build());
-            sent += chunk.get().length;
         }
-        return "";
     }
 
     /** Returns the request to the sink's worker. */
-    NodeRequestBroker.ActiveRequest sink() {
+    JobRequest sink() {
         return sink;
     }
 
     /** Waits for the sink's next reply; throws the failure of either end. */
-    public NodeReply next(JobContext job) throws InterruptedException {
+    public NodeReply next() throws InterruptedException {
         try {
-            return sink.next(job);
+            return sink.next();
         } catch (ProblemException e) {
-            throw sourceFailure.isEmpty()
+            throw sourceFailure.isEmpty() || job.isSuspended()
                     ? e
                     : new ProblemException(new Problem.Failed("errand_failed", sourceFailure));
         }

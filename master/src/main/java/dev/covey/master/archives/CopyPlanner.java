@@ -1,5 +1,7 @@
 package dev.covey.master.archives;
 
+import dev.covey.model.json.Json;
+
 import dev.covey.master.instances.ImageChecks;
 import dev.covey.master.instances.IpAddressAllocator;
 import dev.covey.master.instances.SealedEnvironment;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -50,6 +53,11 @@ record CopyPlanner(
         public CommandPlan plan(CommandContext context) {
             return planner.apply(context);
         }
+    }
+
+    /** Returns the id of an operation's instance, by which a resumed job knows that it is done. */
+    static String instanceId(String operation) {
+        return UUID.nameUUIDFromBytes(Json.utf8(operation + " instance")).toString();
     }
 
     /** Returns the name of the image that a container's own files become. */
@@ -141,7 +149,9 @@ record CopyPlanner(
                 context -> {
                     Resources resources = context.resources();
                     TransactionBuilder builder = context.newTransaction();
-                    ResourceMeta meta = context.newMeta(target.name()).labelled(manifest.labels());
+                    ResourceMeta meta =
+                            ResourceMeta.first(instanceId(operation), target.name(), context.now())
+                                    .labelled(manifest.labels());
                     Key key = new Key(Kind.INSTANCE, meta.id());
                     List<VolumeMount> mounts = new ArrayList<>();
                     for (InstanceManifest.Disk disk : manifest.disks()) {

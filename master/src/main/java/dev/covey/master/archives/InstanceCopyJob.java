@@ -17,17 +17,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/**
- * Creates an instance from an archive. The instance appears only once all its data is in place.
- *
- * @param origin returns where the archive comes from; empty if a client uploads it
- */
+/** Creates an instance from an archive. The instance appears only once all its data is in place. */
 public record InstanceCopyJob(
         String type,
-        Function<JobContext, Optional<ArchiveTransfer.End>> origin,
+        ArchiveOrigin origin,
         ImageReceiver images,
         StoreSealer seals,
         Executor threads)
@@ -43,6 +38,13 @@ public record InstanceCopyJob(
 
     private static final String COPY = "Copy its disks";
     private static final String CREATE = "Create the instance";
+
+    /** Finds where an operation's archive comes from. */
+    @FunctionalInterface
+    public interface ArchiveOrigin {
+        /** Returns the same source for every run of the job; empty if a client uploads it. */
+        Optional<ArchiveTransfer.End> find(JobContext job) throws InterruptedException;
+    }
 
     /** Returns the jobs that clone and import. */
     public static List<OperationJob> all(
@@ -75,19 +77,16 @@ public record InstanceCopyJob(
         return List.of(COPY, CREATE);
     }
 
-    /** The next master deletes the volumes of an operation that has failed. */
     @Override
     public boolean resumable() {
-        return false;
+        return true;
     }
 
     @Override
     public String run(JobContext job) throws InterruptedException, IOException {
         job.stage(COPY);
         CopyInstanceRequest target = CopyInstanceRequest.of(job);
-        target.check(job.resources());
-        Optional<ArchiveTransfer.End> source = origin.apply(job);
-        String node = worker(job, source.map(ArchiveTransfer.End::node).orElse(""));
+
         List<String> volumes =
                 IntStream.range(0, MAX_DISKS)
                         .mapToObj(
@@ -100,6 +99,23 @@ public record InstanceCopyJob(
                                                                 i)))
                         .map(seed -> UUID.nameUUIDFromBytes(seed).toString())
                         .toList();
+        String result = "instance '%s'".formatted(target.name());
+        if (job.resources()
+                .get(Type.INSTANCE, CopyPlanner.instanceId(job.operation()))
+                .isPresent()) {
+            return result;
+        }
+        target.check(job.resources());
+        Optional<ArchiveTransfer.End> source = origin.find(job);
+        String node =
+                images.steps()
+                        .once(
+                                job,
+                                "worker",
+                                () ->
+                                        worker(
+                                                job,
+                                                source.map(ArchiveTransfer.End::node).orElse("")));
         CopyPlanner planner = new CopyPlanner(target, job.operation(), node, volumes);
         var sink =
                 new ArchiveTransfer.End(
@@ -112,9 +128,10 @@ public record InstanceCopyJob(
         boolean created = false;
         try (ArchiveTransfer transfer =
                 source.isPresent()
-                        ? ArchiveTransfer.between(source.get(), sink, images.broker(), threads)
+                        ? ArchiveTransfer.between(
+                                job, "copy", source.get(), sink, images.broker(), threads)
                         : ArchiveTransfer.uploaded(
-                                job.operation(),
+                                job,
                                 Long.parseLong(job.parameter(BYTES)),
                                 sink,
                                 images.broker(),
@@ -122,29 +139,29 @@ public record InstanceCopyJob(
             create(job, planner, receive(job, planner, transfer));
             created = true;
         } finally {
-            if (!created) {
+            if (!created && !job.isSuspended()) {
                 images.steps().run(job, "discard", planner.discard());
             }
         }
-        return "instance '%s'".formatted(target.name());
+        return result;
     }
 
     private InstanceManifest receive(JobContext job, CopyPlanner planner, ArchiveTransfer transfer)
             throws InterruptedException, IOException {
         InstanceManifest manifest =
                 Json.read(
-                        Json.utf8(transfer.next(job).getArchive().getManifest()),
+                        Json.utf8(transfer.next().getArchive().getManifest()),
                         InstanceManifest.class);
-        images.steps().run(job, "volumes", planner.createVolumes(manifest));
-        int filled = transfer.next(job).getArchive().getFilledDisks();
+        if (job.resources().get(Type.VOLUME, planner.volumes().getFirst()).isEmpty()) {
+            images.steps().run(job, "volumes", planner.createVolumes(manifest));
+        }
+        int filled = transfer.next().getArchive().getFilledDisks();
         FieldChecks.that(
                 filled == manifest.disks().size(),
                 "the number of disks in the archive",
                 String.valueOf(manifest.disks().size()),
                 filled);
-        for (NodeReply reply = transfer.next(job);
-                !reply.hasExitCode();
-                reply = transfer.next(job)) {
+        for (NodeReply reply = transfer.next(); !reply.hasExitCode(); reply = transfer.next()) {
             if (reply.hasContent() && manifest.options().machine().isEmpty()) {
                 Content content = reply.getContent();
                 images.store(

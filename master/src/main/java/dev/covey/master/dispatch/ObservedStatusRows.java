@@ -1,5 +1,9 @@
 package dev.covey.master.dispatch;
 
+import dev.covey.wire.v1.ExitReport;
+import dev.covey.model.InstanceExit;
+import java.util.stream.Stream;
+
 import static java.util.stream.Collectors.toMap;
 
 import dev.covey.master.elastic.state.ObservedBalancer;
@@ -81,7 +85,21 @@ final class ObservedStatusRows {
                 said.getState(),
                 why,
                 Optional.of(applied),
-                Optional.of(said.getMigration().getNumber()).filter(number -> number > 0));
+                Optional.of(said.getMigration().getNumber()).filter(number -> number > 0),
+                Optional.of(said.getExit()).flatMap(ObservedStatusRows::exit));
+    }
+
+    private static Optional<InstanceExit> exit(ExitReport said) {
+        return Stream.of(InstanceExit.ExitReason.values())
+                .filter(reason -> reason.name().equals(said.getReason()))
+                .findFirst()
+                .map(
+                        reason ->
+                                new InstanceExit(
+                                        Instant.ofEpochMilli(said.getAtMillis()),
+                                        reason,
+                                        Optional.of(said.getCode()).filter(_ -> said.hasCode()),
+                                        ObservedNode.cut(said.getMessage())));
     }
 
     private static ObservedVolume volume(String node, ItemStatus said, String why) {

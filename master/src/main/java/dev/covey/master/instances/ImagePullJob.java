@@ -20,10 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/**
- * Pulls an image from a registry through one worker, so that all workers run the same copy. One
- * that is left half-way is begun again.
- */
+/** Pulls an image from a registry through one worker, so that all workers run the same copy. */
 public record ImagePullJob(ImageReceiver parcels, PendingSshCredentials passwords)
         implements OperationJob {
 
@@ -50,7 +47,15 @@ public record ImagePullJob(ImageReceiver parcels, PendingSshCredentials password
         String name = Objects.requireNonNull(asked.get(StartSnapshot.IMAGE));
         String reference = Objects.requireNonNull(asked.get(StartPull.REFERENCE));
         context.stage(PULL);
-        String worker = worker(context.resources(), asked.getOrDefault(StartPull.NODE, ""));
+        String worker =
+                parcels.steps()
+                        .once(
+                                context,
+                                "worker",
+                                () ->
+                                        worker(
+                                                context.resources(),
+                                                context.parameter(StartPull.NODE)));
         Pull.Builder pull = Pull.newBuilder().setReference(reference);
         String user = asked.getOrDefault(StartPull.USER, "");
         if (!user.isEmpty()

@@ -1,5 +1,8 @@
 package dev.covey.master.instances;
 
+import java.util.Optional;
+import dev.covey.model.Resource;
+
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.model.ImageSpec;
@@ -19,8 +22,6 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
     /** The stage name shown to users. */
     static final String STAGE = "Upload it to the masters";
 
-    private static final int PIECES_BETWEEN_LOOKS = 256;
-
     /** Asks a worker to produce an image and stores it under {@code name}. */
     void fetch(
             JobContext context,
@@ -29,8 +30,8 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
             String name,
             ImageSpec.Layout layout)
             throws InterruptedException, IOException {
-        try (NodeRequestBroker.ActiveRequest worker = broker.ask(node, errand)) {
-            Content content = worker.next(context).getContent();
+        try (JobRequest worker = broker.start(context, "image", node, errand)) {
+            Content content = worker.next().getContent();
             context.stage(STAGE);
             store(
                     context,
@@ -40,37 +41,52 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
         }
     }
 
-    /** Stores an image whose content a worker sends next. Leaves no image if that fails. */
-    public void store(
-            JobContext context,
-            NodeRequestBroker.ActiveRequest worker,
-            String name,
-            ImageSpec image)
+    /**
+     * Stores an image whose content a worker sends next. Leaves no image if that fails. A resumed
+     * job receives the content from its start, because the worker keeps the file.
+     */
+    public void store(JobContext context, JobRequest worker, String name, ImageSpec image)
             throws InterruptedException, IOException {
-        steps.run(context, "image", new CreateInstanceDependency(name, image));
+        Optional<ImageSpec> earlier =
+                context.resources()
+                        .named(Type.IMAGE, name)
+                        .map(Resource::spec)
+                        .filter(_ -> context.isResumed());
+        boolean same = earlier.filter(found -> found.digest().equals(image.digest())).isPresent();
+        if (same && earlier.orElseThrow().whole()) {
+            return;
+        }
+        if (!same) {
+            if (earlier.filter(found -> !found.whole()).isPresent()) {
+                discard(context, "outdated", name); // the worker has restarted and made another
+            }
+            steps.run(
+                    context,
+                    "image %.12s".formatted(image.digest()),
+                    new CreateInstanceDependency(name, image));
+        }
         boolean whole = false;
         try {
-            long arrived = 0;
-            for (int pieces = 1; arrived < image.bytes(); pieces++) {
-                ByteBuffer piece = MessageBytes.of(worker.next(context).getOutput());
+            for (long arrived = 0; arrived < image.bytes(); ) {
+                ByteBuffer piece = MessageBytes.of(worker.next().getOutput());
                 int length = piece.remaining();
                 long _ = images.append(image.digest(), image.bytes(), arrived, piece);
                 arrived += length;
-                if (pieces % PIECES_BETWEEN_LOOKS == 0) {
-                    context.step();
-                }
             }
             String id = context.resources().find(Type.IMAGE, name).id();
             steps.run(context, "whole", new CompleteImage(id));
             whole = true;
         } finally {
-            if (!whole) {
-                steps.run(
-                        context,
-                        "nothing",
-                        new DeleteUnused<>(
-                                Type.IMAGE, InstanceSpec::image, name, OptionalLong.empty()));
+            if (!whole && !context.isSuspended()) {
+                discard(context, "nothing", name);
             }
         }
+    }
+
+    private void discard(JobContext context, String step, String name) throws InterruptedException {
+        steps.run(
+                context,
+                step,
+                new DeleteUnused<>(Type.IMAGE, InstanceSpec::image, name, OptionalLong.empty()));
     }
 }

@@ -1,5 +1,7 @@
 package dev.covey.master.instances;
 
+import dev.covey.model.InstanceExit;
+
 import dev.covey.master.instances.scheduler.ResourceRequirements;
 import dev.covey.master.instances.scheduler.SpreadPlacer;
 import dev.covey.master.migration.state.InstanceMigration;
@@ -32,8 +34,16 @@ record InstanceStatusPlanner(
             case WorkerInstanceSpec spec ->
                     InstanceMigration.active(view(), instance.id())
                             .map(migration -> migrate(instance.narrowedTo(spec), migration))
-                            .orElseGet(() -> schedule(instance.narrowedTo(spec)));
+                            .orElseGet(() -> schedule(instance.narrowedTo(spec)))
+                            .after(lastExit(instance));
         };
+    }
+
+    /** An exit stays in the status when the agent restarts or the instance moves. */
+    private Optional<InstanceExit> lastExit(Resource<InstanceSpec, InstanceStatus> instance) {
+        return ObservedInstance.of(view(), instance.id())
+                .flatMap(ObservedInstance::exit)
+                .or(() -> instance.status().flatMap(InstanceStatus::lastExit));
     }
 
     private StoreView view() {
@@ -63,7 +73,7 @@ record InstanceStatusPlanner(
                                 old ->
                                         !old.node().equals(next.node())
                                                 || (next.state() == InstanceStatus.State.MOVING
-                                                        && !old.equals(next)))
+                                                        && !old.equals(next.after(old.lastExit()))))
                         .isPresent();
         if (leaves) {
             InstanceMigration.expectUnchanged(

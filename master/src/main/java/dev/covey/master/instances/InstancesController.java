@@ -1,5 +1,7 @@
 package dev.covey.master.instances;
 
+import dev.covey.model.InstanceExit;
+
 import static java.util.stream.Collectors.toSet;
 
 import dev.covey.master.elastic.state.ObservedBalancer;
@@ -223,6 +225,18 @@ public final class InstancesController implements Controller {
                     builder,
                     new EventSpec(
                             EventSpec.Severity.WARNING, "instance_failed", subject, text.strip()));
+        } else if (!now.lastExit().equals(instance.status().flatMap(InstanceStatus::lastExit))) {
+            InstanceExit exit = now.lastExit().orElseThrow();
+            context.event(
+                    builder,
+                    new EventSpec(
+                            exit.endedCleanly()
+                                    ? EventSpec.Severity.NOTICE
+                                    : EventSpec.Severity.WARNING,
+                            "instance_exited",
+                            instance.key().toString(),
+                            "Instance '%s' has ended. %s"
+                                    .formatted(instance.name(), exit.message())));
         }
     }
 }

@@ -1,11 +1,12 @@
 package dev.covey.master.instances;
 
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.StoreView;
+import java.util.function.Supplier;
+
 import dev.covey.master.platform.operations.JobContext;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Resource;
-import dev.covey.model.Type;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.request.BlockingBidiStream;
@@ -25,22 +26,25 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Sends requests such as logs and exec from the active master to nodes. Safe from any thread;
- * blocks.
+ * Sends requests from the active master to nodes: interactive ones such as logs and exec, which end
+ * with their connection, and those of jobs, which survive it. Safe from any thread; blocks.
  */
 public final class NodeRequestBroker implements NodeReplyListener {
-
-    /**
-     * The problem code of a request whose outcome is unknown, because its node has disconnected.
-     */
+    /** The problem code of a request whose outcome is unknown, because its node does not answer. */
     public static final String DISCONNECTED = "node_disconnected";
+
+    /** The problem code of a request whose outcome is unknown, because its agent has restarted. */
+    public static final String RESTARTED = "node_restarted";
+
+    /** How long a job waits for a worker that has no session, or does not answer in it. */
+    public static final Duration RECONNECT_TIMEOUT = Duration.ofMinutes(1);
 
     /** Longer than an instance may take to stop during a restart. */
     private static final Duration BEGUN_WITHIN = Duration.ofSeconds(18);
 
     private static final Duration NAMED_WITHIN = Duration.ofSeconds(10);
 
-    private static final Duration JOB_CHECK_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration ATTACH_INTERVAL = Duration.ofSeconds(1);
     private static final Duration OFFER_INTERVAL = Duration.ofMillis(250);
     private static final int SECRET_BYTES = 16;
 
@@ -50,6 +54,8 @@ public final class NodeRequestBroker implements NodeReplyListener {
     private final NodeRequestSender sender;
     private final TaskRunner tasks;
     private final IdGenerator ids;
+    private final Supplier<StoreView> store;
+    private final Duration reconnectTimeout;
     private final Map<String, Waiting> waiting = new ConcurrentHashMap<>();
 
     private final UploadQueues uploads = new UploadQueues();
@@ -65,37 +71,6 @@ public final class NodeRequestBroker implements NodeReplyListener {
     public record ActiveRequest(
             String node, NodeReply first, BlockingBidiStream<NodeReply, NodeRequestInput> stream)
             implements AutoCloseable {
-        /**
-         * Waits for the node's next reply on behalf of a job, which may be cancelled meanwhile.
-         *
-         * @throws ProblemException if the node reports a failure, disconnects or is lost
-         */
-        public NodeReply next(JobContext job) throws InterruptedException {
-            Optional<NodeReply> reply = stream.next(JOB_CHECK_INTERVAL);
-            while (reply.isEmpty() && !stream.isExhausted() && isReady(job)) {
-                job.step();
-                reply = stream.next(JOB_CHECK_INTERVAL);
-            }
-            if (reply.isEmpty()) {
-                throw new ProblemException(
-                        new Problem.Failed(
-                                DISCONNECTED,
-                                "Its worker disconnected. Try again when it is back."));
-            }
-            String why = reply.get().getFailure();
-            if (!why.isEmpty()) {
-                throw new ProblemException(new Problem.Failed("errand_failed", why));
-            }
-            return reply.orElseThrow();
-        }
-
-        private boolean isReady(JobContext job) {
-            return job.resources()
-                    .get(Type.NODE, node)
-                    .flatMap(Resource::status)
-                    .filter(status -> status.state() == NodeStatus.State.READY)
-                    .isPresent();
-        }
 
         @Override
         public void close() {
@@ -103,11 +78,23 @@ public final class NodeRequestBroker implements NodeReplyListener {
         }
     }
 
-    /** Creates the broker. */
-    public NodeRequestBroker(NodeRequestSender sender, TaskRunner tasks, IdGenerator ids) {
+    /**
+     * Creates the broker.
+     *
+     * @param store tells which operations still run
+     * @param reconnectTimeout usually {@link #RECONNECT_TIMEOUT}
+     */
+    public NodeRequestBroker(
+            NodeRequestSender sender,
+            TaskRunner tasks,
+            IdGenerator ids,
+            Supplier<StoreView> store,
+            Duration reconnectTimeout) {
         this.sender = sender;
         this.tasks = tasks;
         this.ids = ids;
+        this.store = store;
+        this.reconnectTimeout = reconnectTimeout;
     }
 
     /**
@@ -172,15 +159,59 @@ public final class NodeRequestBroker implements NodeReplyListener {
         }
     }
 
-    /** Runs a request for a job and waits until the node has finished it, however long it takes. */
-    public void run(JobContext job, String node, NodeRequest.Builder errand)
+    /**
+     * Starts a job's request on a node, or attaches to it if an earlier run of the job has.
+     *
+     * @param step names the request within the operation's attempt
+     * @throws ProblemException if the node does not answer
+     */
+    public JobRequest start(JobContext job, String step, String node, NodeRequest.Builder request)
             throws InterruptedException {
-        job.step();
-        try (ActiveRequest request = ask(node, errand)) {
-            NodeReply reply = request.first();
-            while (!reply.hasExitCode()) {
-                reply = request.next(job);
+        return new JobRequest(this, job, step, node, request).attach();
+    }
+
+    /**
+     * Attaches to a request that must not be started again, and skips its first replies.
+     *
+     * @param after the sequence number of the last reply to skip
+     * @throws ProblemException with {@link #RESTARTED} if the node does not know the request
+     */
+    public JobRequest resume(JobContext job, String step, String node, long after)
+            throws InterruptedException {
+        return new JobRequest(this, job, step, node, after).attach();
+    }
+
+    /**
+     * Repeats a request with an attachment until the node answers. It counts attempts instead of
+     * time, so that a pause of this master is not held against the node.
+     */
+    ActiveRequest attach(JobContext job, String node, NodeRequest.Builder request)
+            throws InterruptedException {
+        NodeRequest named =
+                request.setId(HexFormat.of().formatHex(ids.secret(SECRET_BYTES))).build();
+        Waiting one = new Waiting(node, new CompletableFuture<>());
+        waiting.put(named.getId(), one);
+        try {
+            for (long left = reconnectTimeout.dividedBy(ATTACH_INTERVAL); left > 0; left--) {
+                job.step();
+                try {
+                    return deliver(named, one, ATTACH_INTERVAL);
+                } catch (TimeoutException e) {
+                    // The session that took the request may have been dead already.
+                }
             }
+            throw new ProblemException(
+                    new Problem.Failed(
+                            DISCONNECTED,
+                            "Its worker has not answered for %d s. Check 'covey node list', and try again when it is back."
+                                    .formatted(reconnectTimeout.toSeconds())));
+        } catch (ProblemException | InterruptedException e) {
+            var _ = one.begun().thenAccept(ActiveRequest::close);
+            throw e;
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
+        } finally {
+            waiting.remove(named.getId());
         }
     }
 
@@ -202,6 +233,14 @@ public final class NodeRequestBroker implements NodeReplyListener {
     private void match(String node, BlockingBidiStream<NodeReply, NodeRequestInput> stream) {
         try {
             Optional<NodeReply> first = stream.next(NAMED_WITHIN);
+            if (first.filter(NodeReply::hasUnattended)
+                    .filter(
+                            asked ->
+                                    !JobRequest.isWanted(
+                                            new Resources(store.get()), asked.getUnattended()))
+                    .isPresent()) {
+                stream.sendNow(JobRequest.RELEASE);
+            }
             boolean taken =
                     first.flatMap(said -> Optional.ofNullable(waiting.get(said.getErrand())))
                             .filter(one -> one.node().equals(node))

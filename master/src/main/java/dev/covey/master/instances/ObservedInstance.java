@@ -1,5 +1,7 @@
 package dev.covey.master.instances;
 
+import dev.covey.model.InstanceExit;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.json.Json;
@@ -14,17 +16,19 @@ import java.util.Optional;
  * @param state active, preparing, stopped, failed, unstartable, or refused by a migration's target
  * @param why one sentence if it does not run
  * @param migration the number of the latest migration that the worker knew of
+ * @param exit the last one since the worker's agent started
  */
 public record ObservedInstance(
         String node,
         String state,
         String why,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<InstanceStatus.Applied> applied,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> migration) {
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> migration,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<InstanceExit> exit) {
 
     /** Creates a report of the state alone. */
     public ObservedInstance(String node, String state, String why) {
-        this(node, state, why, Optional.empty(), Optional.empty());
+        this(node, state, why, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** The prefix of all these rows. */

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Creates an image from an instance's disk on a worker. An interrupted snapshot starts over. */
+/** Creates an image from an instance's disk on a worker. */
 public record SnapshotJob(ImageReceiver parcels) implements OperationJob {
 
     private static final String SAVE = "Save its disk on its worker";
@@ -43,7 +43,12 @@ public record SnapshotJob(ImageReceiver parcels) implements OperationJob {
         Resource<InstanceSpec, InstanceStatus> instance =
                 context.resources()
                         .find(Type.INSTANCE, asked.getOrDefault(StartSnapshot.INSTANCE, ""));
-        String node = instance.status().map(InstanceStatus::node).orElse("");
+        String node =
+                parcels.steps()
+                        .once(
+                                context,
+                                "worker",
+                                () -> instance.status().map(InstanceStatus::node).orElse(""));
         NodeRequest.Builder errand =
                 NodeRequest.newBuilder()
                         .setInstance(instance.id())

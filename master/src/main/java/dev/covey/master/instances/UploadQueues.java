@@ -20,8 +20,9 @@ public final class UploadQueues {
         private final BlockingQueue<byte[]> chunks = new ArrayBlockingQueue<>(QUEUED_CHUNKS);
         private long arrived;
 
-        private Upload(String operation) {
+        private Upload(String operation, long arrived) {
             this.operation = operation;
+            this.arrived = arrived;
         }
 
         /**
@@ -48,9 +49,9 @@ public final class UploadQueues {
         }
     }
 
-    /** Starts accepting chunks for an operation. */
-    public Upload open(String operation) {
-        Upload upload = new Upload(operation);
+    /** Starts accepting chunks for an operation, from an offset in bytes. */
+    public Upload open(String operation, long offset) {
+        Upload upload = new Upload(operation, offset);
         byOperation.put(operation, upload);
         return upload;
     }

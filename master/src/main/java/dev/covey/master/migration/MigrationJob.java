@@ -1,5 +1,8 @@
 package dev.covey.master.migration;
 
+import dev.covey.master.instances.JobRequest;
+import java.util.OptionalLong;
+
 import dev.covey.master.instances.NodeRequestBroker;
 import dev.covey.master.migration.state.InstanceMigration;
 import dev.covey.master.platform.operations.JobCommandRunner;
@@ -22,8 +25,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Migrates an instance: has its worker copy it, then commits the switch. Whatever ends the job
- * before the commit aborts the migration, and the instance goes on at its source.
+ * Migrates an instance: has its worker copy it, then commits the switch. A failure or a
+ * cancellation before the commit aborts the migration, and the instance goes on at its source. The
+ * copy continues while the active master changes.
  */
 public record MigrationJob(
         NodeRequestBroker broker, JobCommandRunner commands, Clock clock, Consumer<Duration> pause)
@@ -66,16 +70,14 @@ public record MigrationJob(
         if (earlier.filter(MigrationJob::isCommitted).isPresent()) {
             return awaitEnd(context);
         }
-        // The previous master's request to the source has ended with its connection.
-        advance(context, InstanceMigration.Phase.ABORTED);
-        context.stage(STAGES.getFirst());
-        advance(context, InstanceMigration.Phase.COPYING);
-        long pausedSince;
-        try {
-            long pausedMillis = copy(context, own(context).orElseThrow());
-            pausedSince = clock.nanos() - Duration.ofMillis(pausedMillis).toNanos();
+        OptionalLong pausedSince;
+        try (JobRequest source = attach(context)) {
+            pausedSince = awaitHandOver(context, source);
             advance(context, InstanceMigration.Phase.COMMITTED);
         } catch (ProblemException e) {
+            if (context.isSuspended()) {
+                context.step(); // throws the problem that has the job resumed
+            }
             advance(context, InstanceMigration.Phase.ABORTED);
             if (own(context).filter(MigrationJob::isCommitted).isPresent()) {
                 return awaitEnd(context); // a commit with an unknown outcome has succeeded
@@ -88,34 +90,62 @@ public record MigrationJob(
                         .spec()
                         .running();
         String result = awaitEnd(context);
-        return running
+        return running && pausedSince.isPresent()
                 ? "%s, paused for at most %d ms"
-                        .formatted(result, clock.since(pausedSince).toMillis())
+                        .formatted(result, clock.since(pausedSince.getAsLong()).toMillis())
                 : result;
     }
 
-    /** Relays the source's progress until the hand-over, and returns the pause so far in ms. */
-    private long copy(JobContext context, InstanceMigration migration) throws InterruptedException {
-        var request =
-                MigrationRequest.newBuilder()
-                        .setNumber(migration.number())
-                        .setMaxBytesPerSecond(number(context, RATE))
-                        .setMaxPauseSeconds((int) number(context, MAX_PAUSE));
-        try (NodeRequestBroker.ActiveRequest source =
-                broker.ask(
-                        migration.source(),
-                        NodeRequest.newBuilder()
-                                .setInstance(context.parameter(INSTANCE))
-                                .setMigration(request))) {
-            MigrationProgress progress = source.next(context).getMigration();
-            while (progress.getStage() != MigrationProgress.Stage.HANDED_OVER) {
-                context.stage(
-                        STAGES.get(Math.clamp(progress.getStageValue(), 0, STAGES.size() - 1)));
-                context.log(progress.getText());
-                progress = source.next(context).getMigration();
+    /** Attaches to the copy that an earlier run has started, or else begins a migration. */
+    private JobRequest attach(JobContext context) throws InterruptedException {
+        Optional<InstanceMigration> earlier =
+                own(context).filter(found -> found.phase() == InstanceMigration.Phase.COPYING);
+        if (earlier.isPresent()) {
+            try {
+                return broker.resume(context, step(earlier.get()), earlier.get().source(), 0);
+            } catch (ProblemException e) {
+                if (!e.problem().code().equals(NodeRequestBroker.RESTARTED)) {
+                    throw e;
+                }
+                advance(context, InstanceMigration.Phase.ABORTED);
             }
-            return progress.getPausedMillis();
         }
+        context.stage(STAGES.getFirst());
+        advance(context, InstanceMigration.Phase.COPYING);
+        InstanceMigration migration = own(context).orElseThrow();
+        return broker.start(
+                context,
+                step(migration),
+                migration.source(),
+                NodeRequest.newBuilder()
+                        .setInstance(context.parameter(INSTANCE))
+                        .setMigration(
+                                MigrationRequest.newBuilder()
+                                        .setNumber(migration.number())
+                                        .setMaxBytesPerSecond(number(context, RATE))
+                                        .setMaxPauseSeconds((int) number(context, MAX_PAUSE))));
+    }
+
+    private static String step(InstanceMigration migration) {
+        return "migration " + migration.number();
+    }
+
+    /**
+     * Relays the source's progress until the hand-over. Returns when the instance paused, on the
+     * monotonic clock; empty if the hand-over may have waited for a master.
+     */
+    private OptionalLong awaitHandOver(JobContext context, JobRequest source)
+            throws InterruptedException {
+        MigrationProgress progress = source.next().getMigration();
+        while (progress.getStage() != MigrationProgress.Stage.HANDED_OVER) {
+            context.stage(STAGES.get(Math.clamp(progress.getStageValue(), 0, STAGES.size() - 1)));
+            context.log(progress.getText());
+            progress = source.next().getMigration();
+        }
+        return context.isResumed() || source.wasInterrupted()
+                ? OptionalLong.empty()
+                : OptionalLong.of(
+                        clock.nanos() - Duration.ofMillis(progress.getPausedMillis()).toNanos());
     }
 
     private static boolean isCommitted(InstanceMigration migration) {

@@ -92,7 +92,10 @@ public final class OperationsController implements Controller {
 
     private static void forget(
             String operation, ReconcileContext context, TransactionBuilder builder) {
-        Stream.of(OperationEffect.row(operation), ConfirmationMailer.row(operation))
+        Stream.of(
+                        OperationEffect.row(operation),
+                        OperationEffect.stepsRow(operation),
+                        ConfirmationMailer.row(operation))
                 .filter(row -> context.view().get(row).isPresent())
                 .forEach(builder::delete);
     }

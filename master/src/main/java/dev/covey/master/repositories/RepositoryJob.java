@@ -1,5 +1,8 @@
 package dev.covey.master.repositories;
 
+import dev.covey.master.platform.operations.JobCommandRunner;
+import dev.covey.pki.Sha256Digests;
+
 import dev.covey.master.archives.ArchiveTransfer;
 import dev.covey.master.archives.InstanceCopyJob;
 import dev.covey.master.archives.InstanceManifest;
@@ -15,14 +18,12 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.WorkerInstanceSpec;
-import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.ArchiveRequest;
 import dev.covey.wire.v1.RepositoryRequest;
 import dev.covey.wire.v1.StoredBackup;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -57,41 +58,52 @@ public final class RepositoryJob implements OperationJob {
     private final Action action;
     private final NodeRequestBroker broker;
     private final StoreSealer seals;
-    private final IdGenerator ids;
+    private final JobCommandRunner steps;
     private final Executor threads;
 
     private RepositoryJob(
             Action action,
             NodeRequestBroker broker,
             StoreSealer seals,
-            IdGenerator ids,
+            JobCommandRunner steps,
             Executor threads) {
         this.action = action;
         this.broker = broker;
         this.seals = seals;
-        this.ids = ids;
+        this.steps = steps;
         this.threads = threads;
     }
 
     /** Returns the jobs for all operations on repositories, including restores. */
     public static List<OperationJob> all(
-            ImageReceiver images, StoreSealer seals, IdGenerator ids, Executor threads) {
+            ImageReceiver images, StoreSealer seals, Executor threads) {
         List<OperationJob> all = new ArrayList<>();
         Stream.of(Action.values())
                 .forEach(
                         action ->
                                 all.add(
                                         new RepositoryJob(
-                                                action, images.broker(), seals, ids, threads)));
+                                                action,
+                                                images.broker(),
+                                                seals,
+                                                images.steps(),
+                                                threads)));
         all.add(
                 new InstanceCopyJob(
                         RESTORE,
                         job -> {
                             BackupRepository repository = repository(job);
                             String worker =
-                                    repository.node().isEmpty()
-                                            ? InstanceCopyJob.worker(job, "")
-                                            : repository.worker(job.resources());
+                                    images.steps()
+                                            .once(
+                                                    job,
+                                                    "reader",
+                                                    () ->
+                                                            repository.node().isEmpty()
+                                                                    ? InstanceCopyJob.worker(
+                                                                            job, "")
+                                                                    : repository.worker(
+                                                                            job.resources()));
                             return Optional.of(
                                     repository.source(worker, job.parameter(BACKUP), seals));
                         },
@@ -142,7 +154,9 @@ public final class RepositoryJob implements OperationJob {
 
     private void ask(JobContext job, BackupRepository repository, RepositoryRequest.Builder request)
             throws InterruptedException {
-        broker.run(job, repository.worker(job.resources()), repository.request(request, seals));
+        String step = request.getActionCase().name();
+        String worker = steps.once(job, step + " worker", () -> repository.worker(job.resources()));
+        broker.start(job, step, worker, repository.request(request, seals)).awaitEnd();
     }
 
     /** One instance that fails does not keep the others from being saved. */
@@ -153,15 +167,12 @@ public final class RepositoryJob implements OperationJob {
         List<String> failures = new ArrayList<>();
         for (var instance : chosen(job, repository, failures)) {
             job.step();
-            try {
-                save(job, repository, instance);
+            String failure =
+                    steps.once(job, instance.id(), () -> trySave(job, repository, instance));
+            if (failure.isEmpty()) {
                 saved.add(instance.id());
-            } catch (ProblemException e) {
-                job.step(); // a cancellation is not this instance's failure
-                failures.add(
-                        "Instance '%s' was not backed up: %s"
-                                .formatted(instance.name(), e.problem().message()));
-                job.log(failures.getLast());
+            } else {
+                failures.add(failure);
             }
         }
         if (!saved.isEmpty()) {
@@ -223,15 +234,35 @@ public final class RepositoryJob implements OperationJob {
         return named;
     }
 
+    /** Returns why the backup failed; empty if it did not. */
+    private String trySave(
+            JobContext job,
+            BackupRepository repository,
+            Resource<WorkerInstanceSpec, InstanceStatus> instance)
+            throws InterruptedException {
+        try {
+            save(job, repository, instance);
+            return "";
+        } catch (ProblemException e) {
+            job.step(); // a cancellation is not this instance's failure
+            String failure =
+                    "Instance '%s' was not backed up: %.300s"
+                            .formatted(instance.name(), e.problem().message());
+            job.log(failure);
+            return failure;
+        }
+    }
+
     private void save(
             JobContext job,
             BackupRepository repository,
             Resource<WorkerInstanceSpec, InstanceStatus> instance)
             throws InterruptedException {
         ArchiveTransfer.End source = InstanceManifest.source(job.resources(), instance.id(), seals);
+        String seed = "%s %d %s".formatted(job.operation(), job.spec().attempt(), instance.id());
         StoredBackup backup =
                 StoredBackup.newBuilder()
-                        .setId(HexFormat.of().formatHex(ids.secret(6)))
+                        .setId(Sha256Digests.hex(seed).substring(0, 12))
                         .setInstance(instance.id())
                         .setName(instance.name())
                         .setMachine(instance.spec().options().machine().isPresent())
@@ -251,9 +282,10 @@ public final class RepositoryJob implements OperationJob {
                                                 .setRepository(repository.access(seals))
                                                 .setBackup(backup))
                                 .build());
-        try (ArchiveTransfer transfer = ArchiveTransfer.between(source, sink, broker, threads)) {
-            long added = transfer.next(job).getArchive().getAddedBytes();
-            var _ = transfer.next(job); // the worker has deleted its snapshot
+        try (ArchiveTransfer transfer =
+                ArchiveTransfer.between(job, instance.id(), source, sink, broker, threads)) {
+            long added = transfer.next().getArchive().getAddedBytes();
+            var _ = transfer.next(); // the worker has deleted its snapshot
             job.log(
                     "Saved '%s' as backup %s, with %d KiB of new data."
                             .formatted(instance.name(), backup.getId(), added >> 10));

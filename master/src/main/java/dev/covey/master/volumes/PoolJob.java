@@ -83,7 +83,12 @@ public record PoolJob(NodeRequestBroker broker, JobCommandRunner commands) imple
                                             .setDriver(EnumNames.of(wanted.driver()))
                                             .setSource(wanted.source()));
             try {
-                broker.run(context, node.id(), NodeRequest.newBuilder().setInspectPool(inspect));
+                broker.start(
+                                context,
+                                "inspect",
+                                node.id(),
+                                NodeRequest.newBuilder().setInspectPool(inspect))
+                        .awaitEnd();
                 usable.add(node.id());
             } catch (ProblemException e) {
                 context.step();

@@ -1,5 +1,7 @@
 package dev.covey.master.volumes;
 
+import dev.covey.master.instances.JobRequest;
+
 import dev.covey.master.instances.NodeRequestBroker;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
@@ -24,6 +26,11 @@ import java.util.Optional;
 /** Has a volume's worker take, restore or delete a snapshot, or update the replica. */
 public record VolumeJob(VolumeAction action, NodeRequestBroker broker, JobCommandRunner commands)
         implements OperationJob {
+    private static final String STEP = "volume";
+
+    private interface Attach {
+        JobRequest run() throws InterruptedException;
+    }
 
     @Override
     public String type() {
@@ -35,12 +42,9 @@ public record VolumeJob(VolumeAction action, NodeRequestBroker broker, JobComman
         return List.of(action.stage());
     }
 
-    /**
-     * A rollback that is repeated later could discard new writes. Its worker finishes it anyway.
-     */
     @Override
     public boolean resumable() {
-        return action != VolumeAction.ROLL_BACK;
+        return true;
     }
 
     @Override
@@ -53,47 +57,60 @@ public record VolumeJob(VolumeAction action, NodeRequestBroker broker, JobComman
         if (volume.snapshots().stream().anyMatch(each -> each.id().equals(id))) {
             return "snapshot " + name;
         }
+        if (context.isResumed() && action == VolumeAction.ROLL_BACK) {
+            // A rollback that is repeated later could discard new writes.
+            awaitRollback(() -> broker.resume(context, STEP, volume.location().node(), 0));
+            return "snapshot " + name;
+        }
+        if (context.isResumed()
+                && action == VolumeAction.DELETE_SNAPSHOT
+                && volume.snapshots().stream().noneMatch(each -> each.name().equals(name))) {
+            return "snapshot " + name;
+        }
         action.check(resources, volume, name, new TransactionBuilder(resources.view()));
         VolumeRequest.Builder request = VolumeRequest.newBuilder().setVolume(volume.id());
         switch (action) {
             case SNAPSHOT -> {
-                ask(context, volume, request.setTakeSnapshot(id));
+                start(context, volume, request.setTakeSnapshot(id)).awaitEnd();
                 commands.run(context, "record", new RecordSnapshot(volume, id, Optional.of(name)));
             }
-            case ROLL_BACK ->
-                    rollBack(
-                            context,
-                            volume,
-                            request.setRollBack(VolumeAction.find(volume, name).id()));
+            case ROLL_BACK -> {
+                request.setRollBack(VolumeAction.find(volume, name).id());
+                awaitRollback(() -> start(context, volume, request));
+            }
             case DELETE_SNAPSHOT -> {
                 String old = VolumeAction.find(volume, name).id();
-                ask(context, volume, request.setDeleteSnapshot(old));
+                start(context, volume, request.setDeleteSnapshot(old)).awaitEnd();
                 commands.run(context, "record", new RecordSnapshot(volume, old, Optional.empty()));
             }
-            case REPLICATE -> ask(context, volume, request.setReplicate(true));
+            case REPLICATE -> start(context, volume, request.setReplicate(true)).awaitEnd();
         }
         return name.isEmpty() ? "volume " + volume.name() : "snapshot " + name;
     }
 
-    private void rollBack(JobContext context, PlacedVolume volume, VolumeRequest.Builder request)
-            throws InterruptedException {
+    private static void awaitRollback(Attach request) throws InterruptedException {
         try {
-            ask(context, volume, request);
+            request.run().awaitEnd();
         } catch (ProblemException e) {
-            if (!e.problem().code().equals(NodeRequestBroker.DISCONNECTED)) {
+            if (!List.of(NodeRequestBroker.DISCONNECTED, NodeRequestBroker.RESTARTED)
+                    .contains(e.problem().code())) {
                 throw e;
             }
             throw new ProblemException(
                     new Problem.Failed(
                             "outcome_unknown",
-                            "Its worker disconnected. If it had begun the rollback, it finishes it"
-                                    + " when it returns, and the newer data is gone."));
+                            "Its worker restarted or does not answer. If it had begun the rollback,"
+                                    + " it finishes it, and the newer data is gone."));
         }
     }
 
-    private void ask(JobContext context, PlacedVolume volume, VolumeRequest.Builder request)
+    private JobRequest start(JobContext context, PlacedVolume volume, VolumeRequest.Builder request)
             throws InterruptedException {
-        broker.run(context, volume.location().node(), NodeRequest.newBuilder().setVolume(request));
+        return broker.start(
+                context,
+                STEP,
+                volume.location().node(),
+                NodeRequest.newBuilder().setVolume(request));
     }
 
     /**

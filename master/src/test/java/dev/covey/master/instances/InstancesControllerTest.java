@@ -1,5 +1,8 @@
 package dev.covey.master.instances;
 
+import dev.covey.model.InstanceExit;
+import java.time.Instant;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.membership.ObservedNode;
@@ -158,6 +161,38 @@ final class InstancesControllerTest {
         assertThat(bench.resources().list(Type.EVENT))
                 .singleElement()
                 .satisfies(event -> assertThat(event.spec().text()).contains("code 1"));
+    }
+
+    @Test
+    void anExitIsAnEventAndOutlastsTheAgentsMemory() {
+        InstanceExit exit =
+                new InstanceExit(
+                        Instant.EPOCH,
+                        InstanceExit.ExitReason.OUT_OF_MEMORY,
+                        Optional.of(137),
+                        "It ran out of memory.");
+        worker("w");
+        instance("a");
+        put(
+                new ObservedInstance(
+                                "w",
+                                "stopped",
+                                "",
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.of(exit))
+                        .put("a"));
+        put(new ObservedInstance("w", "active", "").put("a"));
+
+        assertThat(status("a").state()).isEqualTo(State.RUNNING);
+        assertThat(status("a").lastExit()).contains(exit);
+        assertThat(bench.resources().list(Type.EVENT))
+                .singleElement()
+                .satisfies(
+                        event ->
+                                assertThat(event.spec().text())
+                                        .isEqualTo(
+                                                "Instance 'a' has ended. It ran out of memory."));
     }
 
     @Test

@@ -161,7 +161,13 @@ final class GuestPlacementTest {
     private void report(String node, String state, long migration) {
         put(
                 ObservedInstance.row("vm"),
-                new ObservedInstance(node, state, "", Optional.empty(), Optional.of(migration)));
+                new ObservedInstance(
+                        node,
+                        state,
+                        "",
+                        Optional.empty(),
+                        Optional.of(migration),
+                        Optional.empty()));
     }
 
     private void advance(InstanceMigration.Phase phase) {

@@ -220,7 +220,9 @@ public final class ApiFixture implements AutoCloseable {
     }
 
     private NodeRequestBroker errands() {
-        NodeRequestBroker broker = new NodeRequestBroker(worker, tasks, ids);
+        NodeRequestBroker broker =
+                new NodeRequestBroker(
+                        worker, tasks, ids, store::view, NodeRequestBroker.RECONNECT_TIMEOUT);
         worker.answersTo(broker);
         return broker;
     }

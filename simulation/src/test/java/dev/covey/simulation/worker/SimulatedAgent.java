@@ -1,5 +1,8 @@
 package dev.covey.simulation.worker;
 
+import dev.covey.agent.instance.ExitInspector;
+import dev.covey.agent.host.OomKillLog;
+
 import dev.covey.agent.balancer.LoadBalancerReconciler;
 import dev.covey.agent.desired.DesiredState;
 import dev.covey.agent.desired.DesiredStateLog;
@@ -148,6 +151,7 @@ public final class SimulatedAgent {
                         new InstanceLoadSampler(
                                 new ControlGroups(Path.of("/nowhere")), body.clock()),
                         new DiskQuotaEnforcer(desired, body.containers()),
+                        new ExitInspector(new OomKillLog(body.clock()), body.clock()::millis),
                         new InstanceMarks(body.disk().shelf("instance-marks")),
                         new BootSequence(),
                         Runnable::run),

@@ -20,6 +20,9 @@ public final class BlockingBidiStream<I, O> implements AutoCloseable {
     /** The number of incoming messages that are buffered before they are read. */
     public static final int PREFETCH = 8;
 
+    /** The unacknowledged input of a resumable request at which a master waits, in bytes. */
+    public static final int INPUT_WINDOW_BYTES = 2 << 20;
+
     private static final long POLL_MILLIS = 1_000;
 
     private final CallStreamObserver<O> out;
@@ -104,6 +107,13 @@ public final class BlockingBidiStream<I, O> implements AutoCloseable {
             out.onNext(message);
         }
         return !closed;
+    }
+
+    /** Sends a message without waiting. The caller must bound how much it sends this way. */
+    public synchronized void sendNow(O message) {
+        if (!closed) {
+            out.onNext(message);
+        }
     }
 
     /** Closes the outgoing direction. Idempotent. */

@@ -60,6 +60,7 @@ public record ContainerMigration(
             if (offer.getRunning()) {
                 copy(instance, root, migration);
                 announcePause(instance, root, migration);
+                migration.awaitMaster();
                 migration.paused();
                 engine.stop(instance.getId(), instance.getShutdownSeconds());
             }

@@ -1,5 +1,7 @@
 package dev.covey.agent.instance.docker;
 
+import dev.covey.model.InstanceExit;
+
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
@@ -143,7 +145,10 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
                                     .withLabelFilter(Map.of(NODE, node))
                                     .exec()) {
                         String instance = each.getLabels().getOrDefault(INSTANCE, "");
-                        boolean running = "running".equals(each.getState());
+                        // The engine pauses a container while it takes a snapshot.
+                        boolean running =
+                                "running".equals(each.getState())
+                                        || "paused".equals(each.getState());
                         all.put(
                                 instance,
                                 running
@@ -181,7 +186,9 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
                 container,
                 false,
                 code == null ? 0 : code.intValue(),
-                Boolean.TRUE.equals(state.getOOMKilled()));
+                Boolean.TRUE.equals(state.getOOMKilled())
+                        ? InstanceExit.ExitReason.OUT_OF_MEMORY
+                        : InstanceExit.ExitReason.EXITED);
     }
 
     @Override

@@ -28,6 +28,7 @@ final class LiveMigration {
     private static final Duration DISK_POLL_INTERVAL = Duration.ofMillis(50);
     private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(30);
     private static final long UNLIMITED_BYTES_PER_SECOND = 1L << 40;
+    private static final long IDLE_BYTES_PER_SECOND = 16 << 10;
 
     /**
      * The pause that QEMU aims at first. It doubles while memory changes faster than it is sent.
@@ -65,6 +66,7 @@ final class LiveMigration {
         for (VolumeItem volume : migration.localVolumes()) {
             checks.put(volume.getName(), migration.beginCheck(volume));
         }
+        migration.awaitMaster();
         migration.stage(MigrationProgress.Stage.MEMORY, "");
         sendMemory();
         migration.paused();
@@ -104,8 +106,9 @@ final class LiveMigration {
 
     /** Returns when QEMU has paused the guest for the last pages. */
     private void sendMemory() throws IOException {
-        long rate = migration.limits().getMaxBytesPerSecond();
+
         long downtime = FIRST_DOWNTIME_MILLIS;
+        long bandwidth = bandwidth();
         monitor.run(
                 "migrate-set-capabilities",
                 "capabilities",
@@ -113,11 +116,7 @@ final class LiveMigration {
                         .map(name -> Map.of("capability", name, "state", true))
                         .toList());
         monitor.run(
-                "migrate-set-parameters",
-                "max-bandwidth",
-                rate > 0 ? rate : UNLIMITED_BYTES_PER_SECOND,
-                "downtime-limit",
-                downtime);
+                "migrate-set-parameters", "max-bandwidth", bandwidth, "downtime-limit", downtime);
         try (ServerSocketChannel _ =
                 relay("memory-out", TransferRequest.Purpose.MIGRATION_MEMORY)) {
             monitor.run("migrate", "uri", "unix:memory-out.sock");
@@ -135,6 +134,10 @@ final class LiveMigration {
                     downtime *= 2;
                     monitor.run("migrate-set-parameters", "downtime-limit", downtime);
                 }
+                if (bandwidth != bandwidth()) {
+                    bandwidth = bandwidth();
+                    monitor.run("migrate-set-parameters", "max-bandwidth", bandwidth);
+                }
                 var _ = jobs.progress(); // throws if a mirror has failed
                 long total = state.at("/ram/total").asLong(0);
                 migration.progress(
@@ -144,6 +147,15 @@ final class LiveMigration {
                 TaskRunner.pause(POLL_INTERVAL);
             }
         }
+    }
+
+    /** QEMU pauses the guest when little is left, so it only idles while no master can switch. */
+    private long bandwidth() {
+        long rate = migration.limits().getMaxBytesPerSecond();
+        if (!migration.hasMaster()) {
+            return IDLE_BYTES_PER_SECOND;
+        }
+        return rate > 0 ? rate : UNLIMITED_BYTES_PER_SECOND;
     }
 
     private JsonNode poll() throws IOException {

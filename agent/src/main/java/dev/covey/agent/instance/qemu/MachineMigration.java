@@ -93,6 +93,7 @@ public record MachineMigration(QemuEngine engine, ImageFetcher images) implement
         }
         QemuMachine machine = engine.existing(instance.getId());
         machine.needsRecovery(true);
+        migration.guardWith(MachineResumer.guard(machine));
         try (QmpSession monitor = machine.monitor()) {
             new LiveMigration(machine, migration, monitor).run();
         }

@@ -1,5 +1,7 @@
 package dev.covey.agent.instance.qemu;
 
+import dev.covey.agent.watchdog.FreezeGuard;
+
 import dev.covey.agent.host.DescriptorPassing;
 import dev.covey.agent.volume.VolumeStore;
 import dev.covey.agent.volume.VolumeUser;
@@ -54,15 +56,22 @@ public record MachineSnapshots(QemuEngine engine) implements VolumeUser {
                 }
                 TaskRunner.pause(POLL_INTERVAL);
             }
+            snapshotWhileFrozen(machine, volumes, id);
+        } finally {
+            try (QmpSession monitor = machine.monitor()) {
+                new BlockJobs(machine, monitor).clear();
+            }
+        }
+    }
+
+    private void snapshotWhileFrozen(QemuMachine machine, List<VolumeItem> volumes, String id)
+            throws IOException {
+        try (FreezeGuard _ = MachineResumer.guard(machine)) {
             machine.agent().freeze();
             try (QmpSession monitor = machine.monitor()) {
                 snapshotWhilePaused(machine, monitor, volumes, id);
             } finally {
                 machine.agent().thaw();
-            }
-        } finally {
-            try (QmpSession monitor = machine.monitor()) {
-                new BlockJobs(machine, monitor).clear();
             }
         }
     }

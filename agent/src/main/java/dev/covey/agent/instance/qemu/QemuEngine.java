@@ -1,6 +1,8 @@
 package dev.covey.agent.instance.qemu;
 
 import dev.covey.model.disk.DurableFiles;
+import dev.covey.model.InstanceExit;
+
 import dev.covey.agent.instance.InstanceEngine;
 import dev.covey.agent.instance.InstanceException;
 import dev.covey.agent.instance.LogArchive;
@@ -22,7 +24,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -44,6 +45,16 @@ public final class QemuEngine implements InstanceEngine {
     private static final Duration DEFAULT_SHUTDOWN_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration POWER_BUTTON_INTERVAL = Duration.ofSeconds(5);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    /** The states of QEMU from which a guest does not continue. */
+    private static final Map<String, InstanceExit.ExitReason> HALTED =
+            Map.of(
+                    "shutdown",
+                    InstanceExit.ExitReason.POWERED_OFF,
+                    "guest-panicked",
+                    InstanceExit.ExitReason.GUEST_PANIC,
+                    "internal-error",
+                    InstanceExit.ExitReason.QEMU_FAILED);
 
     private final QemuHost host;
     private final Map<String, QemuMachine> machines = new ConcurrentHashMap<>();
@@ -295,7 +306,7 @@ public final class QemuEngine implements InstanceEngine {
     void assemble(
             QemuMachine machine, InstanceItem instance, VirtualHardware hardware, boolean incoming)
             throws IOException {
-        machine.kill(false);
+        machine.kill();
         machine.needsRecovery(true);
         try {
             requireFreePorts(instance);
@@ -305,7 +316,7 @@ public final class QemuEngine implements InstanceEngine {
             }
             machine.network().update(hardware.boot().address(), instance.getPortsList());
         } catch (IOException e) {
-            machine.kill(false);
+            machine.kill();
             throw e;
         }
     }
@@ -362,8 +373,8 @@ public final class QemuEngine implements InstanceEngine {
             if (status.equals("paused")) {
                 resume(monitor); // a snapshot gave up waiting for the pause that it had asked for
             }
-            if (List.of("shutdown", "guest-panicked", "internal-error").contains(status)) {
-                machine.kill(status.equals("shutdown"));
+            if (HALTED.containsKey(status)) {
+                machine.kill(HALTED.get(status));
                 return false;
             }
             var _ = new MachineDevices(machine, monitor).update(instance);
@@ -385,7 +396,7 @@ public final class QemuEngine implements InstanceEngine {
             new BlockJobs(machine, monitor).clear();
             String status = status(monitor);
             if (status.equals("prelaunch") || status.equals("inmigrate")) {
-                machine.kill(false); // it never ran, and is started properly next
+                machine.kill(); // it never ran, and is started properly next
                 return;
             }
             if (status.equals("paused") || status.equals("postmigrate")) {
@@ -409,7 +420,10 @@ public final class QemuEngine implements InstanceEngine {
                                     : DEFAULT_SHUTDOWN_TIMEOUT);
             // An agent that is stopping leaves the rest of the shutdown to the next one.
             if (!Thread.currentThread().isInterrupted()) {
-                machine.kill(clean);
+                machine.kill(
+                        clean
+                                ? InstanceExit.ExitReason.POWERED_OFF
+                                : InstanceExit.ExitReason.QEMU_FAILED);
             }
         } catch (IOException e) {
             throw new InstanceException(e);

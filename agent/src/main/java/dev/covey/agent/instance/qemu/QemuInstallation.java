@@ -178,6 +178,7 @@ record QemuInstallation(
         add.accept("-device virtio-scsi-pci,id=scsi,addr=3 -device virtio-serial-pci,addr=4");
         add.accept(
                 "-device virtio-rng-pci,addr=5 -device piix3-usb-uhci,addr=6 -device usb-tablet");
+        add.accept("-device pvpanic -action panic=pause");
         add.accept("-qmp unix:qmp.sock,server=on,wait=off -qmp unix:files.sock,server=on,wait=off");
         add.accept(
                 "-chardev"

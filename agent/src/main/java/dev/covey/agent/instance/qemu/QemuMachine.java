@@ -1,5 +1,8 @@
 package dev.covey.agent.instance.qemu;
 
+import dev.covey.model.InstanceExit;
+import java.util.concurrent.TimeUnit;
+
 import dev.covey.agent.host.ControlGroups;
 import dev.covey.agent.host.DescriptorPassing;
 import dev.covey.agent.instance.InstanceEngine;
@@ -42,7 +45,6 @@ final class QemuMachine {
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     private static final int MAX_FILE_BYTES = 4 << 20;
-    private static final int KILLED = 137;
 
     private final QemuHost host;
     private final String id;
@@ -59,7 +61,12 @@ final class QemuMachine {
 
     private volatile Optional<ProcessHandle> process;
     private volatile Optional<VirtualHardware> hardware = Optional.empty();
-    private volatile int exitCode = KILLED;
+
+    /** The process if this agent has started it, because only a parent learns the exit code. */
+    private volatile Optional<Process> child = Optional.empty();
+
+    /** Why this agent has ended the process; empty if it has not. */
+    private volatile Optional<InstanceExit.ExitReason> killedFor = Optional.empty();
 
     /** When QEMU had last written the UEFI variables that the root volume has, in milliseconds. */
     private volatile long variablesSavedFrom;
@@ -109,7 +116,25 @@ final class QemuMachine {
     }
 
     InstanceEngine.Container state() {
-        return new InstanceEngine.Container(group, isRunning(), exitCode);
+        boolean running = isRunning();
+        Optional<Process> ended = child.filter(_ -> !running && killedFor.isEmpty());
+        int code = ended.map(QemuMachine::exitCode).orElse(-1);
+        // QEMU runs with -no-shutdown, so it exits with 0 only at SIGTERM, never for its guest.
+        return new InstanceEngine.Container(
+                group,
+                running,
+                code > 0 ? code : -1,
+                killedFor.orElse(InstanceExit.ExitReason.QEMU_FAILED));
+    }
+
+    /** A process loses its working directory shortly before it can be reaped. */
+    private static int exitCode(Process ending) {
+        try {
+            return ending.waitFor(1, TimeUnit.SECONDS) ? ending.exitValue() : -1;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return -1;
+        }
     }
 
     boolean needsRecovery() {
@@ -160,7 +185,7 @@ final class QemuMachine {
                     LinkOption.NOFOLLOW_LINKS);
         }
         Files.deleteIfExists(ownFile("agent.sock"));
-        exitCode = KILLED;
+        killedFor = Optional.empty();
         List<String> devices =
                 qemu.accelerator().equals("kvm")
                         ? List.of("/dev/net/tun", "/dev/kvm")
@@ -171,6 +196,7 @@ final class QemuMachine {
                         QemuInstallation.arguments(id, wanted.boot(), incoming),
                         ManagedDaemon.withDevices(devices));
         process = Optional.of(started.toHandle());
+        child = Optional.of(started);
         awaitSockets(started);
         try {
             new ControlGroups(Path.of("/sys/fs/cgroup")).enter("covey-vm-" + group, started.pid());
@@ -219,8 +245,13 @@ final class QemuMachine {
     }
 
     /** Ends the process at once, as pulling the plug would, and removes its network devices. */
-    void kill(boolean shutDownCleanly) throws IOException {
-        exitCode = shutDownCleanly ? 0 : KILLED;
+    void kill() throws IOException {
+        kill(InstanceExit.ExitReason.QEMU_FAILED);
+    }
+
+    /** Like {@link #kill()}, for a guest that has stopped running. */
+    void kill(InstanceExit.ExitReason reason) throws IOException {
+        killedFor = Optional.of(reason);
         if (isRunning()) {
             daemon.stop();
         }
@@ -233,7 +264,7 @@ final class QemuMachine {
 
     /** Ends the process and deletes its files. */
     void remove() throws IOException {
-        kill(false);
+        kill();
         daemon.remove();
         hardware = Optional.empty();
         try {
@@ -271,10 +302,18 @@ final class QemuMachine {
 
     /** Connects to one of QEMU's sockets, which a guest that took over QEMU could have replaced. */
     SocketChannel connect(String socket) throws IOException {
-        SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket(socket)));
+        return connect(pid(), runDirectory(), socket);
+    }
+
+    Path runDirectory() {
+        return daemon.runDirectory();
+    }
+
+    static SocketChannel connect(long pid, Path runDirectory, String socket) throws IOException {
+        SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket(pid, socket)));
         if (!channel.getOption(ExtendedSocketOptions.SO_PEERCRED)
                 .user()
-                .equals(Files.getOwner(daemon.runDirectory()))) {
+                .equals(Files.getOwner(runDirectory))) {
             channel.close();
             throw new IOException("Another program listens on the virtual machine's socket.");
         }
@@ -283,7 +322,7 @@ final class QemuMachine {
 
     /** Opens a socket on which QEMU can connect to the agent as {@code NAME.sock}. */
     ServerSocketChannel listen(String name) throws IOException {
-        Path path = socket(name);
+        Path path = socket(pid(), name);
         Files.deleteIfExists(path);
         ServerSocketChannel server =
                 ServerSocketChannel.open(StandardProtocolFamily.UNIX)
@@ -293,11 +332,11 @@ final class QemuMachine {
     }
 
     /** A socket's path may have 107 bytes, whatever the data directory is called. */
-    private Path socket(String name) throws IOException {
-        return Path.of("/proc", String.valueOf(pid()), "cwd", name + ".sock");
+    private static Path socket(long pid, String name) {
+        return Path.of("/proc", String.valueOf(pid), "cwd", name + ".sock");
     }
 
-    private long pid() throws IOException {
+    long pid() throws IOException {
         return process.filter(daemon::runs)
                 .orElseThrow(() -> new IOException("The virtual machine is not running."))
                 .pid();
@@ -313,7 +352,7 @@ final class QemuMachine {
             throws IOException {
         int set;
         try (DescriptorPassing files = new DescriptorPassing()) {
-            files.connect(socket("files"), pid());
+            files.connect(socket(pid(), "files"), pid());
             files.send(
                     QmpSession.request("qmp_capabilities") + QmpSession.request("add-fd"),
                     file,

@@ -31,7 +31,7 @@ final class DockerClientWarmupTest {
                     new DockerEngine.Storage(
                             socket.resolveSibling("containers"),
                             volumes,
-                            new VolumeMounts(volumes, programs));
+                            new VolumeMounts(volumes, programs, tasks));
             return DockerClientWarmup.run(socket, files, storage, tasks, Clock.system());
         }
     }

@@ -1,5 +1,7 @@
 package dev.covey.master.platform.operations;
 
+import dev.covey.pki.Sha256Digests;
+
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandRunner;
@@ -16,6 +18,35 @@ import java.util.concurrent.TimeoutException;
 public record JobCommandRunner(CommandRunner commands) {
 
     private static final long ANSWERED_SECONDS = 30;
+
+    /** A part of a job with a short result that holds no secret. */
+    @FunctionalInterface
+    public interface Step {
+        /** Does the work or makes the choice. */
+        String run() throws InterruptedException;
+    }
+
+    /**
+     * Runs a step and stores its result, or returns the result that an earlier run of this attempt
+     * has stored. A resumed job thereby chooses the same worker and skips finished work. Blocks.
+     *
+     * @param name unique within the attempt
+     */
+    public String once(JobContext context, String name, Step step) throws InterruptedException {
+        String key = context.spec().attempt() + " " + name;
+        String stored =
+                RecordStepResult.stored(context.resources().view(), context.operation()).get(key);
+        if (stored != null) {
+            return stored;
+        }
+        String result = step.run();
+        context.step();
+        run(
+                context,
+                Sha256Digests.hex(name).substring(0, 16),
+                new RecordStepResult(context.operation(), key, result));
+        return result;
+    }
 
     /**
      * Runs a command at most once per attempt. Blocks.

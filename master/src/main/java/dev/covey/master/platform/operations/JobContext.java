@@ -1,5 +1,8 @@
 package dev.covey.master.platform.operations;
 
+import org.jspecify.annotations.Nullable;
+import dev.covey.model.Resource;
+
 import dev.covey.model.OperationSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -14,13 +17,41 @@ public final class JobContext {
     private final OperationSpec spec;
     private final EffectScope scope;
     private final Store store;
+    private final boolean resumed;
     private String stage = "";
+    private volatile @Nullable ProblemException unconfirmed;
 
     JobContext(OperationEffect effect, EffectScope scope, Store store) {
         this.operation = effect.operation();
         this.spec = effect.spec();
         this.scope = scope;
         this.store = store;
+        this.resumed =
+                new Resources(store.view())
+                        .get(Type.OPERATION, operation).flatMap(Resource::status).stream()
+                                .flatMap(status -> status.stages().stream())
+                                .anyMatch(each -> each.startedAt().isPresent());
+    }
+
+    /** Returns whether this or another master has begun this attempt before. */
+    public boolean isResumed() {
+        return resumed;
+    }
+
+    /**
+     * Returns whether this run must end only because its master may no longer be active. The job
+     * will then be resumed, so it must not undo its work. Blocks for up to five seconds.
+     */
+    public boolean isSuspended() {
+        try {
+            step();
+            return false;
+        } catch (ProblemException e) {
+            return e.problem().code().equals(EffectScope.UNCONFIRMED);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return true;
+        }
     }
 
     /** The id of the operation. */
@@ -62,7 +93,7 @@ public final class JobContext {
 
     /**
      * Throws if the job was cancelled or this master lost leadership. Call before each externally
-     * visible step.
+     * visible step. Safe from any thread.
      */
     public void step() throws InterruptedException {
         boolean cancelled =
@@ -74,6 +105,15 @@ public final class JobContext {
             throw new ProblemException(
                     new Problem.Conflict("cancelled", "The operation was cancelled."));
         }
-        scope.confirmNow();
+        ProblemException earlier = unconfirmed;
+        if (earlier != null) {
+            throw earlier; // parts of the job have already stopped
+        }
+        try {
+            scope.confirmNow();
+        } catch (ProblemException e) {
+            unconfirmed = e;
+            throw e;
+        }
     }
 }

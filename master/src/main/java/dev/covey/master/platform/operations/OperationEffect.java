@@ -21,6 +21,11 @@ public record OperationEffect(String operation, OperationSpec spec) implements E
         return row(operation);
     }
 
+    /** Returns the row with the results of the steps that an operation does not repeat. */
+    public static String stepsRow(String operation) {
+        return row(operation) + "/steps";
+    }
+
     public static String row(String operation) {
         return PREFIX + operation;
     }

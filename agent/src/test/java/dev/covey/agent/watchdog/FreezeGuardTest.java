@@ -1,0 +1,60 @@
+package dev.covey.agent.watchdog;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import java.time.Duration;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import java.nio.file.Path;
+import dev.covey.runtime.task.TaskRunner;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+/** A file stands for the freeze. The acceptance tests kill the agent, and freeze real disks. */
+final class FreezeGuardTest {
+    private final TaskRunner tasks = new TaskRunner("test");
+    private Path frozen;
+
+    @BeforeEach
+    void begin(@TempDir Path directory) {
+        frozen = directory.resolve("it's $(frozen)");
+    }
+
+    @AfterEach
+    void stop() {
+        tasks.close();
+    }
+
+    private FreezeGuard start(String lastFreezingCommand) throws IOException {
+        return FreezeGuard.start(
+                List.of(List.of("touch", frozen.toString()), List.of(lastFreezingCommand)),
+                List.of(List.of("false"), List.of("rm", frozen.toString())),
+                tasks);
+    }
+
+    @Test
+    void theAgentThawsByItself() throws IOException {
+        start("true").close();
+        assertThat(frozen).exists();
+    }
+
+    @Test
+    void silenceEndsTheFreezeAndFailsTheSnapshot() throws IOException {
+        FreezeGuard guard = start("true");
+        assertThat(frozen).exists();
+        tasks.close();
+        await().atMost(Duration.ofMinutes(1)).until(() -> !Files.exists(frozen));
+        assertThatThrownBy(guard::close).hasMessageContaining("resumed early");
+    }
+
+    @Test
+    void aFreezeThatFailsHalfwayIsUndone() {
+        assertThatThrownBy(() -> start("no-such-program")).hasMessageContaining("no-such-program");
+        assertThat(frozen).doesNotExist();
+    }
+}

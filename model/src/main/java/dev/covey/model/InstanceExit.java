@@ -1,0 +1,36 @@
+package dev.covey.model;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * How a run of an instance ended without being asked to.
+ *
+ * @param at when its worker noticed the end
+ * @param code the exit code, which is 128 plus the number of a fatal signal; absent if unknown
+ * @param message the reason and the code, in one sentence
+ */
+public record InstanceExit(Instant at, ExitReason reason, Optional<Integer> code, String message) {
+    /** Why a run ended. */
+    public enum ExitReason {
+        /** The process exited by itself. */
+        EXITED,
+        /** A signal ended the process. */
+        SIGNAL,
+        /** The kernel killed it, for exceeding its limit or because the worker had no memory. */
+        OUT_OF_MEMORY,
+        /** Covey stopped it for writing more than its disk size. */
+        DISK_QUOTA,
+        /** The guest of a virtual machine powered itself off. */
+        POWERED_OFF,
+        /** The kernel of a virtual machine reported a panic. */
+        GUEST_PANIC,
+        /** QEMU failed, or ended without a known exit code. */
+        QEMU_FAILED
+    }
+
+    /** Returns whether the instance ended of its own accord, without an error. */
+    public boolean endedCleanly() {
+        return reason == ExitReason.POWERED_OFF || code.equals(Optional.of(0));
+    }
+}
