@@ -18,15 +18,22 @@ final class VpnSubscriber {
 
     private static final String GET =
             "curl -fs --connect-timeout 5 -m %d --socks5-hostname 127.0.0.1:2080 -o %s"
-                    + " http://11.77.0.21/%s";
+                    + " http://%s/%s";
 
     private final LabHost host;
     private final AtomicInteger files = new AtomicInteger();
     private final String worker;
+    private final String webServer;
 
-    /** Fetches the link, once. */
+    /** Fetches the link, once. Downloads come from the web server of {@link VpnTestCluster}. */
     VpnSubscriber(LabHost host, String link) {
+        this(host, link, "11.77.0.21");
+    }
+
+    /** The same with another web server, given as the host of a URL. */
+    VpnSubscriber(LabHost host, String link, String webServer) {
         this.host = host;
+        this.webServer = webServer;
         // The cluster's own authority is unknown to a user's machine.
         host.run("curl -fsk -A sing-box '%s' > /root/config.json".formatted(link));
         JsonNode config = Json.readTree(Json.utf8(host.run("cat /root/config.json")));
@@ -53,7 +60,9 @@ final class VpnSubscriber {
     boolean downloads(long bytes) {
         String file = newFile();
         int exit =
-                host.exitOf(Duration.ofMinutes(1), GET.formatted(30, file, String.valueOf(bytes)));
+                host.exitOf(
+                        Duration.ofMinutes(1),
+                        GET.formatted(30, file, webServer, String.valueOf(bytes)));
         boolean whole = exit == 0 && intact(file, bytes);
         host.run("rm -f " + file);
         return whole;
@@ -67,7 +76,7 @@ final class VpnSubscriber {
 
         private Slow(long bytes) {
             this.bytes = bytes;
-            this.curl = host.start("slow", GET.formatted(600, file, "slow/" + bytes));
+            this.curl = host.start("slow", GET.formatted(600, file, webServer, "slow/" + bytes));
         }
 
         /** How much has come. */
