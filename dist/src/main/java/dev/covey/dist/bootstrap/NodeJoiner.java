@@ -23,6 +23,7 @@ import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -42,6 +43,8 @@ public final class NodeJoiner {
 
     /** The error code for an unanswered join, which may have succeeded. */
     public static final String UNANSWERED = JoinAdmissionPoller.UNANSWERED;
+
+    private static final Duration MAX_ELECTION = Duration.ofSeconds(30);
 
     private final Clock clock;
     private final String version;
@@ -139,12 +142,12 @@ public final class NodeJoiner {
             NodePlan chosen = plan;
             if (master.isPresent()) {
                 Function<NodePlan, ObjectNode> request = each -> request(string, each, key);
-                JsonNode check = client.send(master.get(), "/v1/join:check", request.apply(plan));
+                JsonNode check = remoteCheck(client, master.get(), request.apply(plan));
                 var connectivity =
                         new JoinConnectivityCheck(client, request, mayVote(string), tasks);
                 chosen = connectivity.run(masters(check, faults), plan);
                 if (!chosen.equals(plan)) {
-                    check = client.send(master.get(), "/v1/join:check", request.apply(chosen));
+                    check = remoteCheck(client, master.get(), request.apply(chosen));
                 }
                 faults.addAll(faults(check));
                 faults.addAll(connectivity.faults());
@@ -153,6 +156,23 @@ public final class NodeJoiner {
             chosen.warnings().forEach(notes);
             NodePlan.check(faults);
             return new Checked(master.orElseThrow(), chosen);
+        }
+    }
+
+    /** Asks a master for its checks, and waits for an election that is under way. */
+    private JsonNode remoteCheck(JoinClient client, HostPort master, ObjectNode request) {
+        long begun = clock.nanos();
+        while (true) {
+            try {
+                request.put("clockMillis", clock.millis());
+                return client.send(master, "/v1/join:check", request);
+            } catch (ProblemException e) {
+                if (!(e.problem() instanceof Problem.Unavailable)
+                        || clock.since(begun).compareTo(MAX_ELECTION) > 0) {
+                    throw e;
+                }
+                TaskRunner.pause(Duration.ofSeconds(1));
+            }
         }
     }
 
