@@ -69,7 +69,9 @@ public final class ChosenAddresses {
         if (choices.contains(choice)) {
             return;
         }
-        LOG.info("node {} ({}) is reached at {}", node, link.address(), host);
+        if (!host.equals(link.address())) {
+            LOG.info("node {} ({}) is reached at {}", node, link.address(), host);
+        }
         choices =
                 Stream.concat(
                                 Stream.of(choice),
