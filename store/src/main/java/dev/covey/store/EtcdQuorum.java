@@ -21,8 +21,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -137,11 +135,11 @@ final class EtcdQuorum implements QuorumMembership {
     }
 
     @Override
-    public CompletionStage<Void> promote(Set<String> nodes) {
+    public CompletionStage<Void> promote(List<String> nodes) {
         return change(
                 () -> {
                     nodes.forEach(this::requireCaughtUp);
-                    for (String node : new TreeSet<>(nodes)) {
+                    for (String node : nodes) {
                         if (entry(node).getLearner()) {
                             local.client.promote(entry(node).getId()).join();
                         }

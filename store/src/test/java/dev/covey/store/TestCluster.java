@@ -110,7 +110,7 @@ final class TestCluster implements AutoCloseable {
 
     void promote(String... nodes) {
         admit(nodes);
-        change(quorum -> quorum.promote(Set.of(nodes)));
+        change(quorum -> quorum.promote(List.of(nodes)));
     }
 
     /** Repeats a change on the active member until it succeeds. */

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -61,7 +60,7 @@ final class FakeQuorum implements QuorumMembership {
     }
 
     @Override
-    public CompletionStage<Void> promote(Set<String> nodes) {
+    public CompletionStage<Void> promote(List<String> nodes) {
         throw new UnsupportedOperationException();
     }
 

@@ -29,7 +29,6 @@ import dev.covey.wire.v1.Register;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -82,7 +81,7 @@ class ControlPlaneTest {
         }
 
         @Override
-        public CompletionStage<Void> promote(Set<String> nodes) {
+        public CompletionStage<Void> promote(List<String> nodes) {
             throw new UnsupportedOperationException();
         }
 

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -84,7 +83,7 @@ public final class StubQuorum implements QuorumMembership {
     }
 
     @Override
-    public CompletionStage<Void> promote(Set<String> nodes) {
+    public CompletionStage<Void> promote(List<String> nodes) {
         return CompletableFuture.completedStage(null);
     }
 

@@ -1,6 +1,6 @@
 package dev.covey.runtime.quorum;
 
-import java.util.Set;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -26,8 +26,8 @@ public interface QuorumMembership {
      */
     boolean caughtUp(String node);
 
-    /** Promotes learners to voters in quick succession. All must have caught up. */
-    CompletionStage<Void> promote(Set<String> nodes);
+    /** Promotes learners to voters in quick succession, in this order. All must have caught up. */
+    CompletionStage<Void> promote(List<String> nodes);
 
     /**
      * Removes a member. Fails for the leader (transfer first), or if the remaining reachable voters

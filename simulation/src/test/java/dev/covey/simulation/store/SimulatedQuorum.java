@@ -75,9 +75,9 @@ public final class SimulatedQuorum implements QuorumMembership {
     }
 
     @Override
-    public CompletionStage<Void> promote(Set<String> nodes) {
+    public CompletionStage<Void> promote(List<String> nodes) {
         return change(
-                nodes,
+                Set.copyOf(nodes),
                 () -> new TreeSet<>(nodes).forEach(node -> group.seat(node, VotingRole.VOTER)));
     }
 

@@ -1,7 +1,7 @@
 package dev.covey.master.membership.quorum;
 
 import dev.covey.runtime.quorum.QuorumMembership;
-import java.util.Set;
+import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 
@@ -26,8 +26,8 @@ sealed interface QuorumChange {
         }
     }
 
-    /** Promotes learners to voters. */
-    record Promote(Set<String> nodes) implements QuorumChange {
+    /** Promotes learners to voters, in this order. */
+    record Promote(List<String> nodes) implements QuorumChange {
         @Override
         public String description() {
             return "promote " + String.join(" and ", new TreeSet<>(nodes));

@@ -88,21 +88,29 @@ final class QuorumPolicy {
                         .filter(m -> !m.votes() && isReady(m.node()) && caughtUp.test(m.node()))
                         .map(QuorumMember::node)
                         .filter(node -> !isObserver(node))
-                        .sorted(Comparator.comparing(this::isWitness).thenComparing(node -> node))
+                        .sorted(
+                                Comparator.comparing(this::isWitness)
+                                        .thenComparing(this::isSlow)
+                                        .thenComparing(node -> node))
                         .toList();
         boolean even = voters % 2 == 0;
         if (able.size() < (even ? 1 : 2)) {
             return able.stream()
                     .filter(successors::contains)
                     .findFirst()
-                    .map(node -> new QuorumChange.Promote(Set.of(node)));
+                    .map(node -> new QuorumChange.Promote(List.of(node)));
         }
         int together = voters == 1 ? 2 : 1;
-        return Optional.of(new QuorumChange.Promote(Set.copyOf(able.subList(0, together))));
+        return Optional.of(new QuorumChange.Promote(able.subList(0, together)));
     }
 
     private boolean isWitness(String node) {
         return master(node).filter(n -> n.spec().witness()).isPresent();
+    }
+
+    /** A slow node is promoted last, because a group of two voters stalls whenever either does. */
+    private boolean isSlow(String node) {
+        return master(node).flatMap(Resource::status).flatMap(NodeStatus::slowness).isPresent();
     }
 
     private boolean isObserver(String node) {

@@ -18,6 +18,7 @@ import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.quorum.VotingRole;
+import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -68,7 +69,7 @@ class QuorumControllerTest {
         }
 
         @Override
-        public CompletionStage<Void> promote(Set<String> nodes) {
+        public CompletionStage<Void> promote(List<String> nodes) {
             throw new UnsupportedOperationException();
         }
 
@@ -148,6 +149,20 @@ class QuorumControllerTest {
         learner("m2");
         bench.pass(Duration.ofMinutes(1));
         assertThat(asked()).contains("promote a-witness and m2");
+    }
+
+    @Test
+    void aSlowLearnerIsPromotedAfterAFastOne() {
+        learner("m2");
+        bench.seed.status(
+                Kind.NODE,
+                "m2",
+                new NodeStatus(
+                        NodeStatus.State.READY, Instant.EPOCH, "It is throttled.", "", List.of()));
+        learner("m3");
+        var nodes = new Resources(bench.store.view()).list(Type.NODE);
+        assertThat(new QuorumPolicy(group.view(), nodes, Set.of(), group::caughtUp).next())
+                .contains(new QuorumChange.Promote(List.of("m3", "m2")));
     }
 
     @Test
