@@ -1,6 +1,5 @@
 package dev.covey.cli;
 
-import dev.covey.cli.command.TimeCommands;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.AccountCommands;
@@ -33,6 +32,7 @@ import dev.covey.cli.command.RepositoryCommands;
 import dev.covey.cli.command.RootCommand;
 import dev.covey.cli.command.RouteCommands;
 import dev.covey.cli.command.StandbyCommands;
+import dev.covey.cli.command.TimeCommands;
 import dev.covey.cli.command.UpgradeCommands;
 import dev.covey.cli.command.UserCommands;
 import dev.covey.cli.command.VolumeCommands;

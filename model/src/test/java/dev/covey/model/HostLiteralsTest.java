@@ -1,11 +1,12 @@
 package dev.covey.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.InetAddress;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import java.net.InetAddress;
-import java.util.List;
 
 final class HostLiteralsTest {
 

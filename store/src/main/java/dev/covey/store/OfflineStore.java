@@ -1,12 +1,12 @@
 package dev.covey.store;
 
-import dev.covey.model.disk.DurableFiles;
 import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeySpace;
 import dev.covey.kv.KeyValue;
 import dev.covey.kv.KvTransaction;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.runtime.store.StoreTransaction;

@@ -1,16 +1,16 @@
 package dev.covey.wire;
 
-import java.util.Optional;
-import dev.covey.wire.v1.LinkAlternatives;
-import dev.covey.model.NodeLink;
 import com.google.protobuf.ByteString;
 import dev.covey.model.HostPort;
+import dev.covey.model.NodeLink;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
+import dev.covey.wire.v1.LinkAlternatives;
 import dev.covey.wire.v1.Master;
 import dev.covey.wire.v1.Masters;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Encodes and decodes the signed list of masters that tells agents where to connect. */

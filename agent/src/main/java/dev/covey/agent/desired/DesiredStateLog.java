@@ -1,6 +1,5 @@
 package dev.covey.agent.desired;
 
-import java.util.function.UnaryOperator;
 import com.google.protobuf.ByteString;
 import dev.covey.agent.disk.AppendOnlyLog;
 import dev.covey.agent.disk.RecordLog;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Persists an agent's desired state in an append-only log. Each batch of changes ends with a commit

@@ -1,8 +1,8 @@
 package dev.covey.agent.files;
 
-import dev.covey.model.disk.DurableFiles;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.model.files.ConfigCommand;
 import dev.covey.model.files.ConfigEntry;
 import dev.covey.model.files.ConfigProtocol;

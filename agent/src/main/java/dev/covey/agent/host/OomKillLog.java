@@ -1,19 +1,19 @@
 package dev.covey.agent.host;
 
-import java.nio.ByteBuffer;
 import dev.covey.runtime.time.Clock;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import java.nio.channels.FileChannel;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import java.nio.charset.StandardCharsets;
 
 /**
  * Learns from the kernel's log which containers and virtual machines were killed for memory. Their

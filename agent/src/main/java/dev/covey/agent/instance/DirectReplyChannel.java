@@ -1,12 +1,12 @@
 package dev.covey.agent.instance;
 
 import dev.covey.wire.request.BlockingBidiStream;
-import java.time.Duration;
-import java.io.IOException;
 import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.NodeRequestInput;
-import java.util.Optional;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 
 /** The channel of an interactive request, such as a shell. The request ends with its call. */
 final class DirectReplyChannel implements ReplyChannel {

@@ -1,12 +1,11 @@
 package dev.covey.agent.instance;
 
-import java.util.Optional;
-
 import dev.covey.agent.desired.DesiredState;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.InstanceItem;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,14 +1,13 @@
 package dev.covey.agent.instance;
 
-import dev.covey.wire.v1.ExitReport;
+import dev.covey.agent.host.OomKillLog;
 import dev.covey.model.InstanceExit;
+import dev.covey.model.InstanceExit.ExitReason;
+import dev.covey.wire.v1.ExitReport;
 import dev.covey.wire.v1.InstanceItem;
 import java.time.Instant;
 import java.util.List;
-import dev.covey.agent.host.OomKillLog;
 import java.util.Optional;
-
-import dev.covey.model.InstanceExit.ExitReason;
 import java.util.function.LongSupplier;
 
 /**

@@ -1,7 +1,6 @@
 package dev.covey.agent.instance;
 
 import dev.covey.model.InstanceExit;
-
 import dev.covey.wire.v1.InstanceItem;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,6 @@
 package dev.covey.agent.instance;
 
 import dev.covey.model.InstanceExit;
-
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.MigrationItem;

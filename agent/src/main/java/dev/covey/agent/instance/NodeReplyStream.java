@@ -1,12 +1,11 @@
 package dev.covey.agent.instance;
 
-import java.nio.file.Path;
-
 import com.google.protobuf.ByteString;
 import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.Size;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /**

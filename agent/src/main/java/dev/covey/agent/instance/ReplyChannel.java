@@ -1,11 +1,11 @@
 package dev.covey.agent.instance;
 
-import java.time.Duration;
-import java.io.IOException;
 import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.NodeRequestInput;
-import java.util.Optional;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 
 /** Carries a task's replies to a master, and the master's input to the task. Thread-safe. */
 interface ReplyChannel {

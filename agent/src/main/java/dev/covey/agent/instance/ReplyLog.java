@@ -1,19 +1,19 @@
 package dev.covey.agent.instance;
 
-import java.nio.ByteBuffer;
 import com.google.protobuf.ByteString;
+import dev.covey.wire.v1.MigrationProgress;
+import dev.covey.wire.v1.NodeReply;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.Map;
-import dev.covey.wire.v1.MigrationProgress;
-import java.util.NavigableMap;
-import dev.covey.wire.v1.NodeReply;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.TreeMap;
 
 /**
  * The numbered replies of a resumable request. Results stay, so that the next master can read them

@@ -1,20 +1,20 @@
 package dev.covey.agent.instance;
 
-import java.util.ArrayDeque;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.request.BlockingBidiStream;
-import java.util.function.BooleanSupplier;
-import java.util.Deque;
-import java.time.Duration;
-import java.io.IOException;
-import java.util.Map;
 import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.NodeRequestInput;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import dev.covey.runtime.task.TaskRunner;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The worker's end of a request that belongs to an operation. Its task runs whether or not a master

@@ -1,17 +1,17 @@
 package dev.covey.agent.instance;
 
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.request.BlockingBidiStream;
+import dev.covey.wire.v1.NodeReply;
+import dev.covey.wire.v1.NodeRequest;
+import dev.covey.wire.v1.NodeRequestInput;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.covey.wire.v1.NodeReply;
-import dev.covey.wire.v1.NodeRequest;
-import dev.covey.wire.v1.NodeRequestInput;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
 import java.util.function.Supplier;
-import dev.covey.runtime.task.TaskRunner;
+import org.jspecify.annotations.Nullable;
 
 /**
  * This worker's resumable requests, by key. It asks the active master about those that nobody is

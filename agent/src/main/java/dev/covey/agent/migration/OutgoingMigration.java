@@ -1,13 +1,11 @@
 package dev.covey.agent.migration;
 
-import dev.covey.agent.watchdog.FreezeGuard;
-import org.jspecify.annotations.Nullable;
-
 import dev.covey.agent.instance.NodeReplyStream;
 import dev.covey.agent.transfer.TransferChannel;
 import dev.covey.agent.volume.BlockSync;
 import dev.covey.agent.volume.MirrorCheck;
 import dev.covey.agent.volume.VolumeStore;
+import dev.covey.agent.watchdog.FreezeGuard;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;
@@ -24,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The source's side of one migration: its connections to the target, and its progress. One thread

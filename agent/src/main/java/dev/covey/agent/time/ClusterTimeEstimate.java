@@ -1,10 +1,10 @@
 package dev.covey.agent.time;
 
+import dev.covey.runtime.clustertime.ClusterTime;
+import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import dev.covey.runtime.clustertime.ClusterTime;
-import dev.covey.runtime.time.Clock;
 
 /**
  * Estimates cluster time on an agent: the time last received from a master, advanced by the

@@ -1,8 +1,8 @@
 package dev.covey.agent.volume;
 
-import dev.covey.model.disk.DurableFiles;
 import dev.covey.agent.health.DiskSpace;
 import dev.covey.agent.network.HostPrograms;
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.wire.v1.Content;
 import java.io.IOException;
 import java.nio.file.Files;

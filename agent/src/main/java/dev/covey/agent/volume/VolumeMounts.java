@@ -1,11 +1,10 @@
 package dev.covey.agent.volume;
 
-import dev.covey.model.disk.DurableFiles;
-import dev.covey.agent.watchdog.FreezeGuard;
-import dev.covey.runtime.task.TaskRunner;
-
 import dev.covey.agent.network.HostPrograms;
+import dev.covey.agent.watchdog.FreezeGuard;
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.pki.secretfile.SecretFile;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.File;
 import java.io.IOException;

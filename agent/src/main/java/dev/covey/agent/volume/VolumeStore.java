@@ -1,11 +1,11 @@
 package dev.covey.agent.volume;
 
-import dev.covey.model.disk.DurableFiles;
 import dev.covey.agent.instance.ImageFetcher;
 import dev.covey.agent.instance.InstanceException;
 import dev.covey.agent.network.HostPrograms;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.wire.v1.PoolItem;

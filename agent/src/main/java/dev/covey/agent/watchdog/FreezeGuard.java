@@ -1,19 +1,19 @@
 package dev.covey.agent.watchdog;
 
-import java.util.ArrayList;
-import java.io.Closeable;
-import java.util.stream.Collectors;
 import dev.covey.runtime.process.DetachedCommand;
-import java.time.Duration;
+import dev.covey.runtime.task.TaskRunner;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
-import java.util.List;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import dev.covey.runtime.task.TaskRunner;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A separate process that thaws or resumes a guest if the agent cannot: at once when the agent

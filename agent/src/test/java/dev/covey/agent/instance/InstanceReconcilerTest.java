@@ -1,23 +1,22 @@
 package dev.covey.agent.instance;
 
-import dev.covey.wire.v1.ExitReport;
-import dev.covey.runtime.time.FakeClock;
-import dev.covey.agent.host.OomKillLog;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.agent.desired.DesiredState;
 import dev.covey.agent.host.ControlGroups;
+import dev.covey.agent.host.OomKillLog;
 import dev.covey.agent.report.StatusReporter;
 import dev.covey.agent.session.MasterAddressBook;
 import dev.covey.agent.watchdog.FakeWatchdog;
 import dev.covey.agent.watchdog.SingletonLeases;
 import dev.covey.model.Epoch;
 import dev.covey.runtime.time.Clock;
+import dev.covey.runtime.time.FakeClock;
 import dev.covey.runtime.time.SingletonTimeouts;
 import dev.covey.wire.SetHash;
 import dev.covey.wire.v1.Capacity;
+import dev.covey.wire.v1.ExitReport;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;

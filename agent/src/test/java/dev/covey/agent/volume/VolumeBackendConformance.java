@@ -1,7 +1,5 @@
 package dev.covey.agent.volume;
 
-import dev.covey.runtime.task.TaskRunner;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -11,6 +9,7 @@ import dev.covey.agent.instance.ImageFetcher;
 import dev.covey.agent.network.HostPrograms;
 import dev.covey.model.VolumeSpec;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.PoolItem;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.covey.cli.command;
 
-import dev.covey.model.disk.DurableFiles;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
+import dev.covey.model.disk.DurableFiles;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

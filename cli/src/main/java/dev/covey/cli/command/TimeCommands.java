@@ -1,8 +1,8 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.output.CellFormatter;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

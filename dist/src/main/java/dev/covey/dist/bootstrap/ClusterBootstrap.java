@@ -1,7 +1,7 @@
 package dev.covey.dist.bootstrap;
 
-import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.directory.DataDirectory;
+import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.model.NodeRole;
 import dev.covey.pki.ca.CertificateTemplate;

@@ -1,9 +1,9 @@
 package dev.covey.dist.bootstrap;
 
-import dev.covey.model.HostLiterals;
 import dev.covey.dist.preflight.AddressDetector;
 import dev.covey.dist.preflight.PreflightChecks;
 import dev.covey.dist.preflight.ProvidedCertificate;
+import dev.covey.model.HostLiterals;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
 import dev.covey.model.NodeRole;

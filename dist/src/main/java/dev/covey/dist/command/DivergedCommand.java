@@ -1,6 +1,5 @@
 package dev.covey.dist.command;
 
-import dev.covey.model.Epoch;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.cli.output.TableColumn;
@@ -12,6 +11,7 @@ import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.recovery.DivergedChanges;
 import dev.covey.master.recovery.LostChange;
+import dev.covey.model.Epoch;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;

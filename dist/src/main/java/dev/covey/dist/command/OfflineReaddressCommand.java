@@ -2,7 +2,6 @@ package dev.covey.dist.command;
 
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
-import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.cli.command.ReaddressCommand;
 import dev.covey.dist.contact.PendingAddresses;
 import dev.covey.dist.directory.DataDirectory;
@@ -15,6 +14,7 @@ import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.store.OfflineStore;
 import java.nio.file.Files;
 import java.util.List;

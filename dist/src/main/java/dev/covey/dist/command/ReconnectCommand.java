@@ -1,7 +1,5 @@
 package dev.covey.dist.command;
 
-import java.nio.file.Path;
-import java.io.IOException;
 import dev.covey.agent.desired.DesiredState;
 import dev.covey.agent.desired.DesiredStateLog;
 import dev.covey.cli.command.GlobalOptions;
@@ -16,6 +14,8 @@ import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.time.Clock;
+import java.io.IOException;
+import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;

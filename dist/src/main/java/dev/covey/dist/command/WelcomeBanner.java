@@ -1,13 +1,13 @@
 package dev.covey.dist.command;
 
-import dev.covey.model.NodeLink;
-import dev.covey.model.HostPort;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.cli.output.TerminalQrCode;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.preflight.ProvidedCertificate;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodeLink;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.task.TaskRunner;
 import java.nio.file.Path;

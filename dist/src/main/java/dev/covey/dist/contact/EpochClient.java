@@ -1,10 +1,10 @@
 package dev.covey.dist.contact;
 
-import dev.covey.pki.tls.MasterTrustManager;
 import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.json.Json;
 import dev.covey.pki.identity.NodeIdentity;
+import dev.covey.pki.tls.MasterTrustManager;
 import dev.covey.pki.tls.TlsContexts;
 import java.io.IOException;
 import java.net.InetAddress;

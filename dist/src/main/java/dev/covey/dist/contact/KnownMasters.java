@@ -1,6 +1,5 @@
 package dev.covey.dist.contact;
 
-import java.util.function.UnaryOperator;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodePorts;
@@ -27,6 +26,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * Reads this node's stored list of masters and calls them over HTTPS with its certificate. Blocks;

@@ -1,12 +1,12 @@
 package dev.covey.dist.doctor;
 
-import dev.covey.model.NodeLink;
 import dev.covey.agent.health.DiskSpace;
 import dev.covey.agent.host.LocalAddresses;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.health.NodeHealth;
 import dev.covey.dist.preflight.AddressDetector;
+import dev.covey.model.NodeLink;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Optional;

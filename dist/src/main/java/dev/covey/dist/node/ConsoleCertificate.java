@@ -1,17 +1,17 @@
 package dev.covey.dist.node;
 
-import dev.covey.pki.identity.TlsCredentials;
-import dev.covey.pki.ca.CertificateAuthority;
-import java.time.InstantSource;
-import java.time.Instant;
-import java.time.Duration;
 import dev.covey.model.NodeLink;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.identity.RenewalSchedule;
+import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.tls.ReloadableCredentials;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Set;
 import java.util.stream.Collectors;

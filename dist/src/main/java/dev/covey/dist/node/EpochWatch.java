@@ -1,9 +1,9 @@
 package dev.covey.dist.node;
 
-import dev.covey.model.Epoch;
 import dev.covey.dist.contact.ExclusionCheck;
 import dev.covey.dist.contact.KnownMasters;
 import dev.covey.dist.contact.ReplicaPosition;
+import dev.covey.model.Epoch;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Type;

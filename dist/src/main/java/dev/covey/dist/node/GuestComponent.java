@@ -1,14 +1,13 @@
 package dev.covey.dist.node;
 
-import dev.covey.agent.instance.ExitInspector;
-import dev.covey.agent.host.OomKillLog;
-
 import dev.covey.agent.archive.ArchiveTasks;
 import dev.covey.agent.desired.DesiredState;
 import dev.covey.agent.host.ControlGroups;
+import dev.covey.agent.host.OomKillLog;
 import dev.covey.agent.instance.AssignmentHistory;
 import dev.covey.agent.instance.BootSequence;
 import dev.covey.agent.instance.DiskQuotaEnforcer;
+import dev.covey.agent.instance.ExitInspector;
 import dev.covey.agent.instance.HostShutdown;
 import dev.covey.agent.instance.InstanceEngine;
 import dev.covey.agent.instance.InstanceLoadSampler;

@@ -1,8 +1,7 @@
 package dev.covey.dist.node;
 
-import dev.covey.dist.contact.PendingAddresses;
-import dev.covey.model.HostLiterals;
 import dev.covey.dist.bundle.PackageBuilder;
+import dev.covey.dist.contact.PendingAddresses;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.upgrade.SignedReleases;
 import dev.covey.master.addresses.ZoneServer;
@@ -54,6 +53,7 @@ import dev.covey.master.wiring.ControlPlane;
 import dev.covey.master.wiring.MasterApi;
 import dev.covey.master.wiring.MasterContext;
 import dev.covey.master.wiring.StepScheduler;
+import dev.covey.model.HostLiterals;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;

@@ -1,6 +1,5 @@
 package dev.covey.dist.node;
 
-import java.time.InstantSource;
 import dev.covey.agent.time.ClusterTimeEstimate;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
@@ -17,6 +16,7 @@ import dev.covey.runtime.time.Clock;
 import dev.covey.store.EtcdStore;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;

@@ -1,10 +1,10 @@
 package dev.covey.dist.node;
 
 import dev.covey.dist.contact.EpochClient;
-import dev.covey.master.recovery.FormerMasters;
 import dev.covey.master.membership.RivalIncarnation;
-import dev.covey.model.HostPort;
+import dev.covey.master.recovery.FormerMasters;
 import dev.covey.model.Epoch;
+import dev.covey.model.HostPort;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreTransaction;
 import java.time.Duration;

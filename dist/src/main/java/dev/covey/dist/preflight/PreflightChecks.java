@@ -1,7 +1,5 @@
 package dev.covey.dist.preflight;
 
-import java.time.temporal.ChronoUnit;
-import java.time.Instant;
 import dev.covey.model.NodePorts;
 import dev.covey.model.NodeRole;
 import java.io.IOException;
@@ -9,6 +7,8 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

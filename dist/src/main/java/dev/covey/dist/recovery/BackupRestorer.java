@@ -1,9 +1,8 @@
 package dev.covey.dist.recovery;
 
-import dev.covey.runtime.store.StoreIncarnation;
-import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.bootstrap.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
+import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.InstallDirectory;
 import dev.covey.kv.KeySpace;
@@ -25,6 +24,7 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.store.PreparedTransaction;
+import dev.covey.runtime.store.StoreIncarnation;
 import dev.covey.store.OfflineStore;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;

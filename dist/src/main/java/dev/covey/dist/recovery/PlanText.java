@@ -1,11 +1,11 @@
 package dev.covey.dist.recovery;
 
-import dev.covey.model.Epoch;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
 import dev.covey.dist.contact.EpochClient.EpochReply;
 import dev.covey.dist.contact.ReplicaPosition;
+import dev.covey.model.Epoch;
 import dev.covey.model.PluralForms;
 import dev.covey.model.Problem;
 import dev.covey.model.json.Json;

@@ -1,7 +1,6 @@
 package dev.covey.dist.recovery;
 
 import dev.covey.agent.host.LocalAddresses;
-import dev.covey.model.json.Json;
 import dev.covey.dist.contact.EpochClient.MasterAddress;
 import dev.covey.master.membership.DeleteNode;
 import dev.covey.model.HostPort;
@@ -10,6 +9,7 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.covey.dist.recovery;
 
-import dev.covey.model.Epoch;
 import dev.covey.dist.contact.EpochClient.EpochReply;
 import dev.covey.dist.contact.ReplicaPosition;
 import dev.covey.dist.directory.NodeFile;
+import dev.covey.model.Epoch;
 import dev.covey.model.Problem;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

@@ -1,18 +1,18 @@
 package dev.covey.dist.recovery;
 
-import dev.covey.runtime.store.StoreIncarnation;
-import dev.covey.model.Epoch;
-import dev.covey.model.disk.DurableFiles;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.InstallDirectory;
 import dev.covey.kv.KeySpace;
 import dev.covey.master.membership.RecoveryRecord;
 import dev.covey.master.recovery.NewEpoch;
+import dev.covey.model.Epoch;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.store.StoreIncarnation;
 import dev.covey.store.OfflineStore;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.covey.dist.service;
 
-import dev.covey.model.disk.DurableFiles;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.pki.Sha256Digests;
 import java.io.IOException;
 import java.nio.file.Files;

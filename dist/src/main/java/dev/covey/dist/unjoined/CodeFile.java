@@ -1,8 +1,8 @@
 package dev.covey.dist.unjoined;
 
-import dev.covey.model.disk.DurableFiles;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.model.ProblemException;
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.secretfile.SecretFile;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package dev.covey.dist.upgrade;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.covey.model.disk.DurableFiles;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.service.SystemService;
+import dev.covey.model.disk.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.DirectoryStream;

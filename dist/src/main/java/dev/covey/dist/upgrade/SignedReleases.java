@@ -2,12 +2,12 @@ package dev.covey.dist.upgrade;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.covey.model.disk.DurableFiles;
 import dev.covey.dist.bundle.PackageBuilder;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.master.upgrade.ReleaseRepository;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.covey.dist.upgrade;
 
-import dev.covey.model.disk.DurableFiles;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.health.NodeHealth;
 import dev.covey.dist.program.InstallDirectory;
 import dev.covey.dist.service.SystemService;
 import dev.covey.model.ProblemException;
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.covey.dist.acceptance;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
 import static dev.covey.dist.acceptance.VpnTestCluster.until;
-import static dev.covey.dist.lab.HostCondition.NAT;
 import static dev.covey.dist.lab.HostCondition.DUAL_STACK;
 import static dev.covey.dist.lab.HostCondition.IPV6_ONLY;
+import static dev.covey.dist.lab.HostCondition.NAT;
 import static dev.covey.dist.lab.HostCondition.UNLISTED_HOST_NAME;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.covey.dist.lab.LabHost;
 import dev.covey.dist.lab.RunningProcess;
 import dev.covey.model.json.Json;
@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Nodes find their addresses and names, and each other, on networks that are not flat IPv4. */
 @Tag("acceptance")

@@ -1,12 +1,11 @@
 package dev.covey.dist.acceptance;
 
-import dev.covey.dist.lab.RunningProcess;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.covey.cli.client.CliException;
 import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.RunningProcess;
 import dev.covey.dist.lab.ShellRunner;
 import dev.covey.model.json.Json;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.covey.dist.acceptance;
 
-import tools.jackson.databind.JsonNode;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.covey.dist.lab.LabHost;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-
-import static org.assertj.core.api.Assertions.assertThat;
+import tools.jackson.databind.JsonNode;
 
 /** Work on workers goes on while the active master changes or pauses, and is done once. */
 @Tag("acceptance")

@@ -1,10 +1,11 @@
 package dev.covey.dist.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import java.util.List;
 
 final class MachineDetectionTest {
 

@@ -2,9 +2,9 @@ package dev.covey.dist.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.Epoch;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.master.membership.RecoveryRecord;
+import dev.covey.model.Epoch;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.ids.IdGenerator;

@@ -1,6 +1,5 @@
 package dev.covey.master.administrators;
 
-import dev.covey.runtime.resource.Resources;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.auth.FailedLoginAudit;
 import dev.covey.master.platform.auth.ForwardedHeaders;
@@ -18,6 +17,7 @@ import dev.covey.model.Type;
 import dev.covey.pki.password.PasswordHasher;
 import dev.covey.pki.password.PasswordPolicy;
 import dev.covey.runtime.net.ClientNetwork;
+import dev.covey.runtime.resource.Resources;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -1,7 +1,6 @@
 package dev.covey.master.archives;
 
 import dev.covey.master.instances.JobRequest;
-
 import dev.covey.master.instances.NodeRequestBroker;
 import dev.covey.master.instances.UploadQueues;
 import dev.covey.master.platform.operations.JobContext;

@@ -1,7 +1,5 @@
 package dev.covey.master.archives;
 
-import dev.covey.model.json.Json;
-
 import dev.covey.master.instances.ImageChecks;
 import dev.covey.master.instances.IpAddressAllocator;
 import dev.covey.master.instances.SealedEnvironment;
@@ -23,6 +21,7 @@ import dev.covey.model.Type;
 import dev.covey.model.VolumeMount;
 import dev.covey.model.VolumeSpec;
 import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.ArrayList;

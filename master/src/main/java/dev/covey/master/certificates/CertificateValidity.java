@@ -1,7 +1,6 @@
 package dev.covey.master.certificates;
 
 import dev.covey.master.certificates.ObservedCertificates.Item;
-
 import java.time.Duration;
 import java.time.Instant;
 

@@ -1,7 +1,5 @@
 package dev.covey.master.dispatch;
 
-import dev.covey.model.NodeStatus;
-import dev.covey.model.NodeSpec;
 import dev.covey.master.instances.scheduler.InstanceShape;
 import dev.covey.master.migration.state.InstanceMigration;
 import dev.covey.master.platform.command.SecretUnsealer;
@@ -16,6 +14,8 @@ import dev.covey.model.Kind;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.MachineSettings;
 import dev.covey.model.NodePorts;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;

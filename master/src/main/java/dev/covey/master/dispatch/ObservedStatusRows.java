@@ -1,9 +1,5 @@
 package dev.covey.master.dispatch;
 
-import dev.covey.wire.v1.ExitReport;
-import dev.covey.model.InstanceExit;
-import java.util.stream.Stream;
-
 import static java.util.stream.Collectors.toMap;
 
 import dev.covey.master.elastic.state.ObservedBalancer;
@@ -13,9 +9,11 @@ import dev.covey.master.membership.ObservedNode;
 import dev.covey.master.volumes.state.ObservedVolume;
 import dev.covey.master.vpn.ObservedInbound;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.InstanceExit;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;
+import dev.covey.wire.v1.ExitReport;
 import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.MemberStatus;
 import java.time.Instant;
@@ -24,6 +22,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Converts the status that agents report for workloads into store rows. */
 final class ObservedStatusRows {

@@ -1,6 +1,5 @@
 package dev.covey.master.dispatch;
 
-import dev.covey.model.NodeSpec;
 import dev.covey.master.vpn.InboundProbeRound;
 import dev.covey.master.vpn.ObservedInbound;
 import dev.covey.master.vpn.ProbeHysteresis;
@@ -8,6 +7,7 @@ import dev.covey.master.vpn.ProbeVerdict;
 import dev.covey.master.vpn.ProbedInbound;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
+import dev.covey.model.NodeSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;

@@ -1,6 +1,5 @@
 package dev.covey.master.elastic;
 
-import java.util.function.Function;
 import dev.covey.master.certificates.DomainAccount;
 import dev.covey.master.elastic.ElasticController.OwnedResources;
 import dev.covey.model.ClusterSpec;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Plans the changes that keep a cluster's load balancers in line with its instances. */
 record LoadBalancerPlanner(

@@ -1,9 +1,5 @@
 package dev.covey.master.files;
 
-import java.util.Base64;
-import java.io.ByteArrayOutputStream;
-import java.util.stream.Stream;
-
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.command.CommandActor;
@@ -17,15 +13,18 @@ import dev.covey.model.files.ConfigWriteRequest;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.process.ShellCommand;
 import dev.covey.runtime.time.Clock;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Checks and commits changes to configuration files on the active master. Thread-safe; blocks. */
 final class ConfigWriter {

@@ -1,12 +1,10 @@
 package dev.covey.master.instances;
 
-import java.util.Optional;
-import dev.covey.model.Resource;
-
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceSpec;
+import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.wire.request.MessageBytes;
@@ -14,6 +12,7 @@ import dev.covey.wire.v1.Content;
 import dev.covey.wire.v1.NodeRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Receives images that workers upload to the masters. */

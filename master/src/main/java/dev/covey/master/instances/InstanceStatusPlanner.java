@@ -1,12 +1,11 @@
 package dev.covey.master.instances;
 
-import dev.covey.model.InstanceExit;
-
 import dev.covey.master.instances.scheduler.ResourceRequirements;
 import dev.covey.master.instances.scheduler.SpreadPlacer;
 import dev.covey.master.migration.state.InstanceMigration;
 import dev.covey.master.volumes.state.VolumeStatusPlanner;
 import dev.covey.model.CloudServerSpec;
+import dev.covey.model.InstanceExit;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Resource;

@@ -1,7 +1,5 @@
 package dev.covey.master.instances;
 
-import dev.covey.model.InstanceExit;
-
 import static java.util.stream.Collectors.toSet;
 
 import dev.covey.master.elastic.state.ObservedBalancer;
@@ -14,6 +12,7 @@ import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.master.volumes.state.ObservedVolume;
 import dev.covey.master.volumes.state.VolumeStatusPlanner;
 import dev.covey.model.EventSpec;
+import dev.covey.model.InstanceExit;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.InstanceStatus.State;

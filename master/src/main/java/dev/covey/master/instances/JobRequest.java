@@ -1,22 +1,22 @@
 package dev.covey.master.instances;
 
-import java.util.ArrayDeque;
-import dev.covey.wire.v1.Attachment;
-import dev.covey.wire.request.BlockingBidiStream;
-import java.util.Deque;
-import java.time.Duration;
 import dev.covey.master.platform.operations.JobContext;
-import dev.covey.wire.v1.NodeReply;
-import dev.covey.wire.v1.NodeRequest;
-import dev.covey.wire.v1.NodeRequestInput;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.runtime.resource.Resources;
 import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.wire.request.BlockingBidiStream;
+import dev.covey.wire.v1.Attachment;
+import dev.covey.wire.v1.NodeReply;
+import dev.covey.wire.v1.NodeRequest;
+import dev.covey.wire.v1.NodeRequestInput;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A job's request to a worker. It attaches again when the worker's session is lost, and a resumed

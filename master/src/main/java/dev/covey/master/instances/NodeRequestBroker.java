@@ -1,13 +1,11 @@
 package dev.covey.master.instances;
 
-import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.StoreView;
-import java.util.function.Supplier;
-
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.request.BlockingBidiStream;
 import dev.covey.wire.server.NodeReplyListener;
@@ -24,6 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /**
  * Sends requests from the active master to nodes: interactive ones such as logs and exec, which end

@@ -1,8 +1,7 @@
 package dev.covey.master.instances;
 
-import dev.covey.model.InstanceExit;
-
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.covey.model.InstanceExit;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;

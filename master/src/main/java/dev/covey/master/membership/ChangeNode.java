@@ -1,14 +1,13 @@
 package dev.covey.master.membership;
 
-import java.util.List;
-import dev.covey.model.NodeLink;
-import dev.covey.model.HostLiterals;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.model.HostLiterals;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
@@ -16,6 +15,7 @@ import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.List;
 import java.util.OptionalLong;
 
 /**

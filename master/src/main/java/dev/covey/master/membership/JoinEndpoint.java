@@ -1,6 +1,5 @@
 package dev.covey.master.membership;
 
-import dev.covey.model.HostLiterals;
 import dev.covey.master.membership.connectivity.DialBackProber;
 import dev.covey.master.membership.connectivity.DialBackResult;
 import dev.covey.master.membership.connectivity.DialBackTarget;
@@ -14,6 +13,7 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.CommandResult;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.model.HostLiterals;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
 import dev.covey.model.NodeRole;

@@ -1,7 +1,7 @@
 package dev.covey.master.membership;
 
-import dev.covey.model.HostLiterals;
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.model.HostLiterals;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;

@@ -1,8 +1,6 @@
 package dev.covey.master.migration;
 
 import dev.covey.master.instances.JobRequest;
-import java.util.OptionalLong;
-
 import dev.covey.master.instances.NodeRequestBroker;
 import dev.covey.master.migration.state.InstanceMigration;
 import dev.covey.master.platform.operations.JobCommandRunner;
@@ -22,6 +20,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**

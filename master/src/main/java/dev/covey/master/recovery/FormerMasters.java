@@ -2,9 +2,9 @@ package dev.covey.master.recovery;
 
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreView;
-import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.covey.master.recovery;
 
-import dev.covey.model.Epoch;
 import dev.covey.kv.KeySpace;
 import dev.covey.master.membership.AddMaster;
 import dev.covey.master.membership.DeleteNode;
 import dev.covey.master.membership.RecoveryRecord;
 import dev.covey.master.vpn.CreateUser;
 import dev.covey.model.AuditSpec;
+import dev.covey.model.Epoch;
 import dev.covey.model.EventSpec;
 import dev.covey.model.PluralForms;
 import dev.covey.model.Type;

@@ -1,14 +1,12 @@
 package dev.covey.master.repositories;
 
-import dev.covey.master.platform.operations.JobCommandRunner;
-import dev.covey.pki.Sha256Digests;
-
 import dev.covey.master.archives.ArchiveTransfer;
 import dev.covey.master.archives.InstanceCopyJob;
 import dev.covey.master.archives.InstanceManifest;
 import dev.covey.master.instances.ImageReceiver;
 import dev.covey.master.instances.NodeRequestBroker;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.InstanceStatus;
@@ -18,6 +16,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.ArchiveRequest;
 import dev.covey.wire.v1.RepositoryRequest;

@@ -1,7 +1,6 @@
 package dev.covey.master.volumes;
 
 import dev.covey.master.instances.JobRequest;
-
 import dev.covey.master.instances.NodeRequestBroker;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;

@@ -1,6 +1,5 @@
 package dev.covey.master.vpn;
 
-import java.util.function.BiPredicate;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.wire.v1.ProbeOutcome;
 import dev.covey.wire.v1.ProbeReport;
@@ -15,6 +14,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

@@ -24,7 +24,6 @@ import dev.covey.master.files.ConfigEndpoints;
 import dev.covey.master.firewall.FirewallEndpoints;
 import dev.covey.master.firewall.FirewallInspector;
 import dev.covey.master.fleet.DiscoveryEndpoints;
-import dev.covey.master.fleet.DiscoveryEndpoints;
 import dev.covey.master.instances.ImageEndpoints;
 import dev.covey.master.instances.InstanceConsoleEndpoints;
 import dev.covey.master.instances.InstanceDependencyEndpoints;

@@ -1,6 +1,5 @@
 package dev.covey.master.dispatch;
 
-import dev.covey.model.NodeLink;
 import static dev.covey.master.vpn.ProbeVerdict.MASQUERADE_DOWN;
 import static dev.covey.master.vpn.ProbeVerdict.SERVING_SILENTLY;
 import static dev.covey.master.vpn.ProbeVerdict.SUSPECT;
@@ -8,6 +7,7 @@ import static dev.covey.master.vpn.ProbeVerdict.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.vpn.ProbeVerdict;
+import dev.covey.model.NodeLink;
 import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.Type;

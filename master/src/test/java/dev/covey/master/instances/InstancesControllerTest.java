@@ -1,8 +1,5 @@
 package dev.covey.master.instances;
 
-import dev.covey.model.InstanceExit;
-import java.time.Instant;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.membership.ObservedNode;
@@ -10,6 +7,7 @@ import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceClass;
+import dev.covey.model.InstanceExit;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.InstanceStatus.State;
@@ -25,6 +23,7 @@ import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowMutation;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

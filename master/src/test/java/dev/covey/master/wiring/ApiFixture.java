@@ -1,6 +1,5 @@
 package dev.covey.master.wiring;
 
-import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.master.addresses.HostAddresses;
 import dev.covey.master.cluster.PackageSource;
 import dev.covey.master.instances.NodeRequestBroker;
@@ -30,6 +29,7 @@ import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.password.PasswordHasher;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.runtime.blob.BlobStore;
+import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.ResourceSeeder;

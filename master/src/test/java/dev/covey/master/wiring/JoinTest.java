@@ -1,11 +1,9 @@
 package dev.covey.master.wiring;
 
-import dev.covey.runtime.resource.ResourceSeeder;
-import dev.covey.master.membership.ObservedAddresses;
-import dev.covey.model.NodeLink;
-import dev.covey.runtime.resource.TransactionBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.membership.ObservedAddresses;
+import dev.covey.model.NodeLink;
 import dev.covey.model.json.Json;
 import dev.covey.pki.ca.SigningRequest;
 import dev.covey.pki.identity.MasterKeys;
@@ -17,6 +15,8 @@ import dev.covey.pki.x509.PemCodec;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.task.TaskRunner;
 import java.time.Duration;
 import java.util.ArrayList;

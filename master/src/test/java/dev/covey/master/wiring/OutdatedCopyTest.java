@@ -2,10 +2,10 @@ package dev.covey.master.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.awaitility.Awaitility;
-import dev.covey.runtime.store.memory.MemoryCluster;
 import dev.covey.master.platform.api.ActiveMasterForwarder;
+import dev.covey.runtime.store.memory.MemoryCluster;
 import java.util.List;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

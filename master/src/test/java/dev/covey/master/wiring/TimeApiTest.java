@@ -2,6 +2,12 @@ package dev.covey.master.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.model.Type;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.clustertime.ClusterTime;
+import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -9,12 +15,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
-import dev.covey.model.Type;
-import dev.covey.model.json.Json;
-import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.resource.ResourceSeeder;
-import dev.covey.runtime.clustertime.ClusterTime;
 
 final class TimeApiTest {
     private static final String SELF = "/v1/clusters/self";

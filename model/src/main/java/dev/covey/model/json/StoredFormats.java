@@ -1,9 +1,9 @@
 package dev.covey.model.json;
 
-import dev.covey.model.NodeSpec;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceSpec;
+import dev.covey.model.NodeSpec;
 import java.util.function.Function;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;

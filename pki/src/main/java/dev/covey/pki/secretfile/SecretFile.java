@@ -1,8 +1,8 @@
 package dev.covey.pki.secretfile;
 
-import dev.covey.model.disk.DurableFiles;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.disk.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

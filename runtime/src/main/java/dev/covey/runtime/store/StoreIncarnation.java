@@ -1,12 +1,12 @@
 package dev.covey.runtime.store;
 
-import java.time.Duration;
-import java.time.Instant;
-import dev.covey.runtime.ids.IdGenerator;
-import dev.covey.kv.KvTransaction;
-import dev.covey.kv.KeyValue;
 import dev.covey.kv.Bytes;
 import dev.covey.kv.KeySpace;
+import dev.covey.kv.KeyValue;
+import dev.covey.kv.KvTransaction;
+import dev.covey.runtime.ids.IdGenerator;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /**

@@ -2,9 +2,9 @@ package dev.covey.runtime.clustertime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.runtime.time.Clock;
 import dev.covey.model.Epoch;
 import dev.covey.runtime.control.ScriptedStore;
+import dev.covey.runtime.time.Clock;
 import dev.covey.runtime.time.FakeClock;
 import java.time.Duration;
 import java.time.Instant;

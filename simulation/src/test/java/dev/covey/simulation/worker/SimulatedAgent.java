@@ -1,16 +1,15 @@
 package dev.covey.simulation.worker;
 
-import dev.covey.agent.instance.ExitInspector;
-import dev.covey.agent.host.OomKillLog;
-
 import dev.covey.agent.balancer.LoadBalancerReconciler;
 import dev.covey.agent.desired.DesiredState;
 import dev.covey.agent.desired.DesiredStateLog;
 import dev.covey.agent.disk.AppendOnlyLog;
 import dev.covey.agent.host.ControlGroups;
 import dev.covey.agent.host.HostMetrics;
+import dev.covey.agent.host.OomKillLog;
 import dev.covey.agent.instance.BootSequence;
 import dev.covey.agent.instance.DiskQuotaEnforcer;
+import dev.covey.agent.instance.ExitInspector;
 import dev.covey.agent.instance.InstanceLoadSampler;
 import dev.covey.agent.instance.InstanceMarks;
 import dev.covey.agent.instance.InstanceReconciler;

@@ -1,7 +1,5 @@
 package dev.covey.agent.instance.docker;
 
-import dev.covey.model.InstanceExit;
-
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
@@ -27,6 +25,7 @@ import dev.covey.agent.network.HostPrograms;
 import dev.covey.agent.network.HostsFiles;
 import dev.covey.agent.volume.VolumeMounts;
 import dev.covey.agent.volume.VolumeStore;
+import dev.covey.model.InstanceExit;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;

@@ -1,13 +1,13 @@
 package dev.covey.agent.instance.qemu;
 
-import dev.covey.runtime.time.Clock;
-import java.time.Duration;
 import dev.covey.agent.watchdog.FreezeGuard;
-import java.io.IOException;
-import tools.jackson.databind.JsonNode;
-import java.util.List;
-import java.nio.file.Path;
 import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The program with which a {@link FreezeGuard} resumes a virtual machine: it ends a migration that

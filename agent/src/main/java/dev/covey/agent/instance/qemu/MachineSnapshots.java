@@ -1,10 +1,9 @@
 package dev.covey.agent.instance.qemu;
 
-import dev.covey.agent.watchdog.FreezeGuard;
-
 import dev.covey.agent.host.DescriptorPassing;
 import dev.covey.agent.volume.VolumeStore;
 import dev.covey.agent.volume.VolumeUser;
+import dev.covey.agent.watchdog.FreezeGuard;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;

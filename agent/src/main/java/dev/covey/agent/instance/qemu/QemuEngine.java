@@ -1,15 +1,14 @@
 package dev.covey.agent.instance.qemu;
 
-import dev.covey.model.disk.DurableFiles;
-import dev.covey.model.InstanceExit;
-
 import dev.covey.agent.instance.InstanceEngine;
 import dev.covey.agent.instance.InstanceException;
 import dev.covey.agent.instance.LogArchive;
 import dev.covey.agent.volume.VolumeStore;
+import dev.covey.model.InstanceExit;
 import dev.covey.model.MachineSettings;
 import dev.covey.model.ProblemException;
 import dev.covey.model.VolumeMount;
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.MachineCapacity;

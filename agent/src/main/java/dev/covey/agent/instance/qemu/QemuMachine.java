@@ -1,13 +1,11 @@
 package dev.covey.agent.instance.qemu;
 
-import dev.covey.model.InstanceExit;
-import java.util.concurrent.TimeUnit;
-
 import dev.covey.agent.host.ControlGroups;
 import dev.covey.agent.host.DescriptorPassing;
 import dev.covey.agent.instance.InstanceEngine;
 import dev.covey.agent.instance.InstanceException;
 import dev.covey.agent.process.ManagedDaemon;
+import dev.covey.model.InstanceExit;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.secretfile.SecretFile;
@@ -29,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import jdk.net.ExtendedSocketOptions;
 

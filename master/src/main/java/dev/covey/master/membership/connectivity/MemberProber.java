@@ -1,7 +1,7 @@
 package dev.covey.master.membership.connectivity;
 
-import dev.covey.model.NodeLink;
 import dev.covey.model.HostPort;
+import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.Type;

@@ -1,11 +1,9 @@
 package dev.covey.master.platform.api;
 
-import dev.covey.model.Kind;
-import dev.covey.model.Key;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.resource.ResourceCache;
@@ -20,6 +18,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Gives API requests a view of the store with the consistency they ask for. Blocks for a bounded

@@ -1,7 +1,5 @@
 package dev.covey.master.platform.operations;
 
-import dev.covey.pki.Sha256Digests;
-
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandRunner;
@@ -9,6 +7,7 @@ import dev.covey.master.platform.command.IdempotencyKey;
 import dev.covey.model.AccessRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.pki.Sha256Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;

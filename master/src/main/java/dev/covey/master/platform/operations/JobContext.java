@@ -1,15 +1,14 @@
 package dev.covey.master.platform.operations;
 
-import org.jspecify.annotations.Nullable;
-import dev.covey.model.Resource;
-
 import dev.covey.model.OperationSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.EffectScope;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
+import org.jspecify.annotations.Nullable;
 
 /** Lets a running job read the store and report its progress. For the job's thread. */
 public final class JobContext {

@@ -3,12 +3,12 @@ package dev.covey.master.platform.operations;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
-import dev.covey.model.json.Json;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import java.util.Map;
-import dev.covey.runtime.store.StoreView;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreView;
+import java.util.Map;
 import java.util.TreeMap;
 
 /** Stores the result of a job's step until the operation ends. */

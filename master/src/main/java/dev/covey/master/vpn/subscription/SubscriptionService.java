@@ -1,8 +1,8 @@
 package dev.covey.master.vpn.subscription;
 
-import dev.covey.master.vpn.subscription.choice.InboundCandidate;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.vpn.limits.UsageCounter;
+import dev.covey.master.vpn.subscription.choice.InboundCandidate;
 import dev.covey.master.vpn.subscription.choice.InboundSelector;
 import dev.covey.master.vpn.subscription.choice.LinkOrigins;
 import dev.covey.master.vpn.subscription.choice.RoutePool;

@@ -1,10 +1,10 @@
 package dev.covey.master.vpn.subscription;
 
-import dev.covey.model.NodeLink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
+import dev.covey.model.NodeLink;
 import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;

@@ -1,13 +1,13 @@
 package dev.covey.master.vpn.subscription.choice;
 
-import dev.covey.model.HostLiterals;
-import java.util.Optional;
 import dev.covey.master.vpn.subscription.profile.InboundEndpoint;
+import dev.covey.model.HostLiterals;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
+import java.util.Optional;
 
 /**
  * An inbound that a subscription may offer for its route.
