@@ -78,6 +78,7 @@ export function addInstance(world: World, body: Body): Row {
       before: "",
       beforeName: "",
       applied: null,
+      lastExit: null,
     },
   });
   if (vm) {
@@ -309,7 +310,15 @@ export function settle(
       afterRestart: report.afterRestart ?? [],
       addresses: reports ? [`192.0.2.${40 + row.name.length}`] : [],
     };
-    const status = { state, ...place, why: report.why ?? "", before: "", beforeName: "", applied };
+    const status = {
+      state,
+      ...place,
+      why: report.why ?? "",
+      before: "",
+      beforeName: "",
+      applied,
+      lastExit: null,
+    };
     world.observe("instances", row, { status });
     for (const volume of volumesOf(world, row.id)) {
       const moved = { ...(volume["status"] as object), state: "Ready", ...place };

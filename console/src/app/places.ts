@@ -11,8 +11,8 @@ export interface Place {
  * commands that need root on a machine or run against another cluster.
  */
 export const PLACES: ReadonlyMap<string, Place | null> = new Map([
-  ...at("Map", MAP, "node", "nodes", "master", "masters"),
-  ...at("Fleet", "/", "cluster", "loadbalancer"),
+  ...at("Map", MAP, "node", "nodes", "master", "masters", "links"),
+  ...at("Fleet", "/", "cluster", "loadbalancer", "time"),
   ...at("Instances", `${MAP}/instances`, "instance"),
   ...at("Volumes", `${MAP}/volumes`, "volume"),
   ...at("Files", `${MAP}/files`, "config"),
@@ -31,6 +31,7 @@ export const PLACES: ReadonlyMap<string, Place | null> = new Map([
     "node readdress",
     "operation show",
     "quorum",
+    "reconnect",
     "token",
     "uninstall",
   ].map((command) => [command, null] as const),

@@ -120,6 +120,9 @@ export const test = base.extend<Fixtures>({
   },
 });
 
+/** A test in the world with guests. A top-level `test.override` would leak into the next file. */
+export const guestsTest = test.extend<Pick<Fixtures, "world">>({ world: "guests" });
+
 /** The open dialog; a toast has the same role. */
 export function dialogOf(page: Page): Locator {
   return page.locator("[role=dialog][data-open]");

@@ -1,6 +1,4 @@
-import { expect, test } from "~/test/harness";
-
-test.override({ world: "guests" });
+import { expect, guestsTest as test } from "~/test/harness";
 
 const PAGE = "/clusters/self/backups";
 

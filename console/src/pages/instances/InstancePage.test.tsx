@@ -1,6 +1,4 @@
-import { type Page, choose, dialogOf, expect, test } from "~/test/harness";
-
-test.override({ world: "guests" });
+import { type Page, choose, dialogOf, expect, guestsTest as test } from "~/test/harness";
 
 const LIST = "/clusters/self/instances";
 
