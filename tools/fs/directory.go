@@ -261,7 +261,7 @@ func (d *dirNode) Rename(ctx context.Context, name string, parent fs.InodeEmbedd
 	} else if flags != 0 {
 		return syscall.EINVAL
 	} else {
-		rename.ExpectedDigest = recentReads.take(caller(ctx).Pid, rename.Target)
+		rename.ExpectedDigest = recentReads.digest(caller(ctx).Pid, rename.Target)
 	}
 	if file := d.file(name); file != nil {
 		defer file.lock()()
@@ -271,7 +271,12 @@ func (d *dirNode) Rename(ctx context.Context, name string, parent fs.InodeEmbedd
 			}
 		}
 	}
-	return d.agent.commit(author(ctx), rename)
+	errno := d.agent.commit(author(ctx), rename)
+	// After ESTALE the kernel repeats the rename, and that must fail too.
+	if errno == 0 {
+		recentReads.forget(caller(ctx).Pid, rename.Target)
+	}
+	return errno
 }
 
 // Fsync has nothing to do: changes to a directory are committed before they return.

@@ -260,7 +260,7 @@ func (f *fileNode) Open(ctx context.Context, flags uint32) (fs.FileHandle, uint3
 	}
 	defer f.lock()()
 	if at, _ := f.location(); writing {
-		recentReads.take(caller(ctx).Pid, at)
+		recentReads.forget(caller(ctx).Pid, at)
 	}
 	if f.isNew() {
 		f.latest = &version{entry: f.draft.base}

@@ -47,12 +47,18 @@ func (l *readLog) add(pid uint32, path, digest string) {
 	}
 }
 
-// take returns and forgets the digest that a process has read; nil if there is none.
-func (l *readLog) take(pid uint32, path string) *string {
+// forget drops a read, because the process has changed the file itself.
+func (l *readLog) forget(pid uint32, path string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	delete(l.reads, readKey{pid, path})
+}
+
+// digest returns the digest that a process has read; nil if there is none.
+func (l *readLog) digest(pid uint32, path string) *string {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	r, known := l.reads[readKey{pid, path}]
-	delete(l.reads, readKey{pid, path})
 	if !known || r.expired() {
 		return nil
 	}
