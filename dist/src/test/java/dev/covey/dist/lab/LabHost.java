@@ -91,6 +91,26 @@ public final class LabHost {
      */
     public void setClock(Duration offset) {
         clock = FakeWallClock.environment(offset);
+        separateSharedMemory();
+    }
+
+    /** libfaketime names shared memory after process ids, which repeat from host to host. */
+    private void separateSharedMemory() {
+        if (holder != null && !clock.isEmpty()) {
+            String process = String.valueOf(firstProcess());
+            ShellRunner.must(
+                    "nsenter",
+                    "-t",
+                    process,
+                    "-m",
+                    "-p",
+                    "-r",
+                    "mount",
+                    "-t",
+                    "tmpfs",
+                    "shm",
+                    "/dev/shm");
+        }
     }
 
     /** Mounts the control groups that hold its processor limit, as a real host has them. */
@@ -155,6 +175,7 @@ public final class LabHost {
             }
             holder = process;
             init = process.children().findFirst().orElseThrow().pid();
+            separateSharedMemory();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

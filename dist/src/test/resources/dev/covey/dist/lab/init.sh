@@ -11,8 +11,6 @@ mount -t overlay overlay -o "lowerdir=/,upperdir=$dir/upper,workdir=$dir/work" "
 cd "$dir/merged"
 mount -t proc proc proc
 mount --rbind /dev dev
-# Programs name shared memory after their process ids, which repeat from host to host.
-mount -t tmpfs tmpfs dev/shm
 mount --rbind /sys sys
 mount -t tmpfs tmpfs run
 mkdir -p run/sshd etc/cron.d
