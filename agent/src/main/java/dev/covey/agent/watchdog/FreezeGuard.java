@@ -130,7 +130,7 @@ public final class FreezeGuard implements Closeable {
             if (!process.waitFor(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     || process.exitValue() != 0) {
                 throw new IOException(
-                        "Covey stalled on the worker for over %d s, so the instance was resumed early. Try again."
+                        "Covey stalled on the worker for over %d s, so the instance was resumed early."
                                 .formatted(MAX_SILENCE.toSeconds()));
             }
         } catch (InterruptedException e) {

@@ -94,7 +94,7 @@ public final class JobRequest implements AutoCloseable {
             throw new ProblemException(
                     new Problem.Failed(
                             NodeRequestBroker.RESTARTED,
-                            "Covey restarted on its worker, which ended the work. Try again."));
+                            "Covey restarted on its worker, which ended the work."));
         }
         task = Optional.empty();
         replace(call.stream(), call.first().getAcknowledged());
@@ -138,7 +138,7 @@ public final class JobRequest implements AutoCloseable {
     /** Like {@link #next}, but the worker keeps its output until {@link #acknowledge}. */
     public NodeReply nextUnacknowledged() throws InterruptedException {
         if (ended) {
-            throw failed("Its worker no longer has the data. Try again.");
+            throw failed("Its worker no longer has the data.");
         }
         NodeReply reply = receive();
         // An empty reply says that the task has begun, which the attachment has said already.
