@@ -161,7 +161,8 @@ final class ConfigFilesTest {
                 on(two, "fails 'exist' sh -Cc ': >held'");
             }
             try (OutputStream rotation = Files.newOutputStream(file(worker, "log"))) {
-                on(two, "echo late >>log");
+                // Not by a shell: a child process would close the open file, which saves it.
+                Files.writeString(file(two, "log"), "late\n", StandardOpenOption.APPEND);
                 rotation.write("rotated\n".getBytes(StandardCharsets.UTF_8));
             }
             on(two, "eventually holds log rotated");
