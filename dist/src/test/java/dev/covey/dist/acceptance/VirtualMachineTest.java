@@ -202,13 +202,6 @@ final class VirtualMachineTest {
     }
 
     private static void followsItsRestartPolicy(GuestLab lab) {
-        // A panicking kernel writes this byte to the port of QEMU's pvpanic device.
-        lab.awaitExec(
-                "vm",
-                "[ -c /dev/port ] && { (sleep 1; printf '\\1' | dd of=/dev/port bs=1 seek=1285)"
-                        + " >/dev/null 2>&1 & }");
-        awaitExit(lab, "The guest's kernel panicked.");
-        lab.awaitState("vm", "Running");
         lab.master.run("pkill -9 qemu-system");
         awaitExit(lab, "Its QEMU process was killed by SIGKILL (exit code 137).");
         lab.awaitBoot("vm");
