@@ -61,6 +61,8 @@ final class GuestLab {
         String create = "create lab --node-name master" + (worker ? "" : " --no-worker");
         if (systemd) {
             covey(create + " --service");
+        } else if (worker) {
+            TestMachines.ready(master, machines.startOptimized(master, "create", create));
         } else {
             TestMachines.ready(master, machines.start(master, "create", create));
         }
