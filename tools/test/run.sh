@@ -76,7 +76,7 @@ run_console() {
 
 # These have no time-outs of their own, so they can take the processor time that tests leave.
 run_checks() {
-    local file sources=() job_limit_seconds=3600
+    local file sources=()
     for file in "${changed[@]}"; do
         [[ $file == */src/*.java && -f $file ]] && sources+=("$file")
     done

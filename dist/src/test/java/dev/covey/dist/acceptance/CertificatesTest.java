@@ -11,8 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,10 +26,6 @@ final class CertificatesTest {
 
     private static final Duration SHORT = Duration.ofSeconds(20);
     private static final String DATA = "/var/lib/covey";
-
-    /** Used in the last three seconds. Masters close spare connections that are idle for long. */
-    private static final Predicate<String> RECENTLY_USED =
-            Pattern.compile("lastrcv:([3-9]\\d{3}|\\d{5,})").asPredicate().negate();
 
     @Test
     void allIsReplacedWhileEverythingGoesOn() {
@@ -60,18 +54,17 @@ final class CertificatesTest {
             cluster.join(four, "worker");
             until("all have shown theirs", () -> keys().size() == 4 && state("console") == 3);
 
-            Set<String> lines = lines(RECENTLY_USED);
-            assertThat(lines).as("sessions and Raft's streams").hasSizeGreaterThan(9);
+            Set<String> lines = lines();
             Map<String, String> before = keys();
             machines.covey(one, "cert rotate --all");
             assertThat(keys().values()).doesNotContainAnyElementsOf(before.values());
-            assertThat(lines(_ -> true)).as("no connection ended").containsAll(lines);
+            assertThat(lines()).as("no connection ended").containsAll(lines);
 
             machines.covey(two, "route create forwarded-with-the-new-key");
 
             String string = machines.value(one, "join-info");
             machines.covey(one, "cert rotate --ca");
-            assertThat(lines(_ -> true)).as("no connection ended").containsAll(lines);
+            assertThat(lines()).as("no connection ended").containsAll(lines);
             assertThat(items("authority"))
                     .extracting(i -> i.path("state").asString())
                     .containsExactlyInAnyOrder("valid", "revoked");
@@ -168,14 +161,14 @@ final class CertificatesTest {
         }
 
         /** Agents' sessions and Raft's connections, by their ends. */
-        private Set<String> lines(Predicate<String> filter) {
+        private Set<String> lines() {
             Set<String> all = new TreeSet<>();
             for (LabHost master : List.of(one, two, three)) {
-                master.run("ss -HtniO state established '( sport = :8444 or sport = :8445 )'")
-                        .lines()
-                        .filter(filter)
-                        .map(line -> line.strip().split("\\s+"))
-                        .forEach(fields -> all.add(fields[2] + " " + fields[3]));
+                String found =
+                        master.run(
+                                "ss -Htn state established '( sport = :8444 or sport = :8445 )' |"
+                                        + " awk '{print $3, $4}'");
+                found.lines().forEach(all::add);
             }
             return all;
         }

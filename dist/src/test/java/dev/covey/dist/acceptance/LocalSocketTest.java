@@ -39,10 +39,10 @@ final class LocalSocketTest {
                 });
     }
 
-    /** Guards the start-up time without measuring it. A late answer would make it try TLS. */
+    /** Guards the start-up time without measuring it. */
     private static void statusInitializesNothingHeavy(LabHost host) {
         String status =
-                "%s COVEY_JAVA_OPTS=-Xlog:class+init:file=/root/init %s/bin/covey status --timeout 20s"
+                "%s COVEY_JAVA_OPTS=-Xlog:class+init:file=/root/init %s/bin/covey status"
                         .formatted(BuiltProgram.environment(), BuiltProgram.home());
         assertThat(host.run(BOUND, status)).contains("Quorum");
         assertThat(host.run("grep Initializing /root/init").lines())

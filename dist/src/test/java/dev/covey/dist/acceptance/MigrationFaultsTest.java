@@ -184,20 +184,18 @@ final class MigrationFaultsTest {
             await("stage " + stage)
                     .atMost(Duration.ofMinutes(2))
                     .pollInterval(Duration.ofMillis(100))
-                    .until(() -> hasReached(status(operation), stage));
-        }
-
-        /**
-         * On a busy machine the held target is lost before the switch. The operation then fails at
-         * once, but the migration stays in that stage.
-         */
-        private static boolean hasReached(JsonNode status, int stage) {
-            String result = status.path("result").asString("");
-            if (stage == MigrationStage.SWITCH.index && result.contains("after the switch")) {
-                return true;
-            }
-            assertThat(result).isEmpty();
-            return status.path("stages").path(stage).path("state").asString("").equals("Running");
+                    .failFast(
+                            () ->
+                                    assertThat(status(operation).path("result").asString(""))
+                                            .isEmpty())
+                    .until(
+                            () ->
+                                    status(operation)
+                                            .path("stages")
+                                            .path(stage)
+                                            .path("state")
+                                            .asString("")
+                                            .equals("Running"));
         }
 
         private JsonNode status(String operation) {
