@@ -74,7 +74,7 @@ run_console() {
     fi
 }
 
-# These have no time-outs of their own, so they can take the processor time that tests leave.
+# The format check takes the processor time that tests leave. The gates need more than that.
 run_checks() {
     local file sources=()
     for file in "${changed[@]}"; do
@@ -87,9 +87,9 @@ run_checks() {
         skip_job static/shellcheck "needs shellcheck"
     fi
     if [ -z "$since" ] || is_chosen static/compiler; then
-        run_job static/compiler . nice -n 3 tools/gates "$maven"
+        run_job static/compiler . tools/gates "$maven"
     elif [ ${#sources[@]} != 0 ]; then
-        run_job static/compiler . nice -n 3 tools/gates "$maven" "${sources[@]}"
+        run_job static/compiler . tools/gates "$maven" "${sources[@]}"
     fi
     run_job static/format . nice -n 3 "$maven" -B -ntp -q spotless:check
 }
