@@ -98,7 +98,8 @@ test("a server is connected over SSH: its host key first, then the stages live",
   await expect(dialog.getByRole("log")).toContainText(`logged in as ${user}@${host}`, {
     timeout: 240_000,
   });
-  await expect(dialog.getByText("Succeeded").first()).toBeVisible({ timeout: 240_000 });
+  // In the heading: each stage says "Succeeded" too, to screen readers.
+  await expect(dialog.getByRole("heading")).toContainText("Succeeded", { timeout: 240_000 });
   await dialog.getByRole("button", { name: "Done" }).click();
   await expect(card("worker", WORKER)).toContainText("No inbound yet");
   await expect(page.getByText("2 ready")).toBeVisible();
