@@ -40,8 +40,9 @@ run_job() {
     local job=$1 folder=$2 out=$results/$1 began=$SECONDS job_group status verdict=ok
     shift 2
     mkdir -p "$out"
-    # timeout gives the command a process group, and passes signals on to all of that group.
-    env -C "$root/$folder" timeout -v -k 30 "$job_limit_seconds" "$@" \
+    # Linux divides the processors among sessions first (autogroups). Without a session of its own,
+    # a job would starve beside another job's daemons. timeout passes signals on to the whole group.
+    env -C "$root/$folder" setsid timeout -v -k 30 "$job_limit_seconds" "$@" \
         >"$out/log" 2>&1 </dev/null 8>&- &
     job_group=$!
     wait $job_group

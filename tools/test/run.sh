@@ -74,7 +74,6 @@ run_console() {
     fi
 }
 
-# The format check takes the processor time that tests leave. The gates need more than that.
 run_checks() {
     local file sources=()
     for file in "${changed[@]}"; do
@@ -91,7 +90,7 @@ run_checks() {
     elif [ ${#sources[@]} != 0 ]; then
         run_job static/compiler . tools/gates "$maven" "${sources[@]}"
     fi
-    run_job static/format . nice -n 3 "$maven" -B -ntp -q spotless:check
+    run_job static/format . "$maven" -B -ntp -q spotless:check
 }
 
 run_java() {
