@@ -47,14 +47,12 @@ record InstanceRescheduler(
                     : unreachable(before, "Its worker is not responding; it may be running.");
         }
         InstanceStatus said = reported(instance.id(), before);
-        if (silence.isLeaseExpired(node)
-                && said.state() == State.RUNNING
-                && new ServingWitnesses(resources, silence).confirm(instance)) {
-            return new InstanceStatus(
-                    State.RUNNING,
-                    node,
-                    "Its worker is not heard from, but it still serves.",
-                    before.before());
+        Optional<String> serving =
+                silence.isLeaseExpired(node) && said.state() == State.RUNNING
+                        ? whyItMayServe(instance, node)
+                        : Optional.empty();
+        if (serving.isPresent()) {
+            return new InstanceStatus(State.RUNNING, node, serving.get(), before.before());
         }
         boolean singleton = kind == InstanceClass.SINGLETON;
         boolean withdrawn = !singleton || before.state().isWithdrawn();
@@ -80,6 +78,18 @@ record InstanceRescheduler(
                         && !movesOnlyByMigration(instance);
         return (mayMove ? moved(instance, before, said) : afterStartFailure(instance, before))
                 .orElse(said);
+    }
+
+    /** Returns the reason to leave an instance on a silent worker, if there is one. */
+    private Optional<String> whyItMayServe(
+            Resource<WorkerInstanceSpec, InstanceStatus> instance, String node) {
+        ServingWitnesses witnesses = new ServingWitnesses(resources, silence);
+        if (witnesses.confirm(instance)) {
+            return Optional.of("Its worker is not heard from, but it still serves.");
+        }
+        return outage.shouldReschedule(node) && witnesses.awaitsCheck(instance, node)
+                ? Optional.of("Its worker is not heard from. A new load balancer is checking it.")
+                : Optional.empty();
     }
 
     /** Returns whether an instance is a singleton that has certainly stopped on its lost worker. */
