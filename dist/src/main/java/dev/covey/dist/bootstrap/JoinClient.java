@@ -10,12 +10,14 @@ import dev.covey.pki.tls.PinnedTrustManager;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -32,6 +34,7 @@ import tools.jackson.databind.JsonNode;
 final class JoinClient {
 
     private static final int LARGEST_REPLY = 1 << 20;
+    private static final int MAX_HANDSHAKES = 3;
 
     private static final Duration MAX_CONNECT = Duration.ofSeconds(20);
     private static final Duration STAGGER = Duration.ofSeconds(1);
@@ -92,12 +95,24 @@ final class JoinClient {
     }
 
     private Optional<String> fault(HostPort master, Duration longest) {
-        try {
-            var _ = exchange(HttpRequest.newBuilder(uri(master, "/healthz")).GET(), longest);
-            return Optional.empty();
-        } catch (IOException e) {
-            return Optional.of(reason(e));
+        for (int attempt = 1; ; attempt++) {
+            try {
+                var _ = exchange(HttpRequest.newBuilder(uri(master, "/healthz")).GET(), longest);
+                return Optional.empty();
+            } catch (IOException e) {
+                if (attempt == MAX_HANDSHAKES || !wasDropped(e)) {
+                    return Optional.of(reason(e));
+                }
+            }
         }
+    }
+
+    /** A master drops a handshake that takes too long, even if it is the slow side itself. */
+    private static boolean wasDropped(IOException e) {
+        return TlsContexts.problem(e).isEmpty()
+                && !(e instanceof ConnectException
+                        || e instanceof HttpTimeoutException
+                        || e instanceof UnknownHostException);
     }
 
     /** Sends a request that contains the join secret; throws a problem on any failure. */

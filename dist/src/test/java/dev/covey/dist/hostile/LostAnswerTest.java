@@ -34,9 +34,12 @@ final class LostAnswerTest {
             RootApiClient api = new RootApiClient(node);
             JoinString string = JoinString.parse(api.joinString(600));
             List<String> notes = new ArrayList<>();
-            // Its own connections come third: before it, one looks and one has checks made.
-            try (ConnectionCuttingProxy proxy =
-                    new ConnectionCuttingProxy(node.port(3), 3, () -> lettingIn(api))) {
+            // The first handshake is dropped, as by a slow master, and repeated. The third
+            // connection has the checks made, and the fourth joins.
+            try (ConnectionCuttingProxy slow =
+                            new ConnectionCuttingProxy(node.port(3), 1, () -> true);
+                    ConnectionCuttingProxy proxy =
+                            new ConnectionCuttingProxy(slow.port(), 4, () -> lettingIn(api))) {
                 JoinString through =
                         new JoinString(
                                 List.of(new HostPort("127.0.0.1", proxy.port())),
@@ -49,6 +52,7 @@ final class LostAnswerTest {
                 NodeFile joined =
                         new NodeJoiner(Clock.system(), "development", notes::add)
                                 .join(through, data, plan());
+                assertThat(slow.cut()).isTrue();
                 assertThat(proxy.cut()).isTrue();
                 assertThat(notes).anyMatch(note -> note.startsWith("No response yet"));
                 assertThat(data.unfinished()).isFalse();
