@@ -24,7 +24,7 @@ public final class LocalStatus implements StatusReport.Source {
     public StatusReport examine(Path dataDirectory, Duration timeout) {
         DataDirectory directory = new DataDirectory(dataDirectory);
         // The active master of a healthy cluster knows everything, and its socket needs no TLS.
-        MasterReply own = new StatusClient(clock, timeout.dividedBy(4), false).ask(directory);
+        MasterReply own = new StatusClient(clock, timeout, false).ask(directory);
         if (own instanceof MasterReply.Answered(JsonNode status, Duration _)
                 && isHealthy(status)
                 && DiskSpace.of(dataDirectory).alert().isEmpty()) {
@@ -47,7 +47,8 @@ public final class LocalStatus implements StatusReport.Source {
                         .valueStream()
                         .filter(node -> node.path("id").equals(status.path("node")))
                         .flatMap(node -> node.path("links").valueStream())
-                        .anyMatch(link -> LocalAddresses.lacks(link.path("address").asString("")));
+                        .map(link -> link.path("local").asString(link.path("address").asString("")))
+                        .anyMatch(LocalAddresses::lacks);
         boolean missing =
                 status.at("/masters/items")
                         .valueStream()
