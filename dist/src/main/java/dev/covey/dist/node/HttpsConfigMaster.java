@@ -131,8 +131,10 @@ final class HttpsConfigMaster implements ConfigMaster, AutoCloseable {
             this.write = path.equals(ConfigProtocol.WRITE);
         }
 
+        /** A master that still holds this node's session has quorum, and is only slow. */
         Duration patience() {
-            return mayBeApplied ? TRANSFER_TIMEOUT : RETRY_FOR;
+            boolean slow = !unreachable && !sessionMaster.get().isEmpty();
+            return mayBeApplied || slow ? TRANSFER_TIMEOUT : RETRY_FOR;
         }
 
         Optional<byte[]> attempt(KnownMasters.Known master) {
