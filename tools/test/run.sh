@@ -16,7 +16,7 @@ build_for_tests=(-T1C -DskipTests package dependency:build-classpath
 
 is_chosen() { [[ " ${chosen[*]} " == *" $1 "* ]]; }
 
-# How many Java jobs run at once. A job waits some of its time, and needs up to 3 GB of memory.
+# How many jobs run at once. A job waits some of its time, and needs up to 3 GB of memory.
 job_slots() {
     awk -v most=$(($(nproc) + 1)) '$1 == "MemAvailable:" { fit = int($2 / 3e6) }
         END { print (fit < 1 ? 1 : fit > most ? most : fit) }' /proc/meminfo
@@ -35,7 +35,8 @@ junit_job() {
         --reports-dir="$results/$job" "${@/#/--select-class=}"
 }
 
-# run_queue SLOTS JOBS: runs jobs as as_jobs prints them, in order, so many at a time.
+# run_queue SLOTS JOBS: runs jobs as as_jobs prints them, in order. What this shell already runs in
+# the background takes slots too.
 run_queue() {
     local job
     while read -r -a job; do
@@ -43,7 +44,6 @@ run_queue() {
         await_slot "$1"
         in_background junit_job "${job[@]}"
     done <<<"$2"
-    wait
 }
 
 build_page() {
@@ -110,9 +110,8 @@ run_java() {
         slowest_first "$(cache_dir)/test-results")
     # shellcheck disable=SC2046
     plan_jobs $(cut -d' ' -f1 <<<"$queue")
-    in_background run_queue "$slots" "$queue"
     ! is_chosen static || in_background run_checks
-    wait
+    run_queue "$slots" "$queue"
 }
 
 run_layers() {
@@ -120,7 +119,7 @@ run_layers() {
     if is_chosen console || [ ${#changed[@]} != 0 ] || grep -q '^acceptance/' <<<"$classes"; then
         build_page && is_chosen console && in_background run_console
     fi
-    [ -z "$classes" ] || in_background run_java
+    [ -z "$classes" ] || run_java
     wait
 }
 
