@@ -212,10 +212,11 @@ final class TestMachines {
     static RunningProcess ready(LabHost host, RunningProcess node) {
         VpnTestCluster.until(
                 host.name() + " is ready",
-                () -> {
-                    assertThat(node.alive()).as(node::output).isTrue();
-                    return host.exitOf(SHORT, "kill -0 $(cat /var/lib/covey/run/ready)") == 0;
-                });
+                () ->
+                        !node.alive()
+                                || host.exitOf(SHORT, "kill -0 $(cat /var/lib/covey/run/ready)")
+                                        == 0);
+        assertThat(node.alive()).as(node::output).isTrue();
         return node;
     }
 

@@ -43,8 +43,8 @@ final class VpnScenario {
     /** All of it. */
     void tell() {
         chapter("covey up", cluster::up);
-        chapter("two masters join", this::mastersJoin);
         chapter("two workers are connected over SSH", cluster::connectWorkers);
+        chapter("two masters join", this::mastersJoin);
         chapter("two users subscribe", this::usersSubscribe);
         chapter("the active master dies", this::theActiveMasterDies);
         chapter("what was sent is counted", this::everythingIsCounted);
