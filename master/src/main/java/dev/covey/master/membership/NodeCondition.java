@@ -72,6 +72,10 @@ record NodeCondition(
         if (voter.filter(member -> member.health() == MemberHealth.DISK_STALLED).isPresent()) {
             return "Its disk does not complete writes, so it cannot vote or serve requests.";
         }
+        boolean recent = heard && silence.compareTo(RECENT) <= 0;
+        if (recent && voter.filter(this::lacksDatabase).isPresent()) {
+            return "Its copy of the database does not follow the active master yet.";
+        }
         if (!measured().isEmpty()) {
             return measured();
         }
@@ -81,12 +85,7 @@ record NodeCondition(
                     : "Its heartbeats arrive late. Run 'covey doctor' there, and check the"
                             + " network.";
         }
-        if (!heard || silence.compareTo(RECENT) > 0) {
-            return before;
-        }
-        return voter.filter(this::lacksDatabase).isPresent()
-                ? "Its copy of the database does not follow the active master yet."
-                : "";
+        return recent ? "" : before;
     }
 
     /** If its agent fell silent together with its database, the whole machine is gone. */
