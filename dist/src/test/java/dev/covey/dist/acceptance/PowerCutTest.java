@@ -65,9 +65,9 @@ final class PowerCutTest {
             return TestMachines.asked(master, "users/" + user).at("/status/state").asString("");
         }
 
-        /** Calls the API from the worker, whose clock is right, and verifies the certificate. */
-        private String statusWithToken() {
-            return worker.tried(
+        /** Calls the API and verifies the certificate, by the clock of the calling host. */
+        private String statusWithToken(LabHost from) {
+            return from.tried(
                             Duration.ofSeconds(30),
                             "curl -s -o /dev/null -w '%%{http_code}' --cacert /var/lib/covey/pki/authorities.crt -H 'Authorization: Bearer %s' https://%s:8443/v1/clusters/self"
                                     .formatted(token, master.address()))
@@ -115,13 +115,14 @@ final class PowerCutTest {
             assertThat(doctor.exit()).isNotZero();
             assertThat(state("anna")).isEqualTo("active");
             assertThat(annaDownloads()).isTrue();
-            assertThat(statusWithToken()).isEqualTo("200");
+            assertThat(statusWithToken(worker)).isEqualTo("200");
         }
 
         void aWrongTimeThatWasAcceptedIsSetBack() {
             assertThat(machines.covey(master, "time set --yes")).contains("expires 1 user");
             until("anna has expired", () -> state("anna").equals("expired"));
-            assertThat(statusWithToken()).isEqualTo("401");
+            // The master renews its certificate now, which the right clock finds not yet valid.
+            assertThat(statusWithToken(master)).isEqualTo("401");
             until("the worker refuses her", () -> !annaDownloads());
 
             cutPower(master, Duration.ZERO);
@@ -132,7 +133,7 @@ final class PowerCutTest {
             assertThat(machines.covey(master, "time set --yes")).contains("restores 1 user");
             until("anna is active", () -> state("anna").equals("active"));
             until("the worker serves her again", this::annaDownloads);
-            assertThat(statusWithToken()).isEqualTo("200");
+            assertThat(statusWithToken(worker)).isEqualTo("200");
             until(
                     "all is well",
                     () ->
