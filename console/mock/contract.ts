@@ -72,7 +72,9 @@ export function documented(method: string, path: string): boolean {
 }
 
 function operationAt(method: string, path: string): OperationDoc | undefined {
-  const found = PATTERNS.find((p) => p.pattern.test(path));
+  // What lies below a cluster's own path is documented once, below its alias.
+  const alias = path.replace(/^\/v1\/clusters\/(?!self\/)[^/]+\/[^/]+\//, "/v1/clusters/self/");
+  const found = PATTERNS.find((p) => p.pattern.test(path) || p.pattern.test(alias));
   return found && document.paths[found.path]?.[method.toLowerCase()];
 }
 

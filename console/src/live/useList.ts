@@ -18,7 +18,7 @@ export function useList<T>(path: string): Listed<T> {
   const queries = useQueryClient();
   const asked = useQuery({
     queryKey: ["list", path],
-    queryFn: ({ signal }) => call<Page<T>>(`${path}?limit=500`, { signal }),
+    queryFn: ({ signal }) => call<Page<T>>(path, { signal }),
     staleTime: 0,
   });
   const again = useCallback(

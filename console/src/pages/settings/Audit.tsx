@@ -9,7 +9,7 @@ import { ListState } from "./ListState";
 import { useList } from "~/live/useList";
 
 export function Audit() {
-  const { items, error } = useList<AuditEntry>(paths.audit);
+  const { items, error } = useList<AuditEntry>(`${paths.audit}?limit=500`);
   const sorted = items?.toSorted((a, b) => (a.createdAt < b.createdAt ? 1 : -1));
   const now = useNow();
   return (

@@ -121,9 +121,9 @@ public final class ApiClient {
      * @param most the number of items to stop at; {@code continue} is set if more remain
      */
     public ObjectNode list(String path, int most) {
-        String query =
-                path + (path.contains("?") ? "&" : "?") + "limit=" + Math.min(most, LARGEST_PAGE);
-        ObjectNode whole = Json.readObject(get(query).body());
+        String query = path + (path.contains("?") ? "&" : "?") + "limit=" + Math.min(most, LARGEST_PAGE);
+        // Lists that are always short have no pages, and refuse a limit.
+        ObjectNode whole = Json.readObject(get(most < MAX_ITEMS ? query : path).body());
         JsonNode page = whole;
         while (page.path("continue").isString() && whole.path("items").size() < most) {
             String next = encodeSegment(page.path("continue").asString());

@@ -43,6 +43,9 @@ final class CompletionParser {
                     Map.entry("ADMIN", "/v1/admins"),
                     Map.entry("TOKEN", "/v1/tokens"));
 
+    /** Lists that come in one piece, and cannot be searched. */
+    private static final List<String> UNPAGED = List.of(ConfigFileClient.FILES, ApiRequests.of(RepositoryCommands.ALL));
+
     private final String last;
     private final Map<String, String> values = new HashMap<>();
     private CommandSpec command;
@@ -162,7 +165,7 @@ final class CompletionParser {
                     new ApiClient(ApiTarget.find(overrides, LoginContexts.ofUser()))
                             .forCluster(values.get("--cluster"));
             List<String> names = new ArrayList<>();
-            client.list(path + ApiRequests.query("q", last), MOST)
+            (UNPAGED.contains(path) ? client.list(path) : client.list(path + ApiRequests.query("q", last), MOST))
                     .path("items")
                     .forEach(
                             item ->

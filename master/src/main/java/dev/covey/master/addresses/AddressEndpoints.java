@@ -112,7 +112,7 @@ public final class AddressEndpoints {
                 RequestMethod.PUT,
                 ADDRESS + path,
                 AccessLevel.ADMIN,
-                EndpointDoc.takes(TAG, summary, request, ClusterSpec.class),
+                EndpointDoc.takes(TAG, summary, request, ClusterSpec.class).conditional(),
                 call -> executor.change(call, change(call, toChange.apply(call.body(request)))));
     }
 
@@ -121,7 +121,7 @@ public final class AddressEndpoints {
                 RequestMethod.DELETE,
                 ADDRESS + path,
                 AccessLevel.ADMIN,
-                EndpointDoc.noContent(TAG, summary),
+                EndpointDoc.noContent(TAG, summary).conditional(),
                 call -> executor.finish(call, change(call, change)));
     }
 
@@ -170,11 +170,24 @@ public final class AddressEndpoints {
         return was -> was.withBalancer(Optional.of(at));
     }
 
-    /** The request to set the virtual IP. */
+    /**
+     * The request to set the virtual IP.
+     *
+     * @param address An IPv4 address in every master's subnet.
+     * @param networkInterface Default: the interface in that subnet.
+     */
     record SetVirtualIpRequest(
             String address, @JsonProperty("interface") Optional<String> networkInterface) {}
 
-    /** The request to set the DNS name. */
+    /**
+     * The request to set the DNS name.
+     *
+     * @param secret The TSIG key in base64.
+     * @param name The fully qualified name to keep current.
+     * @param server HOST[:PORT] of its zone's primary server.
+     * @param keyName The key's name on that server.
+     * @param algorithm Default: hmac-sha256.
+     */
     record SetDnsNameRequest(
             String secret, String name, String server, String keyName, Optional<String> algorithm) {
         @Override
@@ -183,9 +196,18 @@ public final class AddressEndpoints {
         }
     }
 
-    /** The request to set the DNS zone. */
+    /**
+     * The request to set the DNS zone.
+     *
+     * @param name The zone's fully qualified name.
+     * @param port For UDP and TCP. Default: 53.
+     */
     record SetDnsZoneRequest(String name, @IntRange(min = 1, max = 65535) Optional<Integer> port) {}
 
-    /** The request to set the balancer address. */
+    /**
+     * The request to set the balancer address.
+     *
+     * @param address HOST[:PORT] of the load balancer.
+     */
     record SetBalancerAddressRequest(String address) {}
 }

@@ -56,7 +56,7 @@ public final class AccountEndpoints {
                 ApiEndpoint.reads(
                         ADMINS,
                         AccessLevel.ADMIN,
-                        EndpointDoc.lists(
+                        EndpointDoc.pages(
                                 ADMINS_TAG, "Lists administrators, by name.", AdminView.class),
                         call -> lists.of(call, Kind.ADMIN)),
                 ApiEndpoint.writes(
@@ -82,14 +82,14 @@ public final class AccountEndpoints {
                                 ADMINS_TAG,
                                 "Updates an administrator.",
                                 UpdateAdminRequest.class,
-                                AdminView.class),
+                                AdminView.class).conditional(),
                         this::changeAdmin),
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
                         ADMIN,
                         AccessLevel.ADMIN,
                         EndpointDoc.noContent(
-                                ADMINS_TAG, "Deletes an administrator and closes their sessions."),
+                                ADMINS_TAG, "Deletes an administrator and closes their sessions.").conditional(),
                         call ->
                                 executor.finish(
                                         call,
@@ -110,7 +110,7 @@ public final class AccountEndpoints {
                 ApiEndpoint.reads(
                         TOKENS,
                         AccessLevel.ADMIN,
-                        EndpointDoc.lists(TOKENS_TAG, "Lists tokens, by name.", TokenView.class),
+                        EndpointDoc.pages(TOKENS_TAG, "Lists tokens, by name.", TokenView.class),
                         call -> lists.of(call, Kind.TOKEN)),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -131,7 +131,7 @@ public final class AccountEndpoints {
                 ApiEndpoint.reads(
                         "/v1/audit",
                         AccessLevel.ADMIN,
-                        EndpointDoc.lists(
+                        EndpointDoc.pages(
                                 "audit", "Lists audit log entries, newest first.", AuditView.class),
                         call -> lists.of(call, Kind.AUDIT)));
     }
@@ -178,7 +178,13 @@ public final class AccountEndpoints {
         return executor.create(call, create, "token");
     }
 
-    /** The request to create an admin. */
+    /**
+     * The request to create an admin.
+     *
+     * @param name Its name: up to 128 printable characters.
+     * @param role Default: admin.
+     * @param password Default: a temporary one, which the response shows once.
+     */
     record CreateAdminRequest(String name, Optional<AccessRole> role, Optional<String> password) {
 
         @Override
@@ -187,10 +193,21 @@ public final class AccountEndpoints {
         }
     }
 
-    /** The request to update the admin. */
+    /**
+     * The request to update the admin.
+     *
+     * @param name A new name.
+     * @param role A viewer can only read.
+     */
     record UpdateAdminRequest(Optional<String> name, Optional<AccessRole> role) {}
 
-    /** The request to create a token. */
+    /**
+     * The request to create a token.
+     *
+     * @param name Its name: up to 128 printable characters.
+     * @param role Default: viewer.
+     * @param expiresAt Default: never.
+     */
     record CreateTokenRequest(
             String name, Optional<AccessRole> role, Optional<Instant> expiresAt) {}
 

@@ -48,7 +48,7 @@ public final class SessionEndpoints {
                                 TAG,
                                 "Logs in with name and password.",
                                 CreateSessionRequest.class,
-                                SessionView.class),
+                                SessionView.class).withoutPlan(),
                         this::login),
                 ApiEndpoint.reads(
                         PATH,
@@ -59,7 +59,7 @@ public final class SessionEndpoints {
                         RequestMethod.DELETE,
                         PATH,
                         AccessLevel.OWN,
-                        EndpointDoc.noContent(TAG, "Logs out."),
+                        EndpointDoc.noContent(TAG, "Logs out.").withoutPlan(),
                         this::logout),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -69,7 +69,7 @@ public final class SessionEndpoints {
                                 TAG,
                                 "Changes the caller's password.",
                                 ChangePasswordRequest.class,
-                                SessionView.class),
+                                SessionView.class).withoutPlan(),
                         this::password));
     }
 
@@ -163,7 +163,12 @@ public final class SessionEndpoints {
                 admin.spec().mustChangePassword());
     }
 
-    /** The request to create a session. */
+    /**
+     * The request to create a session.
+     *
+     * @param name The administrator's name.
+     * @param password The administrator's password.
+     */
     record CreateSessionRequest(String name, String password) {
         @Override
         public String toString() {
@@ -171,7 +176,12 @@ public final class SessionEndpoints {
         }
     }
 
-    /** The request to change the password. */
+    /**
+     * The request to change the password.
+     *
+     * @param old The present password.
+     * @param newPassword The new one.
+     */
     record ChangePasswordRequest(String old, @JsonProperty("new") String newPassword) {
         @Override
         public String toString() {

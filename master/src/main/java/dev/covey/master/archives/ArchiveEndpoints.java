@@ -41,6 +41,7 @@ public record ArchiveEndpoints(
     /**
      * The request to import an instance.
      *
+     * @param target The instance to create.
      * @param bytes The size of the archive.
      */
     record ImportInstanceRequest(CopyInstanceRequest target, long bytes) {}
@@ -81,10 +82,10 @@ public record ArchiveEndpoints(
                         AccessLevel.ADMIN,
                         new EndpointDoc(
                                 TAG,
-                                "Uploads up to 256 KiB of the file at byte ?offset.",
+                                "Uploads up to 256 KiB of the file.",
                                 EndpointDoc.Payload.of("application/octet-stream"),
                                 200,
-                                EndpointDoc.Payload.of(ImportProgressView.class)),
+                                EndpointDoc.Payload.of(ImportProgressView.class)).with(BlobChunks.OFFSET).withoutPlan(),
                         this::upload));
     }
 
@@ -166,7 +167,7 @@ public record ArchiveEndpoints(
                             throw CommandPreconditions.conflict(
                                     "import_ended", "The import has ended: " + status.result());
                         });
-        long offset = BlobChunks.offset(call.request().target());
+        long offset = BlobChunks.offset(call);
         Optional<UploadQueues.Upload> upload = broker.uploads().of(operation.id());
         if (upload.isEmpty()) {
             TaskRunner.pause(START_PAUSE); // the operation is starting or ending

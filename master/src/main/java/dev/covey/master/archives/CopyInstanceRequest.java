@@ -24,8 +24,8 @@ import java.util.function.Predicate;
 /**
  * The new instance that a clone, an import or a restore creates.
  *
- * @param node The worker that gets its volumes. Default: the worker that has the data, or else the
- *     one with the most room.
+ * @param name The new instance's name.
+ * @param node The worker that gets its volumes. Default: the worker that has the data, or else the one with the most room.
  * @param pool The pool of its volumes. Default: the pool of the same name if that worker has one.
  * @param running Whether it starts. Default: yes, unless one of its ports is taken.
  */

@@ -128,7 +128,18 @@ public final class BackupEndpoints {
         return executor.accept(call, start);
     }
 
-    /** The request to update the backup schedule. */
+    /**
+     * The request to update the backup schedule.
+     *
+     * @param to A directory on the active master, or s3://BUCKET/PREFIX.
+     * @param everyHours 0 for on demand only.
+     * @param keep How many backups are retained.
+     * @param passphrase Encrypts the backups; a restore needs it.
+     * @param endpoint For a bucket: the URL of its service. Default: Amazon S3.
+     * @param region For a bucket: its region.
+     * @param accessKey For a bucket: the id of the access key.
+     * @param secretKey For a bucket: the secret key.
+     */
     record UpdateBackupScheduleRequest(
             Optional<String> to,
             @IntRange(min = 0, max = BackupSchedule.MAX_HOURS) Optional<Integer> everyHours,
@@ -145,7 +156,11 @@ public final class BackupEndpoints {
         }
     }
 
-    /** The request to start the backup. */
+    /**
+     * The request to start the backup.
+     *
+     * @param to Default: the scheduled destination.
+     */
     record StartBackupRequest(Optional<String> to) {}
 
     /** The backup schedule and the backups at its destination. */

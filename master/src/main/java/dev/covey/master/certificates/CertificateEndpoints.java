@@ -87,7 +87,7 @@ public final class CertificateEndpoints {
                                 "Enables a publicly trusted ACME certificate for the masters,"
                                         + " renewed automatically.",
                                 SetAcmeServerRequest.class,
-                                ClusterSpec.class),
+                                ClusterSpec.class).conditional(),
                         this::choose),
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
@@ -96,7 +96,7 @@ public final class CertificateEndpoints {
                         EndpointDoc.noContent(
                                 TAG,
                                 "Disables ACME. Masters serve the cluster's own certificate"
-                                        + " again."),
+                                        + " again.").conditional(),
                         call ->
                                 executor.finish(
                                         call,
@@ -143,11 +143,22 @@ public final class CertificateEndpoints {
         return executor.accept(call, new StartRotation(ids.id(), type, node, from));
     }
 
-    /** The request to set the ACME server. */
+    /**
+     * The request to set the ACME server.
+     *
+     * @param directory The ACME service's directory URL. Default: Let's Encrypt.
+     * @param email Where the service sends notices.
+     * @param agree Must be true, to accept the service's terms.
+     */
     record SetAcmeServerRequest(
             Optional<String> directory, Optional<String> email, Optional<Boolean> agree) {}
 
-    /** The request to start the rotation. */
+    /**
+     * The request to start the rotation.
+     *
+     * @param what The nodes' keys, or the CA.
+     * @param node Only this node's key. Default: all.
+     */
     record StartRotationRequest(What what, Optional<String> node) {}
 
     /** All certificates of the cluster. */

@@ -8,6 +8,7 @@ import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ListHandler;
+import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.http.ApiResponse;
@@ -24,6 +25,7 @@ public final class ClusterEndpoints {
 
     private static final String TAG = "clusters";
     private static final String USUAL_KINDS = "clusters,nodes,inbounds,routes,operations,metrics";
+    private static final QueryParameter KINDS = QueryParameter.text("kinds", "Kinds in the plural, separated by commas. Default: " + USUAL_KINDS + ".");
 
     /** Kinds that only administrators may watch. */
     private static final List<Kind> ACCOUNTS = List.of(Kind.ADMIN, Kind.TOKEN, Kind.AUDIT);
@@ -43,7 +45,7 @@ public final class ClusterEndpoints {
                 ApiEndpoint.live(
                         "/v1/clusters",
                         AccessLevel.VIEWER,
-                        EndpointDoc.lists(TAG, "Lists clusters.", ClusterView.class),
+                        EndpointDoc.pages(TAG, "Lists clusters.", ClusterView.class),
                         call -> lists.of(call, Kind.CLUSTER)),
                 ApiEndpoint.live(
                         SELF,
@@ -58,16 +60,15 @@ public final class ClusterEndpoints {
                                 TAG,
                                 "Updates this cluster.",
                                 UpdateOwnClusterRequest.class,
-                                ClusterView.class),
+                                ClusterView.class).conditional(),
                         this::change),
                 ApiEndpoint.live(
                         SELF + "/watch",
                         AccessLevel.VIEWER,
                         EndpointDoc.reads(
                                 TAG,
-                                "Watches several resource kinds in one stream, for example"
-                                        + " ?kinds=nodes,users,metrics.",
-                                "text/event-stream"),
+                                "Watches several resource kinds in one stream.",
+                                "text/event-stream").with(KINDS),
                         this::watch));
     }
 
@@ -92,7 +93,7 @@ public final class ClusterEndpoints {
     }
 
     private ApiResponse watch(ApiCall call) {
-        String words = call.request().target().parameter("kinds").orElse(USUAL_KINDS);
+        String words = KINDS.of(call).orElse(USUAL_KINDS);
         boolean metrics = Arrays.asList(words.split(",")).contains("metrics");
         var kinds = WatchStreams.kinds(words);
         if (!call.caller().isAdmin()) {
@@ -104,10 +105,12 @@ public final class ClusterEndpoints {
     /**
      * The request to update the own cluster.
      *
-     * @param electionTimeoutMillis How long the active master may be silent before the others elect
-     *     a new one: 500 to 30000.
-     * @param nodeTimeoutMillis How long a node may be silent before it is lost: 12000 to 300000. A
-     *     slow node gets five times as long.
+     * @param name A new name.
+     * @param profileTitle The title that users' apps show.
+     * @param supportUrl Where users are sent for help; empty for none.
+     * @param electionTimeoutMillis How long the active master may be silent before the others elect a new one: 500 to 30000.
+     * @param nodeTimeoutMillis How long a node may be silent before it is lost: 12000 to 300000. A slow node gets five times as long.
+     * @param labels Labels to set; null removes one.
      */
     record UpdateOwnClusterRequest(
             Optional<String> name,

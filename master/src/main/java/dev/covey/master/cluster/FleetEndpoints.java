@@ -12,6 +12,7 @@ import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.LinkedClusterForwarder;
+import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
@@ -38,6 +39,9 @@ public final class FleetEndpoints {
     private static final String TAG = "clusters";
     private static final String ALL = "/v1/clusters";
     private static final String ONE = ALL + "/{name}/{id}";
+    private static final QueryParameter UNLINK = QueryParameter.flag("unlink", "Leaves a linked cluster running, and archives it here.");
+    private static final QueryParameter FORGET = QueryParameter.flag("forget", "Leaves a linked cluster running, and removes its entry here.");
+    private static final QueryParameter FORCE = QueryParameter.flag("force", "Lets a linked cluster delete itself despite unreachable nodes and clouds.");
 
     private final CommandExecutor executor;
     private final ClusterLinkHandler handler;
@@ -90,7 +94,7 @@ public final class FleetEndpoints {
                                     + " one. Returns 202 and an operation if the change starts a"
                                     + " rollout.",
                                 UpdateClusterRequest.class,
-                                ClusterView.class),
+                                ClusterView.class).conditional(),
                         this::change),
                 ApiEndpoint.queries(
                         ONE + ":simulate",
@@ -110,12 +114,8 @@ public final class FleetEndpoints {
                         AccessLevel.ADMIN,
                         EndpointDoc.noContent(
                                         TAG,
-                                        "Deletes an elastic cluster, or asks a linked cluster to"
-                                            + " delete itself (202 and its operation). With"
-                                            + " ?unlink=true, a linked cluster keeps running and is"
-                                            + " archived here; ?forget=true also removes its"
-                                            + " entry.")
-                                .withPlan(),
+                                        "Deletes an elastic cluster, or asks a linked cluster to delete itself (202 and its operation).").with(UNLINK, FORGET, FORCE).conditional()
+                                .withOwnPlan(),
                         this::delete));
     }
 
@@ -165,12 +165,12 @@ public final class FleetEndpoints {
         if (isElastic(call)) {
             return elastic.delete(call, executor.reader().local().require(Type.CLUSTER, id(call)));
         }
-        boolean forget = call.request().target().flag("forget");
-        if (!forget && !call.request().target().flag("unlink")) {
+        boolean forget = FORGET.isSet(call);
+        if (!forget && !UNLINK.isSet(call)) {
             return forwarder.forward(
                     call, executor.reader().local().require(Type.CLUSTER, id(call)));
         }
-        if (call.request().target().flag("plan")) {
+        if (call.isDryRun()) {
             return ApiResponse.json(
                     plan(executor.reader().local().require(Type.CLUSTER, id(call)), forget));
         }

@@ -10,6 +10,7 @@ import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.QuorumState;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.api.ViewContext;
@@ -36,6 +37,8 @@ import tools.jackson.databind.node.ObjectNode;
 public final class StatusEndpoint {
 
     private static final int MAX_WAIT_MILLIS = 3000;
+    private static final QueryParameter PROBE = QueryParameter.flag("probe", "Also tests the other members' ports.");
+    private static final QueryParameter WAIT = QueryParameter.number("waitMillis", "How long to wait for a quorum and the probes, from 200 to 3000. Default: 400.");
 
     private final CommandExecutor commandExecutor;
     private final MasterEndpoints masters;
@@ -56,14 +59,12 @@ public final class StatusEndpoint {
 
     /** Returns the endpoint. */
     public List<ApiEndpoint> endpoints() {
-        String summary =
-                "Returns the cluster, quorum and nodes as this master sees them. ?probe=true tests"
-                        + " the other members' ports; ?waitMillis=400 limits the wait.";
+        String summary = "Returns the cluster, quorum and nodes as this master sees them.";
         return List.of(
                 ApiEndpoint.reads(
                         "/v1/status",
                         AccessLevel.MEMBER,
-                        EndpointDoc.reads("system", summary, StatusView.class),
+                        EndpointDoc.reads("system", summary, StatusView.class).with(PROBE, WAIT),
                         this::show));
     }
 
@@ -71,7 +72,7 @@ public final class StatusEndpoint {
         Duration wait = waitOf(call);
         String self = commandExecutor.live().quorum().view().self();
         Optional<ProbeRound> probes =
-                call.request().target().flag("probe")
+                PROBE.isSet(call)
                         ? Optional.of(prober.start(self, commandExecutor.reader().local(), wait))
                         : Optional.empty();
         ReadResult readResult = commandExecutor.reader().within(wait);
@@ -87,7 +88,7 @@ public final class StatusEndpoint {
     }
 
     private static Duration waitOf(ApiCall call) {
-        String millis = call.request().target().parameter("waitMillis").orElse("400");
+        String millis = WAIT.of(call).orElse("400");
         if (!millis.matches("[0-9]{1,9}")) {
             throw HttpErrors.malformed(
                     "malformed_parameter", "Expected waitMillis to be a number of milliseconds.");

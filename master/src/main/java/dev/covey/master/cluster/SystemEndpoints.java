@@ -5,6 +5,7 @@ import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.LiveState;
+import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.model.HostPort;
@@ -25,6 +26,8 @@ public final class SystemEndpoints {
 
     private static final String TAG = "system";
     private static final String PACKAGES = "/package";
+    private static final QueryParameter ACTIVE = QueryParameter.flag("active", "Answers 200 only on the active master.");
+
     private static final String TEXT = "text/plain; charset=utf-8";
 
     private final StoreReader reader;
@@ -66,7 +69,7 @@ public final class SystemEndpoints {
                         EndpointDoc.reads(
                                 TAG,
                                 "Reports whether this master is ready to serve requests.",
-                                ReadinessView.class),
+                                ReadinessView.class).with(ACTIVE),
                         this::ready),
                 ApiEndpoint.reads(
                         "/metrics",
@@ -103,7 +106,7 @@ public final class SystemEndpoints {
         QuorumView view = live.quorum().view();
         boolean quorum = reader.fresh().isPresent();
         boolean ready =
-                call.request().target().flag("active") ? quorum && state.isActive() : quorum;
+                ACTIVE.isSet(call) ? quorum && state.isActive() : quorum;
         var body =
                 new ReadinessView(
                         state.isActive() ? "active" : "standby",

@@ -6,6 +6,7 @@ import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ForwardingPolicy;
+import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.ApiResponse;
@@ -24,6 +25,8 @@ import java.util.List;
 public record ClusterDeletionEndpoints(
         CommandExecutor executor, StoreSealer seals, IdGenerator ids) {
 
+    private static final QueryParameter FORCE = QueryParameter.flag("force", "Ignores unreachable nodes and clouds.");
+
     /** Returns the endpoint. */
     public List<ApiEndpoint> endpoints() {
         return List.of(
@@ -33,20 +36,17 @@ public record ClusterDeletionEndpoints(
                         AccessLevel.ADMIN,
                         new EndpointDoc(
                                         "clusters",
-                                        "Starts an operation that deletes this cluster after a"
-                                            + " confirmation code and a final backup. ?plan=true"
-                                            + " only returns the plan; ?force=true ignores"
-                                            + " unreachable nodes and clouds.",
+                                        "Starts an operation that deletes this cluster after a confirmation code and a final backup.",
                                         EndpointDoc.Payload.NONE,
                                         202,
-                                        EndpointDoc.Payload.of(OperationView.class))
-                                .withPlan(),
+                                        EndpointDoc.Payload.of(OperationView.class)).with(FORCE)
+                                .withOwnPlan(),
                         this::delete));
     }
 
     private ApiResponse delete(ApiCall call) {
-        boolean force = call.request().target().flag("force");
-        return call.request().target().flag("plan")
+        boolean force = FORCE.isSet(call);
+        return call.isDryRun()
                 ? ApiResponse.json(
                         ClusterDeletionPlanView.of(executor.reading(call).resources(), force))
                 : executor.accept(call, new StartClusterDeletion(ids.id(), force, seals));

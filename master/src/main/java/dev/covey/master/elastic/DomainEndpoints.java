@@ -80,7 +80,7 @@ public final class DomainEndpoints {
                         RequestMethod.DELETE,
                         ONE,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Removes a domain from an elastic cluster."),
+                        EndpointDoc.noContent(TAG, "Removes a domain from an elastic cluster.").conditional(),
                         call ->
                                 executor.finish(
                                         call,

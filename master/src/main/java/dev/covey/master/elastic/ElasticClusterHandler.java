@@ -160,7 +160,7 @@ public final class ElasticClusterHandler {
     }
 
     public ApiResponse delete(ApiCall call, Resource<ClusterSpec, ClusterStatus> cluster) {
-        return call.request().target().flag("plan")
+        return call.isDryRun()
                 ? ApiResponse.json(plan(cluster))
                 : executor.finish(call, new DeleteElasticCluster(cluster.id(), call.ifMatch()));
     }
@@ -241,14 +241,23 @@ public final class ElasticClusterHandler {
     /**
      * The load step in a request.
      *
-     * @param work Requests a second or connections in total; for CPU, the number of fully busy
-     *     instances.
+     * @param minute When this load begins; default: 0.
+     * @param work Requests a second or connections in total; for CPU, the number of fully busy instances.
      */
     record LoadStepRequest(
             @IntRange(min = 0, max = MAX_MINUTES) Optional<Integer> minute,
             Optional<Double> work) {}
 
-    /** The request fields that are not merged into the {@link ElasticClusterInput}. */
+    /**
+     * The request fields that are not merged into the {@link ElasticClusterInput}.
+     *
+     * @param name The cluster's name.
+     * @param labels Labels to set; null removes one.
+     * @param environment Variables of each instance; null removes one.
+     * @param userData A script that runs first if it begins with #!, else input for cloud-init.
+     * @param cloud Name or id of the cloud to run in. Default: the cluster's own workers.
+     * @param provider workers or openstack. Default: openstack if a cloud is named.
+     */
     public record ElasticIdentityRequest(
             Optional<String> name,
             Map<String, Optional<String>> labels,
@@ -265,6 +274,7 @@ public final class ElasticClusterHandler {
     /**
      * The simulated load in a request.
      *
+     * @param load The total load over time, in steps.
      * @param minutes Length of the simulation; default: 60.
      */
     record SimulatedLoadRequest(

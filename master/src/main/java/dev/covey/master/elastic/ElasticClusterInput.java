@@ -3,6 +3,7 @@ package dev.covey.master.elastic;
 import dev.covey.master.elastic.state.ElasticWorkerSetup;
 import dev.covey.master.instances.ImageChecks;
 import dev.covey.master.instances.InstanceAccessInput;
+import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.MergePatch;
 import dev.covey.model.ClientPolicy;
 import dev.covey.model.CloudServerSpec;
@@ -37,15 +38,36 @@ import tools.jackson.databind.node.ObjectNode;
  * @param flavor id or name
  * @param backendNetwork that its instances are in; empty for none, in a cloud for its usual one
  * @param keypair whose key can log in to them; of the cloud if it runs there
+ * @param capabilities Linux capabilities that containers keep beyond the default
+ * @param maxProcesses limit on the processes and threads of a container
+ * @param command what each instance runs; empty for the image's command
+ * @param zone only workers of this zone; empty for any
+ * @param minSize the fewest instances
  * @param maxSize 0 for the same as {@code minSize}
- * @param scaleBy as {@link ScalingPolicy#scaleBy}
+ * @param scaleOutThreshold utilization, from 0 to 1, above which instances are added
+ * @param scaleInThreshold utilization below which instances are removed
+ * @param scaleBy cpu, or the capacity of one instance, such as requests:100 or connections:500
  * @param fixedSize a fixed instance count; 0 to autoscale
- * @param dnsName see {@link ElasticSpec}
- * @param bastionImage id or name; empty for that of the others
- * @param vpnRoute id or name of the route that its instances carry inbounds of; empty for none
- * @param masquerade and {@code blockTorrents} of these inbounds
  * @param schedules minimum sizes by time, such as 'mon-fri 08:00-18:00 6 Europe/Berlin'
+ * @param port that the load balancers listen on
  * @param instancePort 0 for the same as {@code port}
+ * @param protocol http balances each request, tcp each connection
+ * @param healthPath HTTP path for health checks; empty to only connect
+ * @param tlsPort that serves TLS once the cluster has a domain
+ * @param onlyTls whether plain HTTP is redirected to TLS
+ * @param drainSeconds how long requests may take to finish before an instance or load balancer stops
+ * @param requestTimeoutSeconds how long a client may take to send its HTTP request
+ * @param maxConnectionsPerClient open connections from one address; 0 for no limit
+ * @param trustedProxies addresses or ranges whose forwarded headers are kept
+ * @param dnsName its label in the cluster's DNS zone; empty for its name
+ * @param createBastion whether its network gets an SSH bastion
+ * @param bastionImage id or name; empty for that of the others
+ * @param bastionPort the worker's port for the bastion; 0 for a free one
+ * @param vpnRoute id or name of the route that its instances carry inbounds of; empty for none
+ * @param masquerade the site that these inbounds look like
+ * @param blockTorrents whether its inbounds block BitTorrent
+ * @param rollout how instances are replaced after a change
+ * @param rebalance whether instances move to stay spread over zones and workers
  */
 @MergePatch
 public record ElasticClusterInput(
@@ -85,7 +107,15 @@ public record ElasticClusterInput(
         RolloutInput rollout,
         boolean rebalance) {
 
-    /** The rollout settings. */
+    /**
+     * The rollout settings.
+     *
+     * @param mode lazy keeps existing instances; rolling replaces them
+     * @param maxSurge extra instances during an update
+     * @param minReady seconds that a new instance must be healthy before an old one stops
+     * @param canary how many are replaced before the update pauses; 0 for all
+     * @param maxUnavailable how many may be missing during an update
+     */
     @MergePatch
     record RolloutInput(String mode, int maxSurge, int minReady, int canary, int maxUnavailable) {}
 
@@ -181,6 +211,9 @@ public record ElasticClusterInput(
         ObjectNode whole = Json.tree(this);
         patch.forEachEntry(
                 (name, value) -> {
+                    if (!whole.has(name)) {
+                        throw HttpErrors.unknownName("field", name, whole.propertyNames());
+                    }
                     if (value instanceof ObjectNode inner
                             && whole.get(name) instanceof ObjectNode there) {
                         if (inner.has("mode")) {

@@ -38,7 +38,7 @@ public final class LoadBalancerEndpoints {
                 ApiEndpoint.reads(
                         ALL,
                         AccessLevel.VIEWER,
-                        EndpointDoc.lists(TAG, "Lists load balancers.", LoadBalancerView.class),
+                        EndpointDoc.pages(TAG, "Lists load balancers.", LoadBalancerView.class),
                         call -> lists.of(call, Kind.LOAD_BALANCER)),
                 ApiEndpoint.reads(
                         ALL + "/{balancer}",

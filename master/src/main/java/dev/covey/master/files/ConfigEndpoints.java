@@ -6,6 +6,7 @@ import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.EndpointHandler;
+import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.command.CommandActor;
@@ -34,6 +35,8 @@ public final class ConfigEndpoints {
     private static final String FILES = ApiEndpoint.SELF + "/config-files";
     private static final String RULES = ApiEndpoint.SELF + "/config-rules";
     private static final String LOCAL_ROOT = "root@";
+    private static final QueryParameter PATH = QueryParameter.text("path", "A path relative to the root of the configuration files.");
+    private static final QueryParameter VERSION = QueryParameter.text("version", "A version's number, or 'previous'. Default: the current one.");
 
     private final CommandExecutor executor;
     private final ConfigContentCipher cipher;
@@ -62,22 +65,15 @@ public final class ConfigEndpoints {
         all.add(
                 reads(
                         FILES,
-                        "Lists all files and directories, or those at and below ?path=.",
-                        ConfigFilesView.class,
-                        this::list));
+                        "Lists all files and directories, or those at and below a path.", ConfigFilesView.class, this::list, PATH));
         all.add(
                 reads(
                         FILES + "/content",
-                        "Returns the file ?path=. The optional ?version= is a number or"
-                                + " 'previous'.",
-                        ConfigContentView.class,
-                        this::content));
+                        "Returns a file.", ConfigContentView.class, this::content, PATH, VERSION));
         all.add(
                 reads(
                         FILES + "/history",
-                        "Lists the retained versions of ?path=, newest first.",
-                        ConfigHistoryView.class,
-                        ConfigEndpoints::history));
+                        "Lists the retained versions of a file, newest first.", ConfigHistoryView.class, ConfigEndpoints::history, PATH));
         all.add(
                 writes(
                         RequestMethod.POST,
@@ -102,21 +98,21 @@ public final class ConfigEndpoints {
                 writes(
                         RequestMethod.DELETE,
                         RULES,
-                        "Deletes the rule for ?path=.",
+                        "Deletes the rule for a path.",
                         EndpointDoc.Payload.NONE,
                         call ->
                                 executor.finish(
-                                        call, new SetConfigRule(path(call), Optional.empty()))));
+                                        call, new SetConfigRule(path(call), Optional.empty())), PATH));
         all.addAll(new NodeConfigEndpoints(executor, writer, cipher).endpoints());
         return all;
     }
 
     private <V> ApiEndpoint reads(
-            String path, String summary, Class<V> type, BiFunction<ApiCall, Resources, V> view) {
+            String path, String summary, Class<V> type, BiFunction<ApiCall, Resources, V> view, QueryParameter... parameters) {
         return ApiEndpoint.reads(
                 path,
                 AccessLevel.ADMIN,
-                EndpointDoc.reads(TAG, summary, type),
+                EndpointDoc.reads(TAG, summary, type).with(parameters),
                 call -> {
                     ReadResult read = executor.reading(call);
                     return read.mark(ApiResponse.json(view.apply(call, read.resources())));
@@ -128,17 +124,17 @@ public final class ConfigEndpoints {
             String path,
             String summary,
             EndpointDoc.Payload body,
-            EndpointHandler handler) {
+            EndpointHandler handler, QueryParameter... parameters) {
         return ApiEndpoint.writes(
                 method,
                 path,
                 AccessLevel.ADMIN,
-                new EndpointDoc(TAG, summary, body, 204, EndpointDoc.Payload.NONE),
+                new EndpointDoc(TAG, summary, body, 204, EndpointDoc.Payload.NONE).with(parameters),
                 handler);
     }
 
     private static String path(ApiCall call) {
-        return call.request().target().parameter("path").orElse("");
+        return PATH.of(call).orElse("");
     }
 
     private ConfigFilesView list(ApiCall call, Resources resources) {
@@ -158,7 +154,7 @@ public final class ConfigEndpoints {
     private ConfigContentView content(ApiCall call, Resources resources) {
         ConfigTree tree = new ConfigTree(resources.view());
         String path = ConfigPaths.check(path(call));
-        String version = call.request().target().parameter("version").orElse("");
+        String version = VERSION.of(call).orElse("");
         FieldChecks.that(
                 version.matches("previous|[0-9]{0,18}"),
                 "version",

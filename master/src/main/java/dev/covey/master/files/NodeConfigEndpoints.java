@@ -74,7 +74,7 @@ final class NodeConfigEndpoints {
                         "For nodes: " + summary,
                         EndpointDoc.Payload.of(JSON),
                         200,
-                        EndpointDoc.Payload.of(type)),
+                        EndpointDoc.Payload.of(type)).forNodes(),
                 call -> handler.apply(call, authenticate(call.request())));
     }
 

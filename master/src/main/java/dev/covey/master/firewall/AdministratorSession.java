@@ -32,6 +32,8 @@ record AdministratorSession(
      *
      * @param client the client's IP address
      * @param server the server's IP address
+     * @param port the server's port
+     * @param ageMillis how long ago the session began
      */
     record SshSessionRequest(
             String client,

@@ -11,6 +11,7 @@ import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ForwardingPolicy;
+import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpRoute;
@@ -42,6 +43,10 @@ record FirewallDiagnosticEndpoints(
         CommandExecutor executor, FirewallInspector inspector, InstantSource time) {
     private static final int ECHO_REQUEST = 8;
     private static final int ECHO_REQUEST_V6 = 128;
+    private static final QueryParameter FROM = QueryParameter.text("from", "The source: an IP address, a node, or instance:NAME.");
+    private static final QueryParameter TO = QueryParameter.text("to", "The destination, as HOST:PORT where the protocol has ports.");
+    private static final QueryParameter PROTOCOL = QueryParameter.text("protocol", "The IP protocol's name or number. Default: tcp.");
+    private static final QueryParameter INTERFACE = QueryParameter.text("interface", "The network interface that the packet passes.");
 
     List<ApiEndpoint> endpoints() {
         return List.of(
@@ -60,10 +65,7 @@ record FirewallDiagnosticEndpoints(
                 get(
                         "/verdict",
                         ForwardingPolicy.LOCAL,
-                        "Finds the rule that decides a connection ?from=HOST&to=HOST:PORT,"
-                                + " optionally with &protocol and &interface.",
-                        FirewallVerdictView.class,
-                        this::verdict),
+                        "Finds the rule that decides a connection.", FirewallVerdictView.class, this::verdict, FROM, TO, PROTOCOL, INTERFACE),
                 get(
                         "/macros",
                         ForwardingPolicy.LOCAL,
@@ -77,12 +79,12 @@ record FirewallDiagnosticEndpoints(
             ForwardingPolicy reach,
             String summary,
             Class<V> type,
-            BiFunction<ApiCall, FirewallSnapshot, V> handler) {
+            BiFunction<ApiCall, FirewallSnapshot, V> handler, QueryParameter... parameters) {
         return new ApiEndpoint(
                 HttpRoute.of(RequestMethod.GET, FirewallEndpoints.PATH + path),
                 AccessLevel.VIEWER,
                 reach,
-                EndpointDoc.reads(FirewallEndpoints.TAG, summary, type),
+                EndpointDoc.reads(FirewallEndpoints.TAG, summary, type).with(parameters),
                 call -> {
                     ReadResult read = executor.reading(call);
                     return read.mark(
@@ -140,7 +142,7 @@ record FirewallDiagnosticEndpoints(
     }
 
     private FirewallVerdictView verdict(ApiCall call, FirewallSnapshot snapshot) {
-        FirewallEvaluator.Packet packet = packet(call.request().target(), snapshot.inventory());
+        FirewallEvaluator.Packet packet = packet(call, snapshot.inventory());
         var decision =
                 new FirewallEvaluator(snapshot.inventory(), snapshot.inForce()).decide(packet);
         return new FirewallVerdictView(
@@ -154,9 +156,9 @@ record FirewallDiagnosticEndpoints(
     }
 
     private static FirewallEvaluator.Packet packet(
-            RequestTarget query, FirewallInventory inventory) {
-        int protocol = IpProtocols.parse(query.parameter("protocol").orElse("tcp"));
-        String to = query.parameter("to").orElse("");
+            ApiCall call, FirewallInventory inventory) {
+        int protocol = IpProtocols.parse(PROTOCOL.of(call).orElse("tcp"));
+        String to = TO.of(call).orElse("");
         int port = 0;
         if (IpProtocols.hasPorts(protocol)) {
             FieldChecks.that(
@@ -168,7 +170,7 @@ record FirewallDiagnosticEndpoints(
         List<InetAddress> destinations =
                 addresses("destination", to.replaceAll("^\\[|]$", ""), inventory);
         InetAddress source =
-                addresses("source", query.parameter("from").orElse(""), inventory).stream()
+                addresses("source", FROM.of(call).orElse(""), inventory).stream()
                         .filter(
                                 address ->
                                         destinations.stream()
@@ -197,7 +199,7 @@ record FirewallDiagnosticEndpoints(
                 protocol,
                 AdministratorSession.EPHEMERAL_PORT,
                 port,
-                query.parameter("interface").orElse(""));
+                INTERFACE.of(call).orElse(""));
     }
 
     private static List<InetAddress> addresses(

@@ -241,6 +241,7 @@ public final class FirewallEndpoints {
      * @param baseVersion refuse the change unless this is still the confirmed version
      * @param timeoutSeconds time to confirm; 60 if it is left out
      * @param force apply despite the plan's blockers
+     * @param ssh The caller's SSH session, which the change must not lock out.
      */
     record ApplyFirewallRequest(
             String text,
@@ -254,6 +255,7 @@ public final class FirewallEndpoints {
      *
      * @param version refuse unless this is the pending version
      * @param force skip the checks of the connection and of the nodes
+     * @param ssh The caller's SSH session, which must be newer than the change.
      */
     record ConfirmFirewallRequest(
             Optional<String> version, Optional<Boolean> force, Optional<SshSessionRequest> ssh) {}

@@ -102,10 +102,22 @@ public final class ClusterLinkHandler {
                 new Problem.Invalid("link", "given, or server for a new cluster", "missing"));
     }
 
-    /** The request to link the cluster. */
+    /**
+     * The request to link the cluster.
+     *
+     * @param name Its name here. Default: its own.
+     * @param link How to reach an existing cluster.
+     */
     public record LinkClusterRequest(Optional<String> name, Optional<RemoteAccessRequest> link) {}
 
-    /** The remote access in a request. */
+    /**
+     * The remote access in a request.
+     *
+     * @param address HOST[:PORT] of one of its masters.
+     * @param otherAddresses Up to seven more addresses.
+     * @param caDigest The SHA-256 of its CA, as 'covey cluster show' prints it there.
+     * @param token An API token of that cluster.
+     */
     record RemoteAccessRequest(
             String address, Optional<List<String>> otherAddresses, String caDigest, String token) {
         @Override

@@ -45,8 +45,9 @@ public record ChangeInstance(
     /**
      * The request to update an instance. Absent fields keep their value.
      *
-     * @param node The worker that it is pinned to, which must be its current one; empty to unpin
-     *     it.
+     * @param name A new name.
+     * @param labels Labels to set; null removes one.
+     * @param node The worker that it is pinned to, which must be its current one; empty to unpin it.
      */
     public record UpdateInstanceRequest(
             Optional<String> name,

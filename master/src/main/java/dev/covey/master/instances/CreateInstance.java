@@ -40,9 +40,12 @@ public record CreateInstance(CreateInstanceRequest request, StoreSealer seals) i
     /**
      * The request to create an instance.
      *
+     * @param name Its name.
      * @param vm Whether it must be a virtual machine. Default: its image decides.
-     * @param pool The pool of a virtual machine's root volume. Default: the worker's data
-     *     directory.
+     * @param pool The pool of a virtual machine's root volume. Default: the worker's data directory.
+     * @param volumes Existing volumes to attach.
+     * @param node The worker to pin it to.
+     * @param zone Only workers of this zone.
      * @param apart Anti-affinity group: its instances run on different workers.
      * @param together Affinity group: its instances share a worker.
      * @param prefer The preferred worker.
@@ -62,6 +65,7 @@ public record CreateInstance(CreateInstanceRequest request, StoreSealer seals) i
     /**
      * An existing volume to attach.
      *
+     * @param volume Name or id of the volume.
      * @param path The mount point in a container.
      */
     public record MountRequest(String volume, Optional<String> path) {}

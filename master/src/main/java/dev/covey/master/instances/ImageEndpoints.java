@@ -69,7 +69,7 @@ public final class ImageEndpoints {
                 ApiEndpoint.reads(
                         ALL,
                         AccessLevel.VIEWER,
-                        EndpointDoc.lists(TAG, "Lists images, by name.", ImageView.class),
+                        EndpointDoc.pages(TAG, "Lists images, by name.", ImageView.class),
                         call -> lists.of(call, Kind.IMAGE)),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -102,17 +102,16 @@ public final class ImageEndpoints {
                         AccessLevel.ADMIN,
                         new EndpointDoc(
                                 TAG,
-                                "Uploads up to 256 KiB of content at byte ?offset. An empty body"
-                                        + " returns the upload's progress.",
+                                "Uploads up to 256 KiB of content. An empty body returns the upload's progress.",
                                 EndpointDoc.Payload.of(BYTES),
                                 200,
-                                EndpointDoc.Payload.of(ImageProgressView.class)),
+                                EndpointDoc.Payload.of(ImageProgressView.class)).with(BlobChunks.OFFSET).withoutPlan(),
                         this::upload),
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
                         ONE,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Deletes an image that no instance uses."),
+                        EndpointDoc.noContent(TAG, "Deletes an image that no instance uses.").conditional(),
                         call ->
                                 executor.finish(
                                         call,
@@ -126,9 +125,8 @@ public final class ImageEndpoints {
                         AccessLevel.PUBLIC,
                         EndpointDoc.reads(
                                 TAG,
-                                "Downloads up to 4 MiB of image content from ?offset. For nodes"
-                                        + " only.",
-                                BYTES),
+                                "Downloads up to 4 MiB of image content.",
+                                BYTES).with(BlobChunks.OFFSET).forNodes(),
                         this::download));
     }
 
@@ -174,7 +172,7 @@ public final class ImageEndpoints {
             throw HttpErrors.malformed(
                     "half_a_login", "Expected both 'user' and 'password' for a registry, or none.");
         }
-        password.ifPresent(each -> passwords.remember(start.id(), each));
+        password.filter(_ -> !call.isDryRun()).ifPresent(each -> passwords.remember(start.id(), each));
         return executor.accept(call, start);
     }
 
@@ -188,7 +186,7 @@ public final class ImageEndpoints {
                         url.toString(),
                         url.hasQuery(),
                         ImageChecksum.parse(body.checksum()));
-        if (url.hasQuery()) {
+        if (url.hasQuery() && !call.isDryRun()) {
             passwords.remember(start.id(), body.url());
         }
         return executor.accept(call, start);
@@ -198,7 +196,7 @@ public final class ImageEndpoints {
         var image = executor.reader().local().find(Type.IMAGE, call.variable("image"));
         ImageSpec spec = image.spec();
         byte[] content = call.request().body();
-        long arrived = append(spec, BlobChunks.offset(call.request().target()), content);
+        long arrived = append(spec, BlobChunks.offset(call), content);
         if (arrived == spec.bytes() && !spec.whole()) {
             var _ = executor.execute(call, new CompleteImage(image.id()));
         }
@@ -227,6 +225,7 @@ public final class ImageEndpoints {
     /**
      * The request to pull the image.
      *
+     * @param name Its name: up to 128 printable characters.
      * @param reference As docker pull takes it, such as docker.io/library/nginx:stable.
      * @param user Registry user name; empty for anonymous access.
      * @param node The worker that gets it, by name or id; empty for any.
@@ -248,6 +247,7 @@ public final class ImageEndpoints {
     /**
      * The request to download an image.
      *
+     * @param name Its name: up to 128 printable characters.
      * @param url An http or https URL. Its query is kept in memory only, until it is used.
      * @param checksum The publisher's checksum, as sha256:HEX or sha512:HEX.
      */
@@ -259,7 +259,14 @@ public final class ImageEndpoints {
         }
     }
 
-    /** The request to create an image. */
+    /**
+     * The request to create an image.
+     *
+     * @param name Its name: up to 128 printable characters.
+     * @param digest SHA-256 of the content, in hexadecimal.
+     * @param bytes Size of the content.
+     * @param layout The format of the content.
+     */
     record CreateImageRequest(String name, String digest, long bytes, ImageSpec.Layout layout) {}
 
     /** The number of bytes uploaded so far. */

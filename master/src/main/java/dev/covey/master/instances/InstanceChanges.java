@@ -14,20 +14,27 @@ import java.util.Optional;
  * The settings of an instance that can be given at creation and changed later. Absent ones keep
  * their value.
  *
- * @param image Its image. For a virtual machine, "" ejects an ISO or releases the image it came
- *     from.
+ * @param image Its image. For a virtual machine, "" ejects an ISO or releases the image it came from.
  * @param flavor Its size. The next three fields override parts of it.
+ * @param cpuMillis Processor limit in thousandths of a core.
+ * @param memoryBytes Memory limit.
  * @param diskBytes The size of a virtual machine's root disk, or what a container may write.
+ * @param running Whether it should run.
+ * @param command What a container runs; empty for its image's command.
  * @param environment Variables of a container; null removes one.
+ * @param ports TCP ports to publish on its worker.
+ * @param instanceClass What happens to it when its worker is lost.
  * @param backendNetwork The network that it is in; empty for none.
  * @param keypair Keypair that can log in; empty for none.
  * @param sshKey A public key that can log in, as a line of authorized_keys; empty for none.
  * @param userData A script that runs first if it begins with #!, else for cloud-init.
+ * @param capabilities Linux capabilities that a container keeps beyond the default.
+ * @param maxProcesses Limit on the processes and threads of a container.
  * @param restartPolicy Default: always for containers, onFailure for virtual machines.
- * @param shutdownSeconds How long it may take to shut down; 0: 10 for containers, 60 for virtual
- *     machines.
+ * @param shutdownSeconds How long it may take to shut down; 0: 10 for containers, 60 for virtual machines.
  * @param bootOrder It starts after those on its worker with a lower number; 0: it waits for none.
  * @param bootDelaySeconds How long those with a higher boot order wait after its start.
+ * @param firmware How a virtual machine boots.
  * @param cpuModel Processor of a virtual machine. Default: the best that all workers have.
  * @param bridges Linux bridges of the worker; a virtual machine gets a network card in each.
  */
@@ -57,7 +64,12 @@ public record InstanceChanges(
         Optional<String> cpuModel,
         Optional<List<String>> bridges) {
 
-    /** The port mapping in a request. */
+    /**
+     * The port mapping in a request.
+     *
+     * @param outside The worker's port.
+     * @param inside The instance's port.
+     */
     public record PortMappingRequest(
             @IntRange(min = 1, max = 65535) int outside,
             @IntRange(min = 1, max = 65535) int inside) {}

@@ -9,6 +9,7 @@ import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ForwardingPolicy;
+import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.HttpRoute;
@@ -54,6 +55,9 @@ public final class InstanceConsoleEndpoints {
     private static final int MAX_LINES = 100_000;
     private static final int MAX_WORDS = 256;
     private static final int LARGEST_TERMINAL = 1_000;
+    private static final QueryParameter LINES = QueryParameter.number("lines", "How many of the last lines, up to 100000. Default: 100.");
+    private static final QueryParameter FOLLOW = QueryParameter.flag("follow", "Keeps sending new lines.");
+    private static final QueryParameter FAILED = QueryParameter.flag("failed", "Reads the log of its last failure.");
 
     private final CommandExecutor executor;
     private final NodeRequestBroker broker;
@@ -80,9 +84,8 @@ public final class InstanceConsoleEndpoints {
                         ForwardingPolicy.ACTIVE,
                         EndpointDoc.reads(
                                 TAG,
-                                "The last ?lines of its log; ?follow=true goes on; ?failed=true"
-                                        + " reads that of its last failure.",
-                                SseWriter.TYPE),
+                                "Streams an instance's log.",
+                                SseWriter.TYPE).with(LINES, FOLLOW, FAILED),
                         this::log),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -104,7 +107,7 @@ public final class InstanceConsoleEndpoints {
                                 "Sends input to a running command or an open console.",
                                 EndpointDoc.Payload.of(TerminalInputRequest.class),
                                 204,
-                                EndpointDoc.Payload.NONE),
+                                EndpointDoc.Payload.NONE).withoutPlan(),
                         this::type),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -140,8 +143,8 @@ public final class InstanceConsoleEndpoints {
     private ApiResponse log(ApiCall call) {
         ReadLog.Builder what =
                 ReadLog.newBuilder()
-                        .setLines(lines(call.request().target().parameter("lines").orElse("100")))
-                        .setFollow(call.request().target().flag("follow"));
+                        .setLines(lines(LINES.of(call).orElse("100")))
+                        .setFollow(FOLLOW.isSet(call));
         Optional<InstanceFailure> failure = failure(call);
         if (failure.isPresent()) {
             return failureLog(failure.get(), what);
@@ -156,7 +159,7 @@ public final class InstanceConsoleEndpoints {
     private Optional<InstanceFailure> failure(ApiCall call) {
         Resources resources = executor.reader().local();
         String instance = call.variable("instance");
-        boolean requested = call.request().target().flag("failed");
+        boolean requested = FAILED.isSet(call);
         Optional<InstanceFailure> failure = InstanceFailure.find(resources.view(), instance);
         if (requested && failure.isEmpty()) {
             throw new ProblemException(
@@ -329,11 +332,18 @@ public final class InstanceConsoleEndpoints {
                 resources,
                 resources.find(Type.INSTANCE, call.variable("instance")),
                 new TransactionBuilder(resources.view()));
+        call.endDryRun("The instance is restarted.");
         ask(call, NodeRequest.newBuilder().setRestart(Restart.getDefaultInstance())).close();
         return ApiResponse.empty();
     }
 
-    /** The request to run the command. */
+    /**
+     * The request to run the command.
+     *
+     * @param command The program and its arguments.
+     * @param columns Width of the terminal. With rows, it gives the command a terminal or resizes it.
+     * @param rows Height of the terminal.
+     */
     record RunCommandRequest(
             List<String> command,
             @IntRange(min = 1, max = LARGEST_TERMINAL) Optional<Integer> columns,
@@ -356,6 +366,9 @@ public final class InstanceConsoleEndpoints {
      * The terminal input in a request.
      *
      * @param input base64
+     * @param end Closes the command's input.
+     * @param columns Width of the terminal. With rows, it gives the command a terminal or resizes it.
+     * @param rows Height of the terminal.
      */
     record TerminalInputRequest(
             Optional<String> input,
@@ -368,6 +381,10 @@ public final class InstanceConsoleEndpoints {
         }
     }
 
-    /** The request to create a snapshot. */
+    /**
+     * The request to create a snapshot.
+     *
+     * @param name The name of the new image.
+     */
     record CreateSnapshotRequest(String name) {}
 }

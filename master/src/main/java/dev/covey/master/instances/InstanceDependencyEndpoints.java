@@ -99,7 +99,7 @@ public final class InstanceDependencyEndpoints {
                 ApiEndpoint.reads(
                         all,
                         AccessLevel.VIEWER,
-                        EndpointDoc.lists(TAG, "Lists %s, by name.".formatted(kind.plural()), view),
+                        EndpointDoc.pages(TAG, "Lists %s, by name.".formatted(kind.plural()), view),
                         call -> lists.of(call, kind)),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -117,7 +117,7 @@ public final class InstanceDependencyEndpoints {
                         one,
                         AccessLevel.ADMIN,
                         EndpointDoc.noContent(
-                                TAG, "Deletes a %s that no instance uses.".formatted(word)),
+                                TAG, "Deletes a %s that no instance uses.".formatted(word)).conditional(),
                         call ->
                                 executor.finish(
                                         call,
@@ -158,7 +158,14 @@ public final class InstanceDependencyEndpoints {
         return new CreateNetwork(body.name(), body.range().map(PrivateSubnet::parse));
     }
 
-    /** The request to create a flavor. */
+    /**
+     * The request to create a flavor.
+     *
+     * @param name Its name: up to 128 printable characters.
+     * @param cpuMillis Processor limit in thousandths of a core. Default: 1000.
+     * @param memoryBytes Memory limit.
+     * @param diskBytes Disk space to reserve. Default: none.
+     */
     record CreateFlavorRequest(
             String name,
             @IntRange(min = 0, max = Integer.MAX_VALUE) Optional<Integer> cpuMillis,
@@ -168,6 +175,7 @@ public final class InstanceDependencyEndpoints {
     /**
      * The request to create a keypair.
      *
+     * @param name Its name: up to 128 printable characters.
      * @param publicKey One line as in authorized_keys.
      */
     record CreateKeypairRequest(String name, String publicKey) {}
@@ -175,6 +183,7 @@ public final class InstanceDependencyEndpoints {
     /**
      * The request to create a network.
      *
+     * @param name Its name.
      * @param range Address range; default: an unused range.
      */
     record CreateNetworkRequest(String name, Optional<String> range) {}

@@ -42,7 +42,7 @@ public final class InstanceEndpoints {
                 ApiEndpoint.reads(
                         ALL,
                         AccessLevel.VIEWER,
-                        EndpointDoc.lists(TAG, "Lists instances, by name.", InstanceView.class),
+                        EndpointDoc.pages(TAG, "Lists instances, by name.", InstanceView.class),
                         call -> lists.of(call, Kind.INSTANCE)),
                 ApiEndpoint.reads(
                         SELF + "/instance-failures",
@@ -76,7 +76,7 @@ public final class InstanceEndpoints {
                                 "Changes an instance. status.applied lists what waits for a"
                                         + " restart.",
                                 ChangeInstance.UpdateInstanceRequest.class,
-                                InstanceView.class),
+                                InstanceView.class).conditional(),
                         this::change),
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
@@ -84,7 +84,7 @@ public final class InstanceEndpoints {
                         AccessLevel.ADMIN,
                         EndpointDoc.noContent(
                                 TAG,
-                                "Deletes an instance and its own disk, and detaches its volumes."),
+                                "Deletes an instance and its own disk, and detaches its volumes.").conditional(),
                         call ->
                                 executor.finish(
                                         call,

@@ -72,7 +72,7 @@ public final class JoinEndpoint {
                                 TAG,
                                 "Joins a machine to the cluster with a join string.",
                                 ParsedJoinRequest.JoinClusterRequest.class,
-                                NodeCredentialIssuer.JoinedView.class),
+                                NodeCredentialIssuer.JoinedView.class).forNodes(),
                         this::join),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -82,7 +82,7 @@ public final class JoinEndpoint {
                                 TAG,
                                 "Reports what would prevent a join, without joining.",
                                 ParsedJoinRequest.JoinClusterRequest.class,
-                                JoinCheckView.class),
+                                JoinCheckView.class).forNodes(),
                         this::check),
                 ApiEndpoint.queries(
                         "/v1/join:dial",
@@ -92,7 +92,7 @@ public final class JoinEndpoint {
                                 "Checks that this master can reach the ports of a joining master or"
                                         + " witness.",
                                 ParsedJoinRequest.JoinClusterRequest.class,
-                                JoinDialledView.class),
+                                JoinDialledView.class).forNodes(),
                         this::dial));
     }
 

@@ -47,7 +47,7 @@ public final class JoinStringEndpoints {
                 ApiEndpoint.reads(
                         ALL,
                         AccessLevel.VIEWER,
-                        EndpointDoc.lists(
+                        EndpointDoc.pages(
                                 TAG, "Lists join strings, without secrets.", JoinStringView.class),
                         call -> lists.of(call, Kind.JOIN_STRING)),
                 ApiEndpoint.writes(
@@ -113,7 +113,15 @@ public final class JoinStringEndpoints {
         return CommandExecutor.withWriteHeaders(ApiResponse.json(201, view), call, result);
     }
 
-    /** The request to create a join string. */
+    /**
+     * The request to create a join string.
+     *
+     * @param role worker (the default), master, master,worker, witness or observer.
+     * @param ttlSeconds How long it is valid. Default: an hour.
+     * @param uses How many machines may join with it. Default: 1.
+     * @param cidr The range that they must come from. Default: any.
+     * @param approval Whether an administrator must approve each machine.
+     */
     record CreateJoinStringRequest(
             Optional<String> role,
             @IntRange(min = 60, max = 30 * 24 * 3600) Optional<Integer> ttlSeconds,
@@ -121,7 +129,11 @@ public final class JoinStringEndpoints {
             Optional<String> cidr,
             Optional<Boolean> approval) {}
 
-    /** The request to decide the join. */
+    /**
+     * The request to decide the join.
+     *
+     * @param request Identifies one of the join string's pending requests.
+     */
     record DecideJoinRequest(String request) {}
 
     /** A new join string with its secret and install command. */

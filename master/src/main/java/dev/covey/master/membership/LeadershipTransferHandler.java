@@ -62,6 +62,7 @@ public final class LeadershipTransferHandler {
             executor.execute(call, new RecordLeadershipTransfer(node.id()));
             handOver(call, node.id());
         }
+        call.endDryRun("It is the active master already.");
         return executor.show(executor.reading(call), node);
     }
 

@@ -5,6 +5,7 @@ import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandResult;
@@ -26,6 +27,8 @@ import java.util.OptionalLong;
  */
 public final class LeaveEndpoint {
 
+    private static final QueryParameter FORCE = QueryParameter.flag("force", "Accepts that the cluster survives fewer losses.");
+
     private final CommandExecutor executor;
     private final LeadershipTransferHandler transfer;
 
@@ -44,7 +47,7 @@ public final class LeaveEndpoint {
                         AccessLevel.PUBLIC,
                         EndpointDoc.noContent(
                                 "join",
-                                "Removes the calling node, identified by its client certificate."),
+                                "Removes the calling node, identified by its client certificate.").with(FORCE).forNodes(),
                         this::leave));
     }
 
@@ -59,7 +62,7 @@ public final class LeaveEndpoint {
         Resource<NodeSpec, NodeStatus> node =
                 ForwardedHeaders.node(call.request(), executor.reader().local())
                         .orElseThrow(LeaveEndpoint::stranger);
-        transfer.checkRemovable(node.id(), call.request().target().flag("force"));
+        transfer.checkRemovable(node.id(), FORCE.isSet(call));
         CommandActor actor = new CommandActor("node:" + node.name(), AccessRole.ADMIN);
         CommandResult result =
                 executor.execute(call, actor, new DeleteNode(node.id(), OptionalLong.empty()));

@@ -7,6 +7,7 @@ import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
@@ -22,6 +23,7 @@ public final class MasterRoleEndpoints {
 
     private static final String TAG = "masters";
     private static final String ALL = SELF + "/masters";
+    private static final QueryParameter FORCE = QueryParameter.flag("force", "Accepts that the cluster survives fewer losses.");
 
     private final CommandExecutor executor;
     private final QuorumMembership quorum;
@@ -49,7 +51,7 @@ public final class MasterRoleEndpoints {
                         RequestMethod.DELETE,
                         ALL + "/{node}",
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Demotes a master to worker.").withPlan(),
+                        EndpointDoc.noContent(TAG, "Demotes a master to worker.").with(FORCE).withOwnPlan(),
                         this::remove));
     }
 
@@ -64,15 +66,19 @@ public final class MasterRoleEndpoints {
         Resource<NodeSpec, NodeStatus> node =
                 result.resources().find(Type.NODE, call.variable("node"));
         RemoveMaster.mustBeNoWitness(node);
-        if (call.request().target().flag("plan")) {
+        if (call.isDryRun()) {
             DeletionPlanner plans = new DeletionPlanner(result.resources(), executor.live());
             return result.mark(ApiResponse.json(plans.master(node)));
         }
         new VoterRemovalCheck(quorum.view(), result.resources())
-                .check(node, call.request().target().flag("force"));
+                .check(node, FORCE.isSet(call));
         return executor.finish(call, new RemoveMaster(node.id(), ""));
     }
 
-    /** The request to add the master. */
+    /**
+     * The request to add the master.
+     *
+     * @param node Name or id of a worker.
+     */
     record AddMasterRequest(String node) {}
 }

@@ -8,6 +8,7 @@ import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ListHandler;
+import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
@@ -33,6 +34,7 @@ public final class NodeEndpoints {
     private static final String TAG = "nodes";
     private static final String ALL = SELF + "/nodes";
     private static final String ONE = ALL + "/{node}";
+    private static final QueryParameter FORCE = QueryParameter.flag("force", "Accepts that the cluster survives fewer losses.");
 
     private final CommandExecutor executor;
     private final ListHandler lists;
@@ -57,7 +59,7 @@ public final class NodeEndpoints {
                 ApiEndpoint.live(
                         ALL,
                         AccessLevel.VIEWER,
-                        EndpointDoc.lists(TAG, "Lists nodes, by name.", NodeView.class),
+                        EndpointDoc.pages(TAG, "Lists nodes, by name.", NodeView.class),
                         call -> lists.of(call, Kind.NODE)),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -80,14 +82,14 @@ public final class NodeEndpoints {
                         ONE,
                         AccessLevel.ADMIN,
                         EndpointDoc.takes(
-                                TAG, "Updates a node.", UpdateNodeRequest.class, NodeView.class),
+                                TAG, "Updates a node.", UpdateNodeRequest.class, NodeView.class).conditional(),
                         this::change),
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
                         ONE,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Permanently removes a node and its inbounds.")
-                                .withPlan(),
+                        EndpointDoc.noContent(TAG, "Permanently removes a node and its inbounds.").with(FORCE).conditional()
+                                .withOwnPlan(),
                         this::delete),
                 verb(
                         ":drain",
@@ -120,7 +122,7 @@ public final class NodeEndpoints {
                 RequestMethod.POST,
                 ONE + verb,
                 AccessLevel.ADMIN,
-                EndpointDoc.reads(TAG, summary, NodeView.class),
+                EndpointDoc.reads(TAG, summary, NodeView.class).conditional(),
                 call ->
                         executor.change(
                                 call,
@@ -186,22 +188,29 @@ public final class NodeEndpoints {
 
     private ApiResponse delete(ApiCall call) {
         String node = call.variable("node");
-        if (call.request().target().flag("plan")) {
+        if (call.isDryRun()) {
             ReadResult result = executor.reading(call);
             return result.mark(
                     ApiResponse.json(
                             new DeletionPlanner(result.resources(), executor.live())
                                     .node(result.resources().find(Type.NODE, node))));
         }
-        transfer.checkRemovable(node, call.request().target().flag("force"));
+        transfer.checkRemovable(node, FORCE.isSet(call));
         return executor.finish(call, new DeleteNode(node, call.ifMatch()));
     }
 
     /**
      * The request to update the node.
      *
-     * @param standInSeconds 10 or more: how long another master must be lost before this worker
-     *     takes its place. 0: never.
+     * @param name A new name.
+     * @param zone Its failure domain; empty for none.
+     * @param links The addresses at which other nodes reach it.
+     * @param publicAddress The address that VPN users connect to.
+     * @param coefficientMilli Weight of its traffic in thousandths: 2000 counts it twice.
+     * @param availability Whether it takes users and instances.
+     * @param standInSeconds 10 or more: how long another master must be lost before this worker takes its place. 0: never.
+     * @param labels Labels to set; null removes one.
+     * @param role Must be its present role; other operations change that.
      */
     record UpdateNodeRequest(
             Optional<String> name,

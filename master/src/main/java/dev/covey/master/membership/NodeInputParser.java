@@ -101,7 +101,15 @@ public final class NodeInputParser {
                 .collect(Collectors.joining(","));
     }
 
-    /** The node link in a request. */
+    /**
+     * The node link in a request.
+     *
+     * @param number Which of the node's links this is.
+     * @param address The address that it advertises.
+     * @param priority The highest is preferred. Default: 0.
+     * @param local The address of its interface, behind NAT.
+     * @param ipv6 The IPv6 address of the same interface.
+     */
     record NodeLinkRequest(
             @IntRange(min = 0, max = NodeLink.LAST) Optional<Integer> number,
             String address,
@@ -109,7 +117,16 @@ public final class NodeInputParser {
             Optional<String> local,
             Optional<String> ipv6) {}
 
-    /** The SSH server in a request. */
+    /**
+     * The SSH server in a request.
+     *
+     * @param host Its address or host name.
+     * @param port Default: 22.
+     * @param user root, the default, or a user who may use sudo.
+     * @param password The user's password, unless privateKey is given.
+     * @param privateKey The user's private key, unless password is given.
+     * @param hostKey The fingerprint, SHA256:…. Without it the request is refused with the one that the server shows.
+     */
     public record SshServerRequest(
             String host,
             @IntRange(min = 1, max = 65535) Optional<Integer> port,

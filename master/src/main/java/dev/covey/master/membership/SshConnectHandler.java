@@ -95,7 +95,9 @@ public final class SshConnectHandler {
             return unconfirmed(access);
         }
         String id = ids.id();
-        provisioner.remember(id, access);
+        if (!call.isDryRun()) {
+            provisioner.remember(id, access);
+        }
         Map<String, String> parameters = new HashMap<>(wish);
         parameters.put("host", access.host());
         parameters.put("port", String.valueOf(access.port()));
@@ -105,14 +107,27 @@ public final class SshConnectHandler {
         return executor.accept(call, new StartOperation(id, type, subject, parameters));
     }
 
-    /** The request to connect the node. */
+    /**
+     * The request to connect the node.
+     *
+     * @param role worker (the default), master, master,worker, witness or observer.
+     * @param name Default: the server's host name.
+     * @param zone Its failure domain.
+     * @param server How to log in to it.
+     */
     record ConnectNodeRequest(
             Optional<String> role,
             Optional<String> name,
             Optional<String> zone,
             NodeInputParser.SshServerRequest server) {}
 
-    /** The request to connect the cluster. */
+    /**
+     * The request to connect the cluster.
+     *
+     * @param name Its name: up to 128 printable characters.
+     * @param zone The first node's failure domain.
+     * @param server The server to create the cluster on.
+     */
     public record ConnectClusterRequest(
             String name, Optional<String> zone, NodeInputParser.SshServerRequest server) {}
 }

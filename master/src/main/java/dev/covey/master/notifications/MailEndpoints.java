@@ -57,13 +57,13 @@ public final class MailEndpoints {
                                 "Configures email for confirmation codes and alarms. An omitted"
                                         + " password is kept if the server and user are unchanged.",
                                 SetMailServerRequest.class,
-                                ClusterSpec.class),
+                                ClusterSpec.class).conditional(),
                         call -> executor.change(call, set(call, Optional.of(input(call))))),
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
                         MAIL,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Disables email."),
+                        EndpointDoc.noContent(TAG, "Disables email.").conditional(),
                         call -> executor.finish(call, set(call, Optional.empty()))),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -99,6 +99,7 @@ public final class MailEndpoints {
     }
 
     private ApiResponse test(ApiCall call) {
+        call.endDryRun("A test email is sent.");
         Resource<OwnClusterSpec, ClusterStatus> cluster = self();
         EmailMessage message =
                 new EmailMessage(
@@ -117,7 +118,17 @@ public final class MailEndpoints {
         }
     }
 
-    /** The request to set the mail server. */
+    /**
+     * The request to set the mail server.
+     *
+     * @param server The SMTP server's host name.
+     * @param port Default: the usual one for the security setting.
+     * @param security Default: STARTTLS.
+     * @param user The name to log in with, if any.
+     * @param password Default: the stored one, if server and user are unchanged.
+     * @param from The sender's address.
+     * @param to The recipients.
+     */
     record SetMailServerRequest(
             String server,
             @IntRange(min = 1, max = 65535) Optional<Integer> port,

@@ -57,13 +57,13 @@ public final class WebhookEndpoints {
                                 "Configures the webhook that receives events, signed according to"
                                         + " Standard Webhooks.",
                                 SetWebhookRequest.class,
-                                ClusterSpec.class),
+                                ClusterSpec.class).conditional(),
                         this::set),
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
                         WEBHOOK,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Removes the webhook."),
+                        EndpointDoc.noContent(TAG, "Removes the webhook.").conditional(),
                         call ->
                                 executor.finish(
                                         call, change(call, Optional.empty(), Severity.ALARM))),
@@ -94,6 +94,7 @@ public final class WebhookEndpoints {
     }
 
     private ApiResponse test(ApiCall call) {
+        call.endDryRun("A test event is sent.");
         String text = "%s asked for this test.".formatted(call.caller().actor().name());
         WebhookMessage message =
                 new WebhookMessage(
@@ -111,6 +112,7 @@ public final class WebhookEndpoints {
     /**
      * The request to set the webhook.
      *
+     * @param url Where events are posted.
      * @param secret What messages are signed with: whsec_ and 24-64 bytes in base64.
      * @param severity Minimum severity to send; warning if it is left out.
      */

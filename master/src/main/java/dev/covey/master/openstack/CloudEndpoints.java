@@ -59,7 +59,7 @@ public final class CloudEndpoints {
                 ApiEndpoint.reads(
                         ALL,
                         AccessLevel.VIEWER,
-                        EndpointDoc.lists(TAG, "Lists clouds, by name.", CloudView.class),
+                        EndpointDoc.pages(TAG, "Lists clouds, by name.", CloudView.class),
                         call -> lists.of(call, Kind.CLOUD)),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -88,7 +88,7 @@ public final class CloudEndpoints {
                         RequestMethod.DELETE,
                         ONE,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Removes a cloud that is no longer in use."),
+                        EndpointDoc.noContent(TAG, "Removes a cloud that is no longer in use.").conditional(),
                         call ->
                                 executor.finish(
                                         call,
@@ -139,9 +139,13 @@ public final class CloudEndpoints {
     /**
      * The request to create a cloud.
      *
+     * @param name Its name: up to 128 printable characters.
+     * @param secret The user's password, or the application credential's secret.
      * @param authUrl Keystone URL, such as https://cloud.example.org:5000/v3.
+     * @param region The cloud's region, if it has several.
      * @param user A user's name, or the id of an application credential.
      * @param domain Domain of the user and the project; none with an application credential.
+     * @param project The project to work in; none with an application credential.
      * @param network Default network for servers.
      * @param publicNetwork External network for public addresses.
      * @param dnsZone DNS zone for cluster names.

@@ -51,7 +51,7 @@ public final class ConfirmationEndpoints {
                                 TAG,
                                 "Confirms an operation with its code.",
                                 ConfirmOperationRequest.class,
-                                OperationView.class),
+                                OperationView.class).withoutPlan(),
                         this::confirm),
                 ApiEndpoint.reads(
                         ONE + "/code",
@@ -64,6 +64,7 @@ public final class ConfirmationEndpoints {
                         this::code));
     }
 
+    /** Has no dry run, which would let somebody guess the code without using up attempts. */
     private ApiResponse confirm(ApiCall call) {
         var body = call.body(ConfirmOperationRequest.class);
         String code = body.code();
@@ -120,7 +121,11 @@ public final class ConfirmationEndpoints {
                 new OperationCodeView(seals.open(operation.key().specRow(), confirmation.code())));
     }
 
-    /** The request to confirm the operation. */
+    /**
+     * The request to confirm the operation.
+     *
+     * @param code From the email, or from 'covey operation show --code'.
+     */
     record ConfirmOperationRequest(String code) {
         @Override
         public String toString() {

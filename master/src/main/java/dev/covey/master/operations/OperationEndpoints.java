@@ -48,7 +48,7 @@ public final class OperationEndpoints {
                 ApiEndpoint.reads(
                         ALL,
                         AccessLevel.VIEWER,
-                        EndpointDoc.lists(TAG, "Lists operations, by name.", OperationView.class),
+                        EndpointDoc.pages(TAG, "Lists operations, by name.", OperationView.class),
                         call -> lists.of(call, Kind.OPERATION)),
                 ApiEndpoint.reads(
                         ONE,
@@ -80,7 +80,7 @@ public final class OperationEndpoints {
                 ApiEndpoint.reads(
                         SELF + "/events",
                         AccessLevel.VIEWER,
-                        EndpointDoc.lists(TAG, "Lists events, newest first.", EventView.class),
+                        EndpointDoc.pages(TAG, "Lists events, newest first.", EventView.class),
                         call -> lists.of(call, Kind.EVENT)));
     }
 
@@ -95,10 +95,14 @@ public final class OperationEndpoints {
         Optional<ServerProvisioner.Access> access = body.server().map(NodeInputParser::access);
         Resource<OperationSpec, OperationStatus> operation =
                 executor.reader().local().find(Type.OPERATION, call.variable("operation"));
-        access.ifPresent(a -> provisioner.remember(operation.id(), a));
+        access.filter(_ -> !call.isDryRun()).ifPresent(a -> provisioner.remember(operation.id(), a));
         return executor.change(call, new RetryOperation(operation.id()));
     }
 
-    /** The request to retry the operation. */
+    /**
+     * The request to retry the operation.
+     *
+     * @param server For an operation that logs in over SSH: the credentials again.
+     */
     record RetryOperationRequest(Optional<NodeInputParser.SshServerRequest> server) {}
 }

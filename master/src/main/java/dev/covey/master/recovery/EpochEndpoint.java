@@ -48,7 +48,7 @@ public final class EpochEndpoint {
                                 "system",
                                 "Returns the incarnation, term and revision of this master's copy"
                                         + " of the database.",
-                                EpochView.class),
+                                EpochView.class).forNodes(),
                         this::show));
     }
 

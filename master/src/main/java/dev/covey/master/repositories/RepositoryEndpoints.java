@@ -52,9 +52,15 @@ public record RepositoryEndpoints(
     /**
      * The request to add a repository. One that exists at this place is opened, not replaced.
      *
+     * @param name Its name: up to 128 printable characters.
      * @param to A directory, or s3://BUCKET/PREFIX.
+     * @param passphrase Encrypts the backups; at least 8 characters.
      * @param node The worker that has the directory, or through which the bucket is reached.
      * @param shared Whether every worker has mounted the same directory.
+     * @param endpoint For a bucket: the URL of its service. Default: Amazon S3.
+     * @param region For a bucket: its region.
+     * @param accessKey For a bucket: the id of the access key.
+     * @param secretKey For a bucket: the secret key.
      */
     record AddRepositoryRequest(
             String name,
@@ -83,6 +89,11 @@ public record RepositoryEndpoints(
      * @param everyHours 0 for on demand only.
      * @param verifyEveryHours Between checks, which read all data; 0 for on demand only.
      * @param instances Names or ids; empty for all.
+     * @param keepLast Keeps so many of each instance's newest backups.
+     * @param keepHourly Keeps the last backup of so many hours that have one.
+     * @param keepDaily Keeps the last backup of so many days that have one.
+     * @param keepWeekly Keeps the last backup of so many weeks that have one.
+     * @param keepMonthly Keeps the last backup of so many months that have one.
      */
     record ScheduleRepositoryRequest(
             Optional<Integer> everyHours,
@@ -215,7 +226,8 @@ public record RepositoryEndpoints(
         var body = call.body(AddRepositoryRequest.class);
         Resources resources = executor.reader().local();
         BackupRepository repository = describe(resources, body);
-        if (BackupRepository.of(resources.view(), body.name()).isEmpty()) {
+        // Opening a repository creates it, so a dry run cannot check that.
+        if (BackupRepository.of(resources.view(), body.name()).isEmpty() && !call.isDryRun()) {
             requireNew(resources, repository);
             broker.ask(
                             repository.worker(resources),

@@ -105,6 +105,7 @@ public final class TimeEndpoints {
             Resources current = executor.reader().requireFresh();
             TimeView before = view(current);
             request.time().ifPresent(expected -> requireAgreement(expected, before));
+            call.endDryRun("Cluster time is set from %s to %s.".formatted(before.clusterTime(), before.clock()));
             // The time changes first, so that nothing is written by the old one after the record.
             var command = new SetClusterTime(before.clusterTime(), time.set());
             CommandResult result = executor.execute(call, command);

@@ -57,7 +57,7 @@ public record UpgradeEndpoints(
                                 TAG,
                                 "Returns what an upgrade would do.",
                                 UpgradeRequest.class,
-                                UpgradePlanView.class),
+                                UpgradePlanView.class).withoutPlan(),
                         call -> ApiResponse.json(planner(call).plan())),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -83,7 +83,7 @@ public record UpgradeEndpoints(
                         EndpointDoc.reads(
                                 TAG,
                                 "Returns a chunk of a package to a node.",
-                                "application/octet-stream"),
+                                "application/octet-stream").with(BlobChunks.OFFSET).forNodes(),
                         call ->
                                 BlobChunks.download(
                                         call, executor.reader(), releases.downloads())));

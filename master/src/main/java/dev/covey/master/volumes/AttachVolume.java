@@ -26,6 +26,7 @@ public record AttachVolume(String volume, AttachVolumeRequest request) implement
     /**
      * The request to attach a volume.
      *
+     * @param instance Name or id of the instance.
      * @param path The mount point in a container.
      */
     public record AttachVolumeRequest(String instance, Optional<String> path) {}

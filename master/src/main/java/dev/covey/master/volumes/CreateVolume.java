@@ -28,6 +28,7 @@ public record CreateVolume(CreateVolumeRequest request) implements Command {
     /**
      * The request to create a volume.
      *
+     * @param name Its name: up to 128 printable characters.
      * @param bytes Its size, rounded up to a multiple of 4 MiB.
      * @param pool Default: the worker's data directory.
      * @param node Its worker. Default: that of the first instance that uses it.

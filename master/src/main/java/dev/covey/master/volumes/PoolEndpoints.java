@@ -35,7 +35,7 @@ public record PoolEndpoints(CommandExecutor executor, ListHandler lists, IdGener
                 ApiEndpoint.reads(
                         ALL,
                         AccessLevel.VIEWER,
-                        EndpointDoc.lists(TAG, "Lists storage pools, by name.", PoolView.class),
+                        EndpointDoc.pages(TAG, "Lists storage pools, by name.", PoolView.class),
                         call -> lists.of(call, Kind.POOL)),
                 ApiEndpoint.reads(
                         ONE,
@@ -62,7 +62,7 @@ public record PoolEndpoints(CommandExecutor executor, ListHandler lists, IdGener
                         RequestMethod.DELETE,
                         ONE,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Deletes a pool that has no volumes."),
+                        EndpointDoc.noContent(TAG, "Deletes a pool that has no volumes.").conditional(),
                         call ->
                                 executor.finish(
                                         call,
@@ -121,6 +121,8 @@ public record PoolEndpoints(CommandExecutor executor, ListHandler lists, IdGener
     /**
      * The request to create a storage pool.
      *
+     * @param name Its name: up to 128 printable characters.
+     * @param driver The kind of storage.
      * @param source An absolute path, VG/THINPOOL for LVM, or a ZFS dataset.
      * @param nodes The workers that must have it. Default: all that can use it.
      */

@@ -7,6 +7,7 @@ import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.EndpointHandler;
 import dev.covey.master.platform.api.ListHandler;
+import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
@@ -25,6 +26,7 @@ public record VolumeEndpoints(CommandExecutor executor, ListHandler lists, IdGen
     private static final String ALL = ApiEndpoint.SELF + "/volumes";
     private static final String ONE = ALL + "/{volume}";
     private static final String SNAPSHOT = ONE + "/snapshots/{snapshot}";
+    private static final QueryParameter FORCE = QueryParameter.flag("force", "Deletes it even if it holds data.");
 
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
@@ -36,7 +38,7 @@ public record VolumeEndpoints(CommandExecutor executor, ListHandler lists, IdGen
                 ApiEndpoint.reads(
                         ALL,
                         AccessLevel.VIEWER,
-                        EndpointDoc.lists(TAG, "Lists volumes, by name.", VolumeView.class),
+                        EndpointDoc.pages(TAG, "Lists volumes, by name.", VolumeView.class),
                         call -> lists.of(call, Kind.VOLUME)),
                 ApiEndpoint.reads(
                         ONE,
@@ -59,13 +61,13 @@ public record VolumeEndpoints(CommandExecutor executor, ListHandler lists, IdGen
                                 TAG,
                                 "Grows a volume or changes its replication.",
                                 ChangeVolume.UpdateVolumeRequest.class,
-                                VolumeView.class),
+                                VolumeView.class).conditional(),
                         this::change),
                 write(
                         RequestMethod.DELETE,
                         ONE,
                         EndpointDoc.noContent(
-                                TAG, "Deletes a volume. One that holds data needs ?force=true."),
+                                TAG, "Deletes a volume.").with(FORCE).conditional(),
                         this::delete),
                 write(
                         RequestMethod.POST,
@@ -153,7 +155,7 @@ public record VolumeEndpoints(CommandExecutor executor, ListHandler lists, IdGen
                 new DeleteVolume(
                         call.variable("volume"),
                         call.ifMatch(),
-                        call.request().target().flag("force")));
+                        FORCE.isSet(call)));
     }
 
     private ApiResponse attach(ApiCall call) {
@@ -176,6 +178,10 @@ public record VolumeEndpoints(CommandExecutor executor, ListHandler lists, IdGen
                 call, new StartVolumeAction(ids.id(), action, call.variable("volume"), snapshot));
     }
 
-    /** The request to take a snapshot. */
+    /**
+     * The request to take a snapshot.
+     *
+     * @param name The snapshot's name.
+     */
     record VolumeSnapshotRequest(String name) {}
 }

@@ -10,6 +10,7 @@ import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ListHandler;
+import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
@@ -32,6 +33,7 @@ public final class InboundEndpoints {
     private static final String TAG = "inbounds";
     private static final String ALL = SELF + "/inbounds";
     private static final String ONE = ALL + "/{inbound}";
+    private static final QueryParameter FORCE = QueryParameter.flag("force", "Skips the check that the masquerade site is reachable and speaks TLS 1.3.");
 
     private final CommandExecutor executor;
     private final ListHandler lists;
@@ -59,7 +61,7 @@ public final class InboundEndpoints {
                 ApiEndpoint.live(
                         ALL,
                         AccessLevel.VIEWER,
-                        EndpointDoc.lists(TAG, "Lists inbounds, by name.", InboundView.class),
+                        EndpointDoc.pages(TAG, "Lists inbounds, by name.", InboundView.class),
                         call -> lists.of(call, Kind.INBOUND)),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -69,7 +71,7 @@ public final class InboundEndpoints {
                                 TAG,
                                 "Creates an inbound on a worker.",
                                 CreateInboundRequest.class,
-                                InboundView.class),
+                                InboundView.class).with(FORCE),
                         this::create),
                 ApiEndpoint.live(
                         ONE,
@@ -84,13 +86,13 @@ public final class InboundEndpoints {
                                 TAG,
                                 "Updates an inbound.",
                                 UpdateInboundRequest.class,
-                                InboundView.class),
+                                InboundView.class).with(FORCE).conditional(),
                         this::change),
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
                         ONE,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Deletes an inbound.").withPlan(),
+                        EndpointDoc.noContent(TAG, "Deletes an inbound.").conditional().withOwnPlan(),
                         this::delete));
     }
 
@@ -118,7 +120,7 @@ public final class InboundEndpoints {
 
     private ApiResponse delete(ApiCall call) {
         String inbound = call.variable("inbound");
-        if (!call.request().target().flag("plan")) {
+        if (!call.isDryRun()) {
             return executor.finish(call, new DeleteInbound(inbound, call.ifMatch()));
         }
         ReadResult result = executor.reading(call);
@@ -130,7 +132,7 @@ public final class InboundEndpoints {
 
     /** Checks that the masquerade site is reachable and supports TLS 1.3. */
     private void checkSite(ApiCall call, Optional<String> masquerade) {
-        if (masquerade.isEmpty() || call.request().target().flag("force")) {
+        if (masquerade.isEmpty() || FORCE.isSet(call)) {
             return;
         }
         String site = masquerade.get();
@@ -154,8 +156,13 @@ public final class InboundEndpoints {
     /**
      * The settings of an inbound; omitted ones are unchanged.
      *
-     * @param allowedNetworks Private address ranges (CIDR) that every user of this inbound can
-     *     reach.
+     * @param name Its name: up to 128 printable characters.
+     * @param port The TCP port that it listens on.
+     * @param masquerade HOST[:PORT] of the TLS 1.3 site that it looks like.
+     * @param route Name or id of its route; empty for none.
+     * @param blockTorrents Whether it blocks BitTorrent.
+     * @param allowedNetworks Private address ranges (CIDR) that every user of this inbound can reach.
+     * @param labels Labels to set; null removes one.
      */
     record UpdateInboundRequest(
             Optional<String> name,
@@ -177,6 +184,10 @@ public final class InboundEndpoints {
         }
     }
 
-    /** The request to create an inbound. It needs a name and a masquerade site. */
+    /**
+     * The request to create an inbound. It needs a name and a masquerade site.
+     *
+     * @param node Name or id of its worker.
+     */
     record CreateInboundRequest(String node, @JsonUnwrapped UpdateInboundRequest settings) {}
 }

@@ -42,7 +42,7 @@ public final class RouteEndpoints {
                 ApiEndpoint.reads(
                         ALL,
                         AccessLevel.VIEWER,
-                        EndpointDoc.lists(TAG, "Lists routes, by name.", RouteView.class),
+                        EndpointDoc.pages(TAG, "Lists routes, by name.", RouteView.class),
                         call -> lists.of(call, Kind.ROUTE)),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -61,7 +61,7 @@ public final class RouteEndpoints {
                         ONE,
                         AccessLevel.ADMIN,
                         EndpointDoc.takes(
-                                TAG, "Updates a route.", UpdateRouteRequest.class, RouteView.class),
+                                TAG, "Updates a route.", UpdateRouteRequest.class, RouteView.class).conditional(),
                         this::change),
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
@@ -69,8 +69,8 @@ public final class RouteEndpoints {
                         AccessLevel.ADMIN,
                         EndpointDoc.noContent(
                                         TAG,
-                                        "Deletes a route. Its inbounds are kept, without a route.")
-                                .withPlan(),
+                                        "Deletes a route. Its inbounds are kept, without a route.").conditional()
+                                .withOwnPlan(),
                         this::delete));
     }
 
@@ -101,7 +101,7 @@ public final class RouteEndpoints {
 
     private ApiResponse delete(ApiCall call) {
         String route = call.variable("route");
-        if (!call.request().target().flag("plan")) {
+        if (!call.isDryRun()) {
             return executor.finish(call, new DeleteRoute(route, call.ifMatch()));
         }
         ReadResult result = executor.reading(call);
@@ -111,10 +111,21 @@ public final class RouteEndpoints {
                                 .route(result.resources().find(Type.ROUTE, route))));
     }
 
-    /** The request to create a route. */
+    /**
+     * The request to create a route.
+     *
+     * @param name Its name: up to 128 printable characters.
+     * @param algorithm How users are spread over its inbounds. Default: to the least loaded.
+     */
     record CreateRouteRequest(String name, Optional<RouteSpec.Algorithm> algorithm) {}
 
-    /** The request to update the route. */
+    /**
+     * The request to update the route.
+     *
+     * @param name A new name.
+     * @param algorithm How users are spread over its inbounds.
+     * @param labels Labels to set; null removes one.
+     */
     record UpdateRouteRequest(
             Optional<String> name,
             Optional<RouteSpec.Algorithm> algorithm,

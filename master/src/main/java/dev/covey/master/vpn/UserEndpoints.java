@@ -8,6 +8,7 @@ import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ListHandler;
+import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
@@ -32,6 +33,8 @@ public final class UserEndpoints {
     private static final String TAG = "users";
     private static final String ALL = SELF + "/users";
     private static final String ONE = ALL + "/{user}";
+    private static final QueryParameter QR_OF = QueryParameter.text("of", "What the code holds: 'subscription', the default, or 'link'.");
+    private static final QueryParameter REVISION = QueryParameter.number("revision", "The user's revision. It is ignored, but makes a browser load the image again.");
 
     private final CommandExecutor executor;
     private final ListHandler lists;
@@ -56,7 +59,7 @@ public final class UserEndpoints {
                 ApiEndpoint.live(
                         ALL,
                         AccessLevel.VIEWER,
-                        EndpointDoc.lists(TAG, "Lists users, by name.", UserView.class),
+                        EndpointDoc.pages(TAG, "Lists users, by name.", UserView.class),
                         call -> lists.of(call, Kind.USER)),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -75,13 +78,13 @@ public final class UserEndpoints {
                         ONE,
                         AccessLevel.ADMIN,
                         EndpointDoc.takes(
-                                TAG, "Updates a user.", UserSettingsRequest.class, UserView.class),
+                                TAG, "Updates a user.", UserSettingsRequest.class, UserView.class).conditional(),
                         this::change),
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
                         ONE,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Deletes a user and closes their connections."),
+                        EndpointDoc.noContent(TAG, "Deletes a user and closes their connections.").conditional(),
                         call ->
                                 executor.finish(
                                         call,
@@ -118,7 +121,7 @@ public final class UserEndpoints {
                         EndpointDoc.reads(
                                 TAG,
                                 "Returns a user's link as a QR code. Treat it as a secret.",
-                                "image/svg+xml"),
+                                "image/svg+xml").with(QR_OF, REVISION),
                         this::qr));
     }
 
@@ -149,7 +152,7 @@ public final class UserEndpoints {
     private ApiResponse qr(ApiCall call) {
         ReadResult result = executor.reading(call);
         UserLinks links = links(call, result);
-        String of = call.request().target().parameter("of").orElse("subscription");
+        String of = QR_OF.of(call).orElse("subscription");
         String text =
                 switch (of) {
                     case "subscription" -> links.subscriptionUrl();
@@ -173,7 +176,17 @@ public final class UserEndpoints {
                         + " the inbounds.");
     }
 
-    /** The request to create or update a user. */
+    /**
+     * The request to create or update a user.
+     *
+     * @param name Its name: up to 128 printable characters.
+     * @param enabled False disconnects the user and keeps the account.
+     * @param dataLimitBytes 0 for no limit.
+     * @param expiresAt null for never.
+     * @param routes Names or ids of the routes that the user may use; empty for all.
+     * @param note Up to 1,000 characters, for administrators.
+     * @param labels Labels to set; null removes one.
+     */
     record UserSettingsRequest(
             Optional<String> name,
             Optional<Boolean> enabled,

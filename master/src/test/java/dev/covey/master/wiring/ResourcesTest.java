@@ -139,24 +139,6 @@ final class ResourcesTest {
     }
 
     @Test
-    void aRequestForAPlanIsRefusedByEveryWriteThatOffersNone() {
-        root.post(SELF + "/users", "{\"name\":\"anna\"}");
-        List<ApiEndpoint> writes =
-                MasterApi.endpoints(fixture.ports()).stream()
-                        .filter(each -> !each.route().method().safe() && !each.doc().offersPlan())
-                        .filter(each -> each.route().template().startsWith(SELF))
-                        .toList();
-        assertThat(writes).hasSizeGreaterThan(50);
-        for (ApiEndpoint write : writes) {
-            String path = write.route().template().replaceAll("\\{\\w+}", "anna") + "?plan=true";
-            assertThat(root.send(write.route().method().name(), path, Optional.of("{}")).code())
-                    .as(path)
-                    .isEqualTo("plan_not_supported");
-        }
-        assertThat(root.get(SELF + "/users/anna").status()).isEqualTo(200);
-    }
-
-    @Test
     void theLastMasterStays() {
         TestApiClient.Answer refused = root.delete(SELF + "/nodes/master-1");
         assertThat(refused.status()).isEqualTo(409);

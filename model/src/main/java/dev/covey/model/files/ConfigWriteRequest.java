@@ -10,13 +10,16 @@ import java.util.Optional;
 /**
  * One atomic change to the configuration files.
  *
- * @param content For put: the whole file in base64, at most 1 MiB before encoding. For append: what
- *     is added to its current end.
- * @param expectedDigest Refuses the change unless the file has this SHA-256. An empty string
- *     requires that the path does not exist. For rename, it applies to the target.
+ * @param action The kind of change.
+ * @param path Relative to the root of the configuration files.
+ * @param content For put: the whole file in base64, at most 1 MiB before encoding. For append: what is added to its current end.
+ * @param expectedDigest Refuses the change unless the file has this SHA-256. An empty string requires that the path does not exist. For rename, it applies to the target.
  * @param target For rename: the new path.
  * @param version For revert: the version to restore. Defaults to the last different content.
  * @param mode Permission bits, at most octal 777.
+ * @param owner The user who owns it.
+ * @param group The group that owns it.
+ * @param modifiedAt Its modification time.
  */
 public record ConfigWriteRequest(
         Action action,

@@ -50,6 +50,21 @@ public record ApiCall(
                         .matches(".*/instances/[^/]+(:restart|/console|/commands.*)");
     }
 
+    /**
+     * Returns whether the caller only wants a plan. {@link CommandExecutor} ends such a call at its
+     * first command, so a handler need only skip the side effects that come before that.
+     */
+    public boolean isDryRun() {
+        return QueryParameter.PLAN.isSet(this);
+    }
+
+    /** Ends a dry run before a side effect that is no command, and describes it in a sentence. */
+    public void endDryRun(String effect) {
+        if (isDryRun()) {
+            throw new DryRunEnd(PlanView.of(effect));
+        }
+    }
+
     /** Returns the authenticated caller. */
     public ApiCaller caller() {
         return authenticatedCaller.orElseThrow();

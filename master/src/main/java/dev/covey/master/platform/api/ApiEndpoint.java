@@ -1,7 +1,10 @@
 package dev.covey.master.platform.api;
 
+import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.HttpRoute;
 import dev.covey.master.platform.http.RequestMethod;
+import java.util.List;
+import java.util.TreeSet;
 
 /** One API operation: its route, required access, forwarding policy, documentation and handler. */
 public record ApiEndpoint(
@@ -13,6 +16,45 @@ public record ApiEndpoint(
 
     /** The base path of this cluster's resources. */
     public static final String SELF = "/v1/clusters/self";
+
+    /** Returns whether {@code ?plan=true} makes it a dry run. */
+    public boolean offersPlan() {
+        return reach == ForwardingPolicy.ACTIVE
+                && !route.method().safe()
+                && !doc.has(EndpointDoc.Trait.NO_PLAN);
+    }
+
+    /** Returns all query parameters that it takes. */
+    public List<QueryParameter> parameters() {
+        return (offersPlan() ? doc.with(QueryParameter.PLAN) : doc).parameters();
+    }
+
+    /**
+     * Refuses a request that asks for something which the handler would ignore. Probes and VPN apps
+     * add parameters of their own, and nodes may be newer, so those endpoints accept any.
+     */
+    void checkDeclared(ApiCall call) {
+        if (!offersPlan() && call.isDryRun()) {
+            throw HttpErrors.malformed(
+                    "plan_not_supported", "This request has no dry run. Nothing was changed.");
+        }
+        if (!route.method().safe()
+                && !doc.has(EndpointDoc.Trait.CONDITIONAL)
+                && call.ifMatch().isPresent()) {
+            throw HttpErrors.malformed(
+                    "if_match_not_supported",
+                    "This request cannot be made conditional with If-Match. Nothing was changed.");
+        }
+        if (doc.has(EndpointDoc.Trait.FOR_NODES) || !route.template().startsWith("/v1/")) {
+            return;
+        }
+        List<String> known = parameters().stream().map(QueryParameter::name).toList();
+        for (String name : new TreeSet<>(call.request().target().query().keySet())) {
+            if (!known.contains(name)) {
+                throw HttpErrors.unknownName("parameter", name, known);
+            }
+        }
+    }
 
     /** An endpoint that only reads this master's copy of the store. */
     public static ApiEndpoint reads(

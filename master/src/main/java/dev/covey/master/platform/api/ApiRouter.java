@@ -101,10 +101,7 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
         }
         ApiEndpoint endpoint = match.get().value();
         ApiCall call = call(request, match.get().variables(), endpoint.access());
-        if (!endpoint.doc().offersPlan() && request.target().flag("plan")) {
-            throw HttpErrors.malformed(
-                    "plan_not_supported", "This request has no dry run. Nothing was changed.");
-        }
+        endpoint.checkDeclared(call);
         return endpoint.reach() == ForwardingPolicy.LOCAL
                 ? handle(endpoint, call)
                 : onActiveMaster(endpoint, call);
@@ -131,6 +128,8 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
         }
         try {
             return endpoint.handler().handle(call);
+        } catch (DryRunEnd end) {
+            return ApiResponse.json(end.plan());
         } catch (ProblemException e) {
             if (StoreReader.isDenial(e.problem())) {
                 reader.requireFresh(); // it may have been deposed without knowing

@@ -18,6 +18,10 @@ public final class BlobChunks {
     /** Maximum size of a chunk served to nodes, in bytes. */
     private static final int LARGEST_PART = 4 << 20;
 
+    /** Where in the file a chunk begins. */
+    public static final QueryParameter OFFSET =
+            QueryParameter.number("offset", "Where in the file this part begins, in bytes.");
+
     private BlobChunks() {}
 
     /** Returns the chunk at {@code ?offset=} of blob {@code {digest}}, to nodes only. */
@@ -31,7 +35,7 @@ public final class BlobChunks {
                         .flatMap(blobs::find)
                         .orElseThrow(HttpErrors::noSuchPath);
         try (FileChannel from = FileChannel.open(file)) {
-            long offset = offset(call.request().target());
+            long offset = offset(call);
             long left = Math.max(0, from.size() - offset);
             ByteBuffer part = ByteBuffer.allocate((int) Math.min(LARGEST_PART, left));
             while (part.hasRemaining() && from.read(part, offset + part.position()) >= 0) {}
@@ -46,8 +50,8 @@ public final class BlobChunks {
     }
 
     /** Returns the {@code offset} parameter, or 0. */
-    public static long offset(RequestTarget target) {
-        String text = target.parameter("offset").orElse("0");
+    public static long offset(ApiCall call) {
+        String text = OFFSET.of(call).orElse("0");
         if (!text.matches("[0-9]{1,15}")) {
             throw HttpErrors.malformed("malformed_offset", "Expected 'offset' to be a number.");
         }

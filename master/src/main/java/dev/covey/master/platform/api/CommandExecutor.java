@@ -3,6 +3,7 @@ package dev.covey.master.platform.api;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPreview;
 import dev.covey.master.platform.command.CommandResult;
 import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.http.ApiResponse;
@@ -66,8 +67,15 @@ public final class CommandExecutor {
         return execute(call, call.caller().actor(), command);
     }
 
-    /** Runs a command as the given actor. Waits for a bounded time. */
+    /**
+     * Runs a command as the given actor. Waits for a bounded time. In a dry run it does not return:
+     * the router answers with the command's plan.
+     */
     public CommandResult execute(ApiCall call, CommandActor actor, Command command) {
+        if (call.isDryRun()) {
+            var preview = dryRun(call, actor, context -> CommandPreview.of(command, context));
+            throw new DryRunEnd(PlanView.of(preview, live));
+        }
         return await(call, commands.run(actor, call.idempotencyKey(), command));
     }
 

@@ -1,12 +1,17 @@
 package dev.covey.master.platform.api;
 
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Describes an endpoint for the OpenAPI document.
+ * Declares what an endpoint takes and returns. The router refuses what is not declared, and the
+ * OpenAPI document is written from it.
  *
  * @param status the HTTP status of a success
- * @param offersPlan whether the handler honours {@code ?plan=true}; otherwise the router refuses it
+ * @param parameters the query parameters that its handler reads, except for {@code plan}
  */
 public record EndpointDoc(
         String tag,
@@ -14,16 +19,62 @@ public record EndpointDoc(
         Payload request,
         int status,
         Payload response,
-        boolean offersPlan) {
+        List<QueryParameter> parameters,
+        Set<Trait> traits) {
 
-    /** Describes an endpoint that offers no plan. */
-    public EndpointDoc(String tag, String summary, Payload request, int status, Payload response) {
-        this(tag, summary, request, status, response, false);
+    /** A way in which an endpoint differs from the usual ones. */
+    public enum Trait {
+        /** Its handler honours {@code If-Match}. */
+        CONDITIONAL,
+        /** It writes, but has no dry run. */
+        NO_PLAN,
+        /** It answers a dry run itself, with a plan that explains the consequences. */
+        OWN_PLAN,
+        /** Only nodes call it, so it is not in the public document. */
+        FOR_NODES
     }
 
-    /** Declares that with {@code ?plan=true} the handler only describes what it would change. */
-    public EndpointDoc withPlan() {
-        return new EndpointDoc(tag, summary, request, status, response, true);
+    /** Describes an endpoint without parameters or traits. */
+    public EndpointDoc(String tag, String summary, Payload request, int status, Payload response) {
+        this(tag, summary, request, status, response, List.of(), Set.of());
+    }
+
+    /** Returns a copy that also takes these query parameters. */
+    public EndpointDoc with(QueryParameter... more) {
+        var all = Stream.concat(parameters.stream(), Stream.of(more)).toList();
+        return new EndpointDoc(tag, summary, request, status, response, all, traits);
+    }
+
+    /** Returns a copy with {@link Trait#CONDITIONAL}. */
+    public EndpointDoc conditional() {
+        return with(Trait.CONDITIONAL);
+    }
+
+    /** Returns a copy with {@link Trait#NO_PLAN}. */
+    public EndpointDoc withoutPlan() {
+        return with(Trait.NO_PLAN);
+    }
+
+    /** Returns a copy with {@link Trait#OWN_PLAN}. */
+    public EndpointDoc withOwnPlan() {
+        return with(Trait.OWN_PLAN);
+    }
+
+    /** Returns a copy with {@link Trait#FOR_NODES}, which has no dry run either. */
+    public EndpointDoc forNodes() {
+        return with(Trait.FOR_NODES).withoutPlan();
+    }
+
+    /** Returns whether it has a trait. */
+    public boolean has(Trait trait) {
+        return traits.contains(trait);
+    }
+
+    private EndpointDoc with(Trait trait) {
+        Set<Trait> all = EnumSet.of(trait);
+        all.addAll(traits);
+        return new EndpointDoc(
+                tag, summary, request, status, response, parameters, Set.copyOf(all));
     }
 
     /**
@@ -57,7 +108,7 @@ public record EndpointDoc(
         return new EndpointDoc(tag, summary, Payload.NONE, 200, Payload.of(mediaType));
     }
 
-    /** Describes an endpoint that returns a page of records. */
+    /** Describes an endpoint that returns all of a few records at once. */
     public static EndpointDoc lists(String tag, String summary, Class<?> item) {
         return new EndpointDoc(
                 tag,
@@ -65,6 +116,12 @@ public record EndpointDoc(
                 Payload.NONE,
                 200,
                 new Payload("application/json", Optional.of(item), true));
+    }
+
+    /** Describes an endpoint that {@link ListHandler} serves, in pages or as a stream. */
+    public static EndpointDoc pages(String tag, String summary, Class<?> item) {
+        return lists(tag, summary, item)
+                .with(ListPage.LIMIT, ListPage.CONTINUE, ListPage.SEARCH, ListHandler.WATCH);
     }
 
     /** Describes an endpoint that takes a record and returns one. */

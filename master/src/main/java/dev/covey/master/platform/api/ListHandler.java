@@ -21,6 +21,11 @@ import java.util.Set;
 /** Serves the paginated lists and watch streams of all resource endpoints. Thread-safe. */
 public final class ListHandler {
 
+    static final QueryParameter WATCH =
+            QueryParameter.flag(
+                    "watch",
+                    "Streams the list and its changes as server-sent events. The header Last-Event-ID resumes a stream.");
+
     private final CommandExecutor executor;
     private final EventStreamSource streams;
     private final RequestAuthenticator authenticator;
@@ -37,11 +42,11 @@ public final class ListHandler {
 
     /** A page of a list, or with {@code ?watch=true} a stream. */
     public ApiResponse of(ApiCall call, Kind kind) {
-        if (call.request().target().flag("watch")) {
+        if (WATCH.isSet(call)) {
             return watch(call, EnumSet.of(kind), false, false);
         }
         ReadResult result = executor.reading(call);
-        ListPage page = ListPage.of(result.resources().view(), kind, call.request().target());
+        ListPage page = ListPage.of(result.resources().view(), kind, call);
         ViewContext views = new ViewContext(result, executor.live());
         List<Record> items = new ArrayList<>();
         for (String id : ordered(kind, page.ids(), result.resources())) {

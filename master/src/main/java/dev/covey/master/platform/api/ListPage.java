@@ -29,12 +29,22 @@ record ListPage(List<String> ids, Optional<String> next) {
     private static final int MAX_LIMIT = 5000;
     private static final int CHUNK = 2000;
 
+    static final QueryParameter LIMIT =
+            QueryParameter.number(
+                    "limit",
+                    "Items in a page, from 1 to %d. Default: %d.".formatted(MAX_LIMIT, DEFAULT_LIMIT));
+    static final QueryParameter CONTINUE =
+            QueryParameter.text("continue", "The token that the previous page returned.");
+    static final QueryParameter SEARCH =
+            QueryParameter.text(
+                    "q", "Text that the name must contain, in any case. Not for lists without names.");
+
     /** Reads the page that a request asks for. */
-    static ListPage of(StoreView view, Kind kind, RequestTarget target) {
-        int limit = limit(target);
-        Optional<String> after = target.parameter("continue").map(ListPage::decode);
+    static ListPage of(StoreView view, Kind kind, ApiCall call) {
+        int limit = limit(call);
+        Optional<String> after = CONTINUE.of(call).map(ListPage::decode);
         String sought =
-                DisplayNames.normalized(target.parameter("q").orElse("")).toLowerCase(Locale.ROOT);
+                DisplayNames.normalized(SEARCH.of(call).orElse("")).toLowerCase(Locale.ROOT);
         FieldChecks.text("q", sought, 0, 2 * DisplayNames.MAX_LENGTH);
         return kind.named()
                 ? byName(view, kind, new Query(limit, sought), after.orElse(""))
@@ -47,8 +57,8 @@ record ListPage(List<String> ids, Optional<String> next) {
         }
     }
 
-    private static int limit(RequestTarget target) {
-        String text = target.parameter("limit").orElse(String.valueOf(DEFAULT_LIMIT));
+    private static int limit(ApiCall call) {
+        String text = LIMIT.of(call).orElse(String.valueOf(DEFAULT_LIMIT));
         FieldChecks.that(
                 text.matches("[0-9]{1,6}"), "limit", "a number from 1 to " + MAX_LIMIT, text);
         FieldChecks.range("limit", Integer.parseInt(text), 1, MAX_LIMIT);

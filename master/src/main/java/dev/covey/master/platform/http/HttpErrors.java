@@ -1,7 +1,9 @@
 package dev.covey.master.platform.http;
 
+import dev.covey.model.NearestName;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import java.util.Collection;
 
 /**
  * Creates exceptions for HTTP-level errors, such as an unknown path. Their codes determine the
@@ -48,5 +50,20 @@ public final class HttpErrors {
         return malformed(
                 UNSUPPORTED_MEDIA_TYPE,
                 "Expected header Content-Type to be " + expected + ", but it is something else.");
+    }
+
+    /**
+     * A name that the endpoint does not know, with the nearest one that it does.
+     *
+     * @param what "parameter" or "field"; the code is {@code unknown_} and this word
+     */
+    public static ProblemException unknownName(String what, String name, Collection<String> known) {
+        // A long name may be a secret that was pasted into the wrong place.
+        String shown = name.length() > 64 ? "of this name" : "'" + name + "'";
+        String hint =
+                NearestName.of(name, known)
+                        .map("Did you mean '%s'?"::formatted)
+                        .orElse("See /v1/openapi.json.");
+        return malformed("unknown_" + what, "There is no %s %s. %s".formatted(what, shown, hint));
     }
 }

@@ -117,8 +117,8 @@ final class RequestFields {
     void rejectUnknown() {
         for (String name : object.propertyNames()) {
             if (!asked.contains(name)) {
-                throw refused(
-                        name.length() > 64 ? "a field" : prefix + name, "left out", "unknown here");
+                throw HttpErrors.unknownName(
+                        "field", prefix + name, asked.stream().map(prefix::concat).toList());
             }
         }
     }

@@ -4,6 +4,7 @@ import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
 import java.util.List;
@@ -11,6 +12,8 @@ import java.util.function.Function;
 
 /** Serves {@code GET /sub/{token}} to VPN client apps. The token is the only credential. */
 public final class SubscriptionEndpoint {
+
+    private static final QueryParameter FORMAT = QueryParameter.text("format", "The format to answer in. Default: by the User-Agent.");
 
     private final SubscriptionService subscriptions;
 
@@ -28,7 +31,7 @@ public final class SubscriptionEndpoint {
                         EndpointDoc.reads(
                                 "subscription",
                                 "Returns a user's subscription in the client app's format.",
-                                "text/plain"),
+                                "text/plain").with(FORMAT),
                         this::answer));
     }
 
@@ -45,7 +48,7 @@ public final class SubscriptionEndpoint {
                 source.apply(
                         new SubscriptionRequest(
                                 token,
-                                request.target().parameter("format"),
+                                request.target().parameter(FORMAT.name()),
                                 request.header("Accept"),
                                 request.header("User-Agent"),
                                 request.header("Host")));

@@ -42,17 +42,13 @@ final class OpenApiGoldenTest {
     }
 
     @Test
-    void everyRouteIsInTheDocumentAndEveryOperationIsARoute() {
+    void everyPublicRouteIsInTheDocumentOnce() {
         Set<String> routes = new TreeSet<>();
         for (ApiEndpoint endpoint : endpoints) {
             String method = endpoint.route().method().name().toLowerCase(Locale.ROOT);
             String template = endpoint.route().template();
-            routes.add(method + " " + template);
-            if (template.startsWith(ApiEndpoint.SELF)) {
-                routes.add(
-                        method
-                                + " /v1/clusters/{name}/{id}"
-                                + template.substring(ApiEndpoint.SELF.length()));
+            if (!endpoint.doc().has(EndpointDoc.Trait.FOR_NODES)) {
+                routes.add(method + " " + template);
             }
         }
         Set<String> documented = new TreeSet<>();
@@ -76,6 +72,27 @@ final class OpenApiGoldenTest {
             used.add(references.group(1));
         }
         assertThat(used).isEqualTo(new TreeSet<>(schemas.propertyNames()));
+    }
+
+    @Test
+    void everyFieldOfARequestIsDescribed() {
+        Set<String> undescribed = new TreeSet<>();
+        for (JsonNode body : document.findValues("requestBody")) {
+            for (String reference : body.findValuesAsString("$ref")) {
+                collectUndescribed(reference, document.at(reference.substring(1)).path("properties"), undescribed);
+            }
+        }
+        assertThat(undescribed).as("add @param tags to their records").isEmpty();
+    }
+
+    private static void collectUndescribed(String owner, JsonNode fields, Set<String> found) {
+        for (var field : fields.properties()) {
+            String name = owner + "." + field.getKey();
+            if (!field.getValue().has("description")) {
+                found.add(name);
+            }
+            field.getValue().findValues("properties").forEach(inner -> collectUndescribed(name, inner, found));
+        }
     }
 
     @Test

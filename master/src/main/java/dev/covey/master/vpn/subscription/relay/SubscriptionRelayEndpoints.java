@@ -62,7 +62,7 @@ public record SubscriptionRelayEndpoints(
                         summary,
                         EndpointDoc.Payload.of(JSON),
                         200,
-                        EndpointDoc.Payload.of(JSON)),
+                        EndpointDoc.Payload.of(JSON)).forNodes(),
                 call -> ApiResponse.json(reply.apply(call.request())));
     }
 

@@ -1,0 +1,89 @@
+package dev.covey.master.platform.api;
+
+import dev.covey.master.platform.command.CommandPreview;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.resource.Resources;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * What a write would change. Ids and generated secrets differ when it is sent for real.
+ *
+ * @param effects Sentences about what happens besides, or to settings that are no resources.
+ */
+public record PlanView(
+        List<PlannedResource> creates,
+        List<PlannedUpdate> updates,
+        List<PlannedResource> removes,
+        List<String> effects) {
+
+    private static final Set<Kind> BOOKKEEPING = Set.of(Kind.AUDIT, Kind.EVENT, Kind.SESSION);
+    private static final Set<String> COUNTERS = Set.of("generation", "revision");
+
+    /** A resource that would be created or removed. */
+    public record PlannedResource(String kind, String id, String name) {}
+
+    /** A resource that would change. */
+    public record PlannedUpdate(String kind, String id, String name, List<FieldChange> fields) {}
+
+    /**
+     * A field as the API shows it.
+     *
+     * @param from Its present value, as JSON.
+     * @param to Its new value, as JSON.
+     */
+    public record FieldChange(String field, String from, String to) {}
+
+    /** Describes a write that changes no resource. */
+    static PlanView of(String effect) {
+        return new PlanView(List.of(), List.of(), List.of(), List.of(effect));
+    }
+
+    /** Compares the API's views before and after a command, so that no secret is shown. */
+    static PlanView of(CommandPreview preview, LiveState live) {
+        List<PlannedResource> creates = new ArrayList<>();
+        List<PlannedUpdate> updates = new ArrayList<>();
+        List<PlannedResource> removes = new ArrayList<>();
+        for (Key key : preview.resources()) {
+            if (BOOKKEEPING.contains(key.kind())) {
+                continue;
+            }
+            Optional<JsonNode> before = view(preview.before(), key, live);
+            Optional<JsonNode> after = view(preview.after(), key, live);
+            String name = before.or(() -> after).map(v -> v.path("name").asString("")).orElse("");
+            var resource = new PlannedResource(key.kind().word(), key.id(), name);
+            if (before.isPresent() && after.isPresent()) {
+                List<FieldChange> fields = compare(before.get(), after.get());
+                updates.add(new PlannedUpdate(resource.kind(), key.id(), name, fields));
+            } else {
+                (before.isEmpty() ? creates : removes).add(resource);
+            }
+        }
+        return new PlanView(creates, updates, removes, preview.effects());
+    }
+
+    private static Optional<JsonNode> view(Resources resources, Key key, LiveState live) {
+        return KindLookup.one(resources, key)
+                .map(resource -> Json.tree(new ViewContext(resources, live).of(resource)));
+    }
+
+    private static List<FieldChange> compare(JsonNode before, JsonNode after) {
+        Set<String> fields = new LinkedHashSet<>(before.propertyNames());
+        fields.addAll(after.propertyNames());
+        return fields.stream()
+                .filter(field -> !COUNTERS.contains(field))
+                .map(field -> new FieldChange(field, text(before, field), text(after, field)))
+                .filter(change -> !change.from().equals(change.to()))
+                .toList();
+    }
+
+    private static String text(JsonNode view, String field) {
+        return view.has(field) ? Json.text(view.path(field)) : "null";
+    }
+}

@@ -1,0 +1,48 @@
+package dev.covey.master.platform.api;
+
+import java.util.Optional;
+
+/**
+ * A query parameter. An endpoint lists those that it reads in its {@link EndpointDoc}, and the
+ * router refuses all others.
+ */
+public record QueryParameter(String name, ValueType type, String description) {
+
+    /** Asks for a dry run. Every write has it, unless it is {@link EndpointDoc#withoutPlan}. */
+    public static final QueryParameter PLAN =
+            flag(
+                    "plan",
+                    "Runs the same checks, changes nothing, and answers 200 with what would change.");
+
+    /** The JSON Schema type of a value. */
+    public enum ValueType {
+        BOOLEAN,
+        INTEGER,
+        STRING
+    }
+
+    /** Declares a parameter that is true or false, and false by default. */
+    public static QueryParameter flag(String name, String description) {
+        return new QueryParameter(name, ValueType.BOOLEAN, description);
+    }
+
+    /** Declares a whole number. Its handler checks the range. */
+    public static QueryParameter number(String name, String description) {
+        return new QueryParameter(name, ValueType.INTEGER, description);
+    }
+
+    /** Declares a string. */
+    public static QueryParameter text(String name, String description) {
+        return new QueryParameter(name, ValueType.STRING, description);
+    }
+
+    /** Returns whether a call sets this flag. Refuses values other than true and false. */
+    public boolean isSet(ApiCall call) {
+        return call.request().target().flag(name);
+    }
+
+    /** Returns the decoded value that a call sent, if any. */
+    public Optional<String> of(ApiCall call) {
+        return call.request().target().parameter(name);
+    }
+}

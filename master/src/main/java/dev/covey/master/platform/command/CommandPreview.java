@@ -1,0 +1,55 @@
+package dev.covey.master.platform.command;
+
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.runtime.resource.ResourceCache;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.KeySpaceView;
+import dev.covey.runtime.store.PreparedTransaction;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The outcome of a command that was planned and checked, but not committed.
+ *
+ * @param after a copy of the store with the command applied, which nobody else sees
+ * @param resources those whose specifications it writes or deletes
+ * @param effects its audit line, for changes to other rows; empty if it changes nothing
+ */
+public record CommandPreview(
+        Resources before, Resources after, List<Key> resources, List<String> effects) {
+
+    /** Plans a command and applies it to a copy. Throws the refusals that a real run would. */
+    public static CommandPreview of(Command command, CommandContext context) {
+        StoreView view = context.resources().view();
+        CommandPlan plan = command.plan(context);
+        CommandTransactionFactory.checkNames(view, plan.builder());
+        List<RowMutation> changes = plan.builder().changes();
+        // The shared cache must not learn rows of a revision that never exists.
+        Resources after =
+                new Resources(
+                        new KeySpaceView(view.keys().apply(PreparedTransaction.writes(changes))),
+                        new ResourceCache());
+        List<String> effects = new ArrayList<>();
+        if (!changes.isEmpty()) {
+            effects.add(command.action() + (plan.detail().isEmpty() ? "" : ": " + plan.detail()));
+        }
+        if (!plan.last()) {
+            effects.add("This is the first of several transactions.");
+        }
+        return new CommandPreview(
+                context.resources(),
+                after,
+                changes.stream().flatMap(CommandPreview::resource).toList(),
+                effects);
+    }
+
+    private static Stream<Key> resource(RowMutation change) {
+        return Stream.of(Kind.values())
+                .filter(kind -> change.key().startsWith(Key.specPrefix(kind)))
+                .map(kind -> new Key(kind, change.key().substring(Key.specPrefix(kind).length())));
+    }
+}
