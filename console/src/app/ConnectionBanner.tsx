@@ -15,7 +15,7 @@ import styles from "./ConnectionBanner.module.css";
 import { FleetLink } from "./FleetLink";
 
 /** Elections and master swaps are over sooner. */
-const RECOVERY_ADVICE_SECONDS = 20;
+const ADVICE_SECONDS = 20;
 
 /** What is wrong between this page and the cluster, and what to do about it. */
 export function ConnectionBanner() {
@@ -60,18 +60,19 @@ function useFollowMaster(): void {
   }, [next]);
 }
 
+/** Never advises a recovery: a master that is cut off cannot tell whether the others go on. */
 function NoQuorum({ seconds }: { seconds: number }) {
   const now = useNow();
   const [since] = useState(now);
   const age = seconds < 1 ? "may be old" : `is ${span(seconds)} old`;
-  const lasting = Math.max(seconds, (now - since) / 1000) >= RECOVERY_ADVICE_SECONDS;
+  const lasting = Math.max(seconds, (now - since) / 1000) >= ADVICE_SECONDS;
   return (
-    <Notice tone={lasting ? "bad" : "warn"} banner live title="The masters have no quorum.">
+    <Notice tone={lasting ? "bad" : "warn"} banner live title="This master has no quorum.">
       What you see {age}, and nothing can be changed; users stay connected.{" "}
       {lasting ? (
         <>
-          <code>covey doctor</code> on any node names the cause. Start the masters that are down. If
-          they are lost for good, run <code>covey quorum recover</code> on one that is left.
+          The other masters are down, or have a quorum without it. <code>covey doctor</code> on each
+          of them tells which, and what to do.
           <OtherMasters />
         </>
       ) : (

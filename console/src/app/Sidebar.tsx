@@ -1,6 +1,6 @@
 import { NavLink } from "react-router";
 import { linked } from "~/api/paths";
-import { useItems } from "~/live/hooks";
+import { useItems, useStale } from "~/live/hooks";
 import { Logo } from "~/ui/Logo";
 import { Dot } from "~/ui/State";
 import { toneOf } from "~/ui/tone";
@@ -12,6 +12,7 @@ import styles from "./Sidebar.module.css";
 
 export function Sidebar(props: { onNavigate?: () => void }) {
   const self = useItems("clusters").items.find((c) => c.self);
+  const stale = useStale();
   const entry = (each: NavEntry) => (
     <Entry key={each.to} entry={each} count={self && each.count?.(self.counts)} {...props} />
   );
@@ -23,7 +24,7 @@ export function Sidebar(props: { onNavigate?: () => void }) {
       </div>
       <ul className={styles["list"]}>{linked === undefined ? entry(FLEET) : <Back />}</ul>
       <h2 className={styles["cluster"]}>
-        {self ? <Dot tone={toneOf(self.status.state)} /> : null}
+        {self ? <Dot tone={stale ? "idle" : toneOf(self.status.state)} /> : null}
         <span className={styles["clusterName"]}>{self?.name ?? "This cluster"}</span>
       </h2>
       <ul className={styles["list"]}>{CLUSTER.map(entry)}</ul>

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { Link, useLocation } from "react-router";
-import { useItems, useLive } from "~/live/hooks";
+import { useItems, useLive, useStale } from "~/live/hooks";
 import { NotificationsButton } from "~/pages/notifications/NotificationsButton";
 import { Dot, State } from "~/ui/State";
 import { FleetLink } from "./FleetLink";
@@ -10,6 +10,7 @@ import styles from "./TopBar.module.css";
 export function TopBar(props: { menu: ReactNode }) {
   const self = useItems("clusters").items.find((c) => c.self);
   const { pathname } = useLocation();
+  const stale = useStale();
   const here = [...CLUSTER, SETTINGS].findLast((e) => pathname.startsWith(e.to));
   const inCluster = pathname.startsWith("/clusters/");
   return (
@@ -23,7 +24,7 @@ export function TopBar(props: { menu: ReactNode }) {
             <Link to="/clusters/self" className={styles["crumb"]}>
               {self.name}
             </Link>
-            <State state={self.status.state} pill />
+            <State state={stale ? "Unknown" : self.status.state} pill />
           </>
         ) : null}
         {here && here.to !== "/clusters/self" ? (

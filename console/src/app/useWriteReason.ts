@@ -25,7 +25,7 @@ export function useWriteReason(scope: WriteScope = "other"): string | undefined 
     return `${linked === undefined ? "This master" : "The cluster"} is unreachable, so nothing can be changed now.`;
   }
   if (staleSeconds !== undefined) {
-    return "The masters have no quorum, so nothing can be changed now.";
+    return "This master has no quorum, so nothing can be changed now.";
   }
   return lock;
 }

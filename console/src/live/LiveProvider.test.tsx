@@ -32,13 +32,15 @@ test("without quorum the page says so, shows what it has, and changes nothing", 
 }) => {
   await enter("/clusters/self/users");
   await bend({ stale: 42 });
-  await expect(page.getByText("The masters have no quorum.")).toBeVisible();
-  await expect(page.getByText("covey quorum recover")).toBeVisible();
+  await expect(page.getByText("This master has no quorum.")).toBeVisible();
+  await expect(page.getByText("covey doctor")).toBeVisible();
+  await expect(page.getByText("covey quorum recover")).toBeHidden();
+  await expect(page.getByText("Unknown", { exact: true })).toBeVisible();
   await expect(row(page, "chen.wei")).toBeVisible();
   const create = page.getByRole("button", { name: "New user" });
   await expect(create).toHaveAttribute("aria-disabled", "true");
   await bend({ stale: null });
-  await expect(page.getByText("The masters have no quorum.")).toBeHidden();
+  await expect(page.getByText("This master has no quorum.")).toBeHidden();
   await expect(create).not.toHaveAttribute("aria-disabled", "true");
 });
 
@@ -59,7 +61,7 @@ test("masters that do not answer disable the buttons, and no recovery is advised
 test("a short loss of the quorum advises no recovery", async ({ page, enter, bend }) => {
   await enter("/clusters/self/users");
   await bend({ stale: 1 });
-  await expect(page.getByText("The masters have no quorum.")).toBeVisible();
+  await expect(page.getByText("This master has no quorum.")).toBeVisible();
   await expect(page.getByText("covey quorum recover")).toBeHidden();
 });
 

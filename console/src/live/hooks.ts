@@ -63,3 +63,8 @@ const names = new Intl.Collator("en", { numeric: true, sensitivity: "base" });
 function byName(a: { name: string; id: string }, b: { name: string; id: string }): number {
   return names.compare(a.name ?? "", b.name ?? "") || (a.id < b.id ? -1 : 1);
 }
+
+/** Whether no quorum confirms what is shown, so that stored states may no longer hold. */
+export function useStale(): boolean {
+  return useLive().staleSeconds !== undefined;
+}

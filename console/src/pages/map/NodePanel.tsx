@@ -1,5 +1,6 @@
 import type { Node } from "~/api/types/cluster";
 import type { Inbound } from "~/api/types/vpn";
+import { useStale } from "~/live/hooks";
 import { useMap } from "~/topology/view/mapContext";
 import { masterState, nodeState, nodeWarnings } from "~/topology/view/nodeState";
 import { CopyButton } from "~/ui/Copy";
@@ -20,7 +21,10 @@ import styles from "./panel.module.css";
 export function NodePanel(props: { node: Node; inbounds: readonly Inbound[] }) {
   const { node, inbounds } = props;
   const worker = node.roles.includes("worker");
-  const { word, tone } = node.roles.includes("worker") ? nodeState(node) : masterState(node);
+  const { word, tone } = (node.roles.includes("worker") ? nodeState : masterState)(
+    node,
+    useStale(),
+  );
   return (
     <>
       <h2 className={styles["title"]}>

@@ -11,7 +11,12 @@ export function textsOf(
   const all = topology.workers.length;
   return {
     masters: masters === undefined ? "" : quorumText(masters),
-    workers: ready === all ? `${all} ready` : `${ready} of ${all} ready`,
+    workers:
+      masters?.quorum.ok === false
+        ? "state unknown"
+        : ready === all
+          ? `${all} ready`
+          : `${ready} of ${all} ready`,
     routes:
       topology.routes.length === 0
         ? "none yet"

@@ -1,6 +1,6 @@
 import { Crown } from "lucide-react";
 import type { Node } from "~/api/types/cluster";
-import { useHistory } from "~/live/hooks";
+import { useHistory, useStale } from "~/live/hooks";
 import { Dot } from "~/ui/State";
 import { percent } from "~/util/bytes";
 import { cx } from "~/util/cx";
@@ -14,7 +14,7 @@ export interface CardProps {
 
 export function MasterCard(props: CardProps & { node: Node }) {
   const { node } = props;
-  const { word, tone } = masterState(node);
+  const { word, tone } = masterState(node, useStale());
   const history = useHistory(node.id);
   return (
     <article className={cx(styles["card"], props.selected && styles["selected"])}>

@@ -1,6 +1,7 @@
 import { UserRound } from "lucide-react";
 import type { ReactNode } from "react";
 import type { Inbound } from "~/api/types/vpn";
+import { useStale } from "~/live/hooks";
 import { Dot } from "~/ui/State";
 import { cx } from "~/util/cx";
 import { sentence } from "~/util/words";
@@ -15,7 +16,7 @@ export function WorkerCard(
   props: CardProps & { worker: Worker; children(inbound: Inbound): ReactNode },
 ) {
   const { node, inbounds } = props.worker;
-  const { word, tone } = nodeState(node);
+  const { word, tone } = nodeState(node, useStale());
   const plain = word === "Ready";
   return (
     <article className={cx(styles["card"], props.selected && styles["selected"])}>

@@ -1,8 +1,13 @@
 import type { Node } from "~/api/types/cluster";
 import type { Tone } from "~/ui/tone";
 
+const UNKNOWN = { word: "Unknown", tone: "idle" } as const;
+
 /** The one word that matters most about a server, and its colour. */
-export function nodeState(node: Node): { word: string; tone: Tone } {
+export function nodeState(node: Node, stale: boolean): { word: string; tone: Tone } {
+  if (stale) {
+    return UNKNOWN;
+  }
   if (node.status.state !== "Ready") {
     return { word: node.status.state, tone: node.status.state === "Joining" ? "busy" : "bad" };
   }
@@ -17,7 +22,10 @@ export function nodeState(node: Node): { word: string; tone: Tone } {
     : { word: "Ready", tone: "ok" };
 }
 
-export function masterState(node: Node): { word: string; tone: Tone } {
+export function masterState(node: Node, stale: boolean): { word: string; tone: Tone } {
+  if (stale) {
+    return UNKNOWN;
+  }
   const state = masterRole(node);
   return node.slow === undefined ? state : { word: `${state.word}, slow`, tone: "warn" };
 }
