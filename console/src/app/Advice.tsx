@@ -1,13 +1,15 @@
-import { Link } from "react-router";
+import { Link, useLocation } from "react-router";
 import { PLACES, commandsIn } from "./places";
 
-/** A message of the API. It links to the page for each command that it recommends. */
+/** A message of the API. It links to the page for each command, unless that is this page. */
 export function Advice({ text }: { text: string }) {
   const places = new Set(commandsIn(text).flatMap((command) => PLACES.get(command) ?? []));
+  const { pathname } = useLocation();
+  const elsewhere = [...places].filter(({ to }) => to !== pathname);
   return (
     <>
       {text}
-      {[...places].map(({ name, to }) => (
+      {elsewhere.map(({ name, to }) => (
         <span key={to}>
           {" "}
           In the console:{" "}

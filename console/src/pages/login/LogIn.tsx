@@ -55,8 +55,9 @@ export function LogIn(props: { onDone(session: Session): void }) {
           Log in
         </Button>
         <p className={styles["foot"]}>
-          The first password was printed when the cluster was created, and is in the file{" "}
-          <code>admin-password</code> of its data directory.
+          The first password was printed when the cluster was created, or is in the file{" "}
+          <code>admin-password</code> of its data directory until the first login. If it is lost,
+          run <code>covey admin reset admin</code> on a master.
         </p>
       </form>
     </Frame>

@@ -26,7 +26,7 @@ final class ConfirmOption {
                                 () ->
                                         new CliException(
                                                 ExitCode.USAGE,
-                                                "Expected --yes, because this cannot be undone: "
+                                                "Expected --yes to confirm this: "
                                                         + what
                                                         + "."));
         String answer = console.readLine("%s? [y/N] ", what);

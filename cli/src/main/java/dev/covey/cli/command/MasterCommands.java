@@ -50,8 +50,7 @@ public final class MasterCommands {
         return switch (seat) {
             case "voter" -> "Node '%s' is a master and votes.".formatted(node);
             case "learner" ->
-                    ("Node '%s' is a master, without a vote for now: voters are added in pairs to"
-                                    + " keep their number odd. See 'covey masters'.")
+                    "Node '%s' is a master. It gets its vote once it has caught up and the number of voters can stay odd. See 'covey masters'."
                             .formatted(node);
             default -> "Node '%s' is becoming a master. See 'covey masters'.".formatted(node);
         };

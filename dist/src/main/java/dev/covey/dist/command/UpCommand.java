@@ -135,7 +135,7 @@ final class UpCommand implements Runnable {
      */
     private static String password(DataDirectory directory) {
         if (UserTerminal.find().isEmpty()) {
-            return "with the password in " + directory.adminPassword();
+            return "with the password in " + directory.adminPassword() + " (deleted at the first login)";
         }
         String password = SecretFile.readText(directory.adminPassword(), 1024).orElse("").strip();
         SecretFile.delete(directory.adminPassword());

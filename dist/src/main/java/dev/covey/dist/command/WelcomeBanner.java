@@ -92,11 +92,11 @@ final class WelcomeBanner {
     }
 
     private void firstUser(NodeFile node) {
-        JsonNode users = client.get(API + "/users?limit=1").json().path("items");
-        if (users.isEmpty()) {
+        // Any other user is somebody's account, whose links must not be printed unasked.
+        String name = DefaultVpnSetup.USER;
+        if (!client.list(API + "/users?q=" + name).findValuesAsString("name").contains(name)) {
             return;
         }
-        String name = users.get(0).path("name").asString("");
         JsonNode links = links(name);
         String link = links.at("/links/0/link").asString("");
         String subscription = links.path("subscriptionUrl").asString("");
@@ -157,7 +157,9 @@ final class WelcomeBanner {
         TreeSet<Integer> open = new TreeSet<>(List.of(node.ports().https(), node.ports().agents()));
         open.add(node.ports().raft());
         for (JsonNode inbound : client.get(API + "/inbounds").json().path("items")) {
-            open.add(inbound.path("port").asInt());
+            if (inbound.path("node").asString("").equals(node.nodeId())) {
+                open.add(inbound.path("port").asInt());
+            }
         }
         open.forEach(said.putArray("ports")::add);
         String all = String.join(", ", open.stream().map(String::valueOf).toList());

@@ -41,6 +41,9 @@ public final class DoctorChecks {
     /** Runs all checks and returns their findings. */
     public List<CheckResult> examine() {
         Optional<NodeFile> node = directory.node();
+        if (directory.isRetired()) {
+            return List.of(CheckResult.bad("node", "is no longer part of a cluster", "See 'covey status'. Join again with 'covey join', or run 'covey uninstall'."));
+        }
         if (node.isEmpty()) {
             return List.of(
                     CheckResult.bad(

@@ -144,18 +144,16 @@ record NodeChecks(ClusterObservation seen) {
 
     /** Users are offered this address, and other nodes do not notice that it is gone. */
     private CheckResult lostIpv6(NodeLink gone) {
-        NodeLink without =
-                new NodeLink(
-                        gone.number(),
-                        gone.address(),
-                        gone.priority(),
-                        gone.local(),
-                        Optional.empty());
+        
         return CheckResult.warn(
                 "address",
                 "this machine no longer has the node's address " + gone.ipv6().orElseThrow(),
                 "On a master run 'covey node readdress %s %s'; append ,ipv6=ADDRESS if it has a new one."
-                        .formatted(nodeArgument(), options(gone, without)));
+                        .formatted(nodeArgument(), options(gone, withoutIpv6(gone))));
+    }
+
+    private static NodeLink withoutIpv6(NodeLink link) {
+        return new NodeLink(link.number(), link.address(), link.priority(), link.local(), Optional.empty());
     }
 
     /** Returns the options for all links, with one replaced. */
@@ -192,16 +190,10 @@ record NodeChecks(ClusterObservation seen) {
                     "Bring its interface up again; 'ip address' shows the interfaces.");
         }
         String name = nodeArgument();
-        String options = options(gone, gone.onInterface(self.address()));
+        NodeLink current = gone.ipv6().filter(this::isGone).isPresent() ? withoutIpv6(gone) : gone;
+        String options = options(gone, current.onInterface(self.address()));
         String remedy = "On a master run 'covey node readdress %s %s'".formatted(name, options);
-        if (seen.node(self.id())
-                .path("publicAddress")
-                .asString("")
-                .equals(gone.interfaceAddress())) {
-            remedy +=
-                    " and 'covey node update %s --public-address %s'"
-                            .formatted(name, self.address());
-        }
+        
         if (self.lacks().test(self.file().listen())) {
             remedy += ", and here 'covey up --service --listen %s'".formatted(self.address());
         }

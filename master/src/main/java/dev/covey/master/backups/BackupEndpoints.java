@@ -101,7 +101,7 @@ public final class BackupEndpoints {
                                 access.map(each -> each.region()),
                                 saved.lastGood(),
                                 saved.next(),
-                                found.trouble(),
+                                found.trouble().isEmpty() ? saved.failure().orElse("") : found.trouble(),
                                 items)));
     }
 

@@ -15,7 +15,9 @@ import dev.covey.runtime.resource.Resources;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpTimeoutException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
@@ -231,6 +233,9 @@ public final class BackupJob implements OperationJob {
     static String reason(IOException e) {
         if (e instanceof ConnectException || e instanceof HttpTimeoutException) {
             return "it does not answer";
+        }
+        if (e instanceof NoSuchFileException || e instanceof AccessDeniedException) {
+            return e.getMessage() + (e instanceof NoSuchFileException ? " does not exist and cannot be created" : " may not be accessed");
         }
         boolean plain = e.getClass() == IOException.class;
         return (plain ? "" : e.getClass().getSimpleName() + " ") + e.getMessage();
