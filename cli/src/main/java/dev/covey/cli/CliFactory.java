@@ -93,7 +93,7 @@ public final class CliFactory {
         commands.put("standby", () -> new CommandLine(new StandbyCommands()));
         commands.put("inbound", () -> new CommandLine(new InboundCommands()));
         commands.put("route", () -> new CommandLine(new RouteCommands()));
-        commands.put("user", () -> new CommandLine(new UserCommands(clock)));
+        commands.put("user", () -> new CommandLine(new UserCommands()));
         commands.put("image", () -> new CommandLine(new ImageCommands(clock)));
         commands.put("cloud", () -> new CommandLine(new CloudCommands()));
         commands.put("flavor", () -> new CommandLine(new FlavorCommands()));
@@ -118,7 +118,7 @@ public final class CliFactory {
         commands.put("cert", () -> new CommandLine(new CertCommands(clock)));
         commands.put("upgrade", () -> new CommandLine(new UpgradeCommands(clock)));
         commands.put("admin", () -> new CommandLine(new AccountCommands.Admins()));
-        commands.put("token", () -> new CommandLine(new AccountCommands.Tokens(clock)));
+        commands.put("token", () -> new CommandLine(new AccountCommands.Tokens()));
         commands.put("audit", () -> new CommandLine(new AccountCommands.Audit()));
         commands.put(COMPLETION, () -> new CommandLine(new CompletionCommand()));
         return commands;

@@ -88,12 +88,7 @@ public final class AccountCommands {
 
         private static final String ALL = "/v1/tokens";
 
-        private final InstantSource clock;
-
-        /** Creates the commands with the clock that resolves relative dates. */
-        public Tokens(InstantSource clock) {
-            this.clock = clock;
-        }
+        
 
         @Command(name = "list", description = "Lists tokens.")
         void list(@Mixin GlobalOptions options) {
@@ -125,7 +120,7 @@ public final class AccountCommands {
                                                 + " never.")
                         @Nullable String expires) {
             String at =
-                    expires == null ? null : ApiRequests.parseInstant(expires, clock).toString();
+                    expires == null ? null : ApiRequests.parseInstant(expires, ApiRequests.clusterTime(options)).toString();
             var body = ApiRequests.body("name", name, "role", role, "expiresAt", at);
             var made = options.client().post(ALL, body).json();
             if (options.output().isMachineReadable()) {

@@ -128,6 +128,11 @@ final class ApiRequests {
         };
     }
 
+    /** Reads cluster time when asked. Expiry is judged by it, so durations must count from it. */
+    static InstantSource clusterTime(GlobalOptions options) {
+        return () -> Instant.parse(options.client().get(of("time")).json().path("clusterTime").asString());
+    }
+
     /** Reads a date such as {@code 2031-01-31}, an instant, or a duration from now. */
     static Instant parseInstant(String text, InstantSource clock) {
         try {

@@ -22,12 +22,7 @@ public final class UserCommands {
 
     private static final String ALL = "users";
 
-    private final InstantSource clock;
-
-    /** Creates the commands with the clock that resolves relative dates. */
-    public UserCommands(InstantSource clock) {
-        this.clock = clock;
-    }
+    
 
     @Command(name = "list", description = "Lists users.")
     void list(
@@ -83,7 +78,7 @@ public final class UserCommands {
                     @Nullable List<String> routes,
             @Option(names = "--note", paramLabel = "TEXT", description = "Free-form note.")
                     @Nullable String note) {
-        ObjectNode body = body(limit, expires, routes, note);
+        ObjectNode body = body(options, limit, expires, routes, note);
         body.put("name", name);
         options.output()
                 .done(
@@ -122,7 +117,7 @@ public final class UserCommands {
                             negatable = true,
                             description = "Enable or disable the user.")
                     @Nullable Boolean enabled) {
-        ObjectNode body = body(limit, expires, routes, note);
+        ObjectNode body = body(options, limit, expires, routes, note);
         if (other != null) {
             body.put("name", other);
         }
@@ -208,7 +203,7 @@ public final class UserCommands {
                                 .formatted(name, ShellWords.lastArgument(name)));
     }
 
-    private ObjectNode body(
+    private static ObjectNode body(GlobalOptions options, 
             @Nullable String limit,
             @Nullable String expires,
             @Nullable List<String> routes,
@@ -224,7 +219,7 @@ public final class UserCommands {
         if ("never".equals(expires)) {
             body.putNull("expiresAt");
         } else if (expires != null) {
-            body.put("expiresAt", ApiRequests.parseInstant(expires, clock).toString());
+            body.put("expiresAt", ApiRequests.parseInstant(expires, ApiRequests.clusterTime(options)).toString());
         }
         return body;
     }

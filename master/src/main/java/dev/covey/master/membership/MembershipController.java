@@ -220,7 +220,7 @@ public final class MembershipController implements Controller {
                                                 + shown(ahead.get().abs())
                                                 + " "
                                                 + direction
-                                                + " cluster time. Expiry dates are not affected."));
+                                                + " cluster time. Expiry dates follow cluster time."));
     }
 
     private static Optional<String> clockWarning(NodeStatus status) {
