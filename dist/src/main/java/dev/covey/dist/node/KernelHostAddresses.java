@@ -35,6 +35,11 @@ record KernelHostAddresses(String listen) implements HostAddresses {
                             "--listen of each master",
                             "0.0.0.0, so that it serves the virtual IP, too",
                             listen);
+                    FieldChecks.that(
+                            findInterface(ip).getInterfaceAddresses().stream().noneMatch(own -> isReserved(own, address(ip))),
+                            "address",
+                            "a host's address, not the first or last of its network",
+                            ip.address());
                     Optional<ArpClient> neighbours = ArpClient.of(findInterface(ip));
                     Optional<String> owner =
                             neighbours.isEmpty()
@@ -99,6 +104,13 @@ record KernelHostAddresses(String listen) implements HostAddresses {
                 && (number(own.getAddress()) ^ number(address)) >>> (WHOLE - prefix) == 0;
     }
 
+    /** Whether it is the network or broadcast address. A /31 has neither (RFC 3021). */
+    private static boolean isReserved(InterfaceAddress own, InetAddress address) {
+        int hosts = -1 >>> own.getNetworkPrefixLength();
+        int host = number(address) & hosts;
+        return isNear(own, address) && hosts > 1 && (host == 0 || host == hosts);
+    }
+
     private static int number(InetAddress address) {
         return java.nio.ByteBuffer.wrap(address.getAddress()).getInt();
     }
@@ -107,7 +119,7 @@ record KernelHostAddresses(String listen) implements HostAddresses {
         return ip.networkInterface().isEmpty()
                 ? new Problem.Invalid(
                         "address",
-                        "in a network that the active master is in; --interface names another",
+                        "in a network that the active master is in, unless an interface is named",
                         ip.address())
                 : new Problem.Invalid(
                         "interface",

@@ -77,6 +77,7 @@ public record AddMaster(String node, String operation) implements Command {
                                     .formatted(node.name())
                             + " first; see 'covey nodes'.");
         }
+        NodeAddressCheck.mustServeAllNodes(resources, node.name(), node.spec());
         long masters = resources.list(Type.NODE).stream().filter(n -> n.spec().master()).count();
         if (masters >= MAX_MASTERS) {
             throw CommandPreconditions.conflict(

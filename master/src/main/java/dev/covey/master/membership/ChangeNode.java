@@ -45,7 +45,8 @@ public record ChangeNode(String node, OptionalLong revision, NodeInput input) im
         NodeSpec spec = translated(old.spec(), input.of(old.spec()), observed);
         // A node that reports an address may take it, so that nodes can exchange theirs.
         boolean holds =
-                spec.links().stream().allMatch(link -> has(observed, link.interfaceAddress()));
+                spec.links().stream().allMatch(link -> has(observed, link.address()));
+        NodeAddressCheck.mustNotMoveToLoopback(context.resources(), old, spec);
         if (!spec.links().equals(old.spec().links()) && !holds) {
             NodeAddressCheck.mustBeFree(context.resources(), old.id(), spec);
         }

@@ -177,6 +177,9 @@ public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joine
             }
         }
         NodeAddressCheck.mustBeFree(resources, self, joiner.spec());
+        if (joiner.spec().master() && !joiner.spec().observer()) {
+            NodeAddressCheck.mustServeAllNodes(resources, joiner.name(), joiner.spec());
+        }
     }
 
     private void checkName(Resources resources, ValidatedJoinString string) {

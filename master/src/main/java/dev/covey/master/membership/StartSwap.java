@@ -40,6 +40,7 @@ public record StartSwap(String id, String node, String from, StoreSealer seals) 
         Resource<NodeSpec, NodeStatus> to = resources.find(Type.NODE, node);
         Resource<NodeSpec, NodeStatus> old = resources.require(Type.NODE, from);
         check(to);
+        NodeAddressCheck.mustServeAllNodes(resources, to.name(), to.spec());
         return new StartOperation(
                         id,
                         OperationSpec.MASTER_SWAP,

@@ -169,24 +169,20 @@ public final class SwapJob implements OperationJob {
     private void follow(JobContext context) throws InterruptedException {
         begin(context, SwapStage.FOLLOW);
         long since = dependencies.clock().nanos();
-        while (missing(context) > 0
+        // Fixed now, so that a node which is declared lost meanwhile still counts as missing.
+        var expected = context.resources().list(Type.NODE).stream().filter(SwapJob::isReady).toList();
+        while (!missing(expected).isEmpty()
                 && dependencies.clock().since(since).compareTo(FOLLOWED_WITHIN) < 0) {
             context.step();
             dependencies.pause().accept(LOOK_AGAIN);
         }
-        long missing = missing(context);
-        context.log(
-                missing == 0
-                        ? "all nodes have reconnected"
-                        : PluralForms.count(missing, "node has", "nodes have")
-                                + " not reconnected yet");
+        List<String> missing = missing(expected);
+        context.log(missing.isEmpty() ? "all nodes have reconnected" : PluralForms.count(missing.size(), "node has", "nodes have") + " not reconnected yet, such as '%s'".formatted(missing.getFirst()));
     }
 
-    private long missing(JobContext context) {
-        return context.resources().list(Type.NODE).stream()
-                .filter(SwapJob::isReady)
-                .filter(node -> dependencies.metrics().latest(node.id()).isEmpty())
-                .count();
+    private List<String> missing(List<Resource<NodeSpec, NodeStatus>> nodes) {
+        return nodes.stream()
+                .filter(node -> dependencies.metrics().latest(node.id()).isEmpty()).map(Resource::name).toList();
     }
 
     private void retire(JobContext context, String from) throws InterruptedException {

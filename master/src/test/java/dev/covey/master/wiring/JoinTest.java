@@ -3,7 +3,9 @@ package dev.covey.master.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.membership.ObservedAddresses;
+import dev.covey.model.Kind;
 import dev.covey.model.NodeLink;
+import dev.covey.model.NodeStatus;
 import dev.covey.model.json.Json;
 import dev.covey.pki.ca.SigningRequest;
 import dev.covey.pki.identity.MasterKeys;
@@ -19,6 +21,7 @@ import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.task.TaskRunner;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -151,6 +154,34 @@ final class JoinTest {
 
         observe(node, "10.0.0.2");
         assertThat(change(node, links("10.0.0.2"))).isEqualTo("--link0 10.0.0.2");
+    }
+
+    @Test
+    void aMasterThatSomeNodeCannotDialIsRefused() {
+        JoinString workers = invite("{\"role\":\"worker\",\"uses\":2}");
+        String six = join(request(workers, key, "2001:db8::6", "worker")).path("nodeId").asString();
+        String four = join(request(workers, P256Key.generate(), "192.0.2.4", "worker")).path("nodeId").asString();
+        observe(six, "2001:db8::6");
+        new ResourceSeeder(fixture.store).status(Kind.NODE, four, new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", "", List.of()));
+
+        assertThat(root.post("/v1/clusters/self/nodes/" + four + ":makeMaster", "{}").code()).isEqualTo("address_family");
+        assertThat(root.post("/v1/clusters/self/masters", "{\"node\":\"" + four + "\"}").code()).isEqualTo("address_family");
+        JoinString masters = invite("{\"role\":\"master\"}");
+        assertThat(join(request(masters, P256Key.generate(), "192.0.2.5", "master")).path("code").asString()).isEqualTo("address_family");
+    }
+
+    @Test
+    void aVoterMovesNeitherToLoopbackNorBehindTheAddressOfAnotherNode() {
+        join(request(invite("{\"role\":\"worker\"}"), key, "192.0.2.4", "worker"));
+        JoinString masters = invite("{\"role\":\"master\"}");
+        ObjectNode body = request(masters, P256Key.generate(), "192.0.2.5", "master");
+        body.withObject("/links/0").put("local", "10.0.0.5");
+        String node = join(body).path("nodeId").asString();
+        observe(node, "10.0.0.5");
+
+        String path = "/v1/clusters/self/nodes/" + node;
+        assertThat(root.patch(path, links("192.0.2.4")).code()).isEqualTo("address_taken");
+        assertThat(root.patch(path, links("127.0.0.1")).code()).isEqualTo("address_loopback");
     }
 
     private JsonNode join(ObjectNode body) {
