@@ -33,7 +33,7 @@
 
     <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
-    <google-java-format.version>1.36.1</google-java-format.version>
+    <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <jspecify.version>1.0.1</jspecify.version>
     <jackson.version>3.2.4</jackson.version>
     <jetty.version>12.1.15</jetty.version>
@@ -157,12 +157,10 @@
           <version>3.11.0</version>
           <configuration>
             <java>
-              <googleJavaFormat>
-                <version>${google-java-format.version}</version>
-                <style>AOSP</style>
-                <reflowLongStrings>true</reflowLongStrings>
-              </googleJavaFormat>
-              <removeUnusedImports/>
+              <palantirJavaFormat>
+                <version>${palantir-java-format.version}</version>
+                <formatJavadoc>true</formatJavadoc>
+              </palantirJavaFormat>
             </java>
           </configuration>
           <executions>
