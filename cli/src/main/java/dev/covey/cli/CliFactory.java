@@ -76,11 +76,7 @@ public final class CliFactory {
             String name = method.getAnnotation(CommandLine.Command.class).name();
             commands.put(name, () -> new CommandLine(method));
         }
-        commands.put(
-                "cluster",
-                () ->
-                        new CommandLine(new ClusterCommands(clock))
-                                .addSubcommand(new DomainCommands()));
+        commands.put("cluster", () -> new CommandLine(new ClusterCommands(clock)).addSubcommand(new DomainCommands()));
         commands.put("address", () -> new CommandLine(new AddressCommands()));
         commands.put("config", () -> new CommandLine(new ConfigCommands()));
         commands.put("mail", () -> new CommandLine(new MailCommands()));
@@ -102,19 +98,16 @@ public final class CliFactory {
         commands.put("loadbalancer", () -> new CommandLine(new LoadBalancerCommands()));
         commands.put(
                 "instance",
-                () ->
-                        InstanceCopyCommands.addTo(
-                                        new CommandLine(new InstanceCommands(clock)), clock)
-                                .addSubcommand(new InstanceConsoleCommand()));
+                () -> InstanceCopyCommands.addTo(new CommandLine(new InstanceCommands(clock)), clock)
+                        .addSubcommand(new InstanceConsoleCommand()));
         commands.put("volume", () -> new CommandLine(new VolumeCommands(clock)));
         commands.put("pool", () -> new CommandLine(new PoolCommands(clock)));
         commands.put("operation", () -> new CommandLine(new OperationCommands(clock)));
         commands.put(
                 "backup",
-                () ->
-                        new CommandLine(new BackupCommands(clock))
-                                .addSubcommand(new RepositoryCommands())
-                                .addSubcommand(new InstanceBackupCommands(clock)));
+                () -> new CommandLine(new BackupCommands(clock))
+                        .addSubcommand(new RepositoryCommands())
+                        .addSubcommand(new InstanceBackupCommands(clock)));
         commands.put("cert", () -> new CommandLine(new CertCommands(clock)));
         commands.put("upgrade", () -> new CommandLine(new UpgradeCommands(clock)));
         commands.put("admin", () -> new CommandLine(new AccountCommands.Admins()));
@@ -124,10 +117,7 @@ public final class CliFactory {
         return commands;
     }
 
-    /**
-     * Moves a leading {@code --cluster NAME} to the end, because it is an option of each
-     * subcommand.
-     */
+    /** Moves a leading {@code --cluster NAME} to the end, because it is an option of each subcommand. */
     public static String[] ordered(String... arguments) {
         if (arguments.length < 3 || !arguments[0].equals(CLUSTER)) {
             return arguments;
@@ -138,8 +128,8 @@ public final class CliFactory {
     }
 
     /**
-     * Creates the command line for these arguments. To start quickly, it loads only the command
-     * that the first argument names, or all commands if it names none.
+     * Creates the command line for these arguments. To start quickly, it loads only the command that the first argument
+     * names, or all commands if it names none.
      */
     public static CommandLine commandLine(
             String version, Map<String, Supplier<CommandLine>> commands, String... arguments) {
@@ -147,12 +137,11 @@ public final class CliFactory {
         line.getCommandSpec().version("covey " + version).mixinStandardHelpOptions(true);
         String first = arguments.length == 0 ? "" : arguments[0];
         boolean all = isAboutAll(first) || !(commands.containsKey(first) || isVersion(first));
-        commands.forEach(
-                (name, command) -> {
-                    if (name.equals(first) || all) {
-                        line.addSubcommand(name, command.get());
-                    }
-                });
+        commands.forEach((name, command) -> {
+            if (name.equals(first) || all) {
+                line.addSubcommand(name, command.get());
+            }
+        });
         addHelp(line);
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.registerConverter(Path.class, CliFactory::path);
@@ -173,19 +162,16 @@ public final class CliFactory {
     }
 
     private static void addHelp(CommandLine line) {
-        line.getSubcommands()
-                .forEach(
-                        (_, sub) -> {
-                            CommandSpec spec = sub.getCommandSpec();
-                            if (!spec.optionsMap().containsKey("--help") && !spec.helpCommand()) {
-                                spec.addOption(help());
-                            }
-                            addHelp(sub);
-                        });
+        line.getSubcommands().forEach((_, sub) -> {
+            CommandSpec spec = sub.getCommandSpec();
+            if (!spec.optionsMap().containsKey("--help") && !spec.helpCommand()) {
+                spec.addOption(help());
+            }
+            addHelp(sub);
+        });
         line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_FOOTER, HelpExamples::of);
         line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
-        line.getHelpSectionMap()
-                .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandListRenderer::render);
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandListRenderer::render);
     }
 
     private static Path path(String text) {
@@ -210,30 +196,21 @@ public final class CliFactory {
         if (group && e.getClass() == ParameterException.class) {
             line.usage(line.getErr()); // no subcommand given: list them
         }
-        String found =
-                e instanceof UnmatchedArgumentException unmatched
-                        ? unexpected(unmatched)
-                        : String.valueOf(e.getMessage()).strip();
+        String found = e instanceof UnmatchedArgumentException unmatched
+                ? unexpected(unmatched)
+                : String.valueOf(e.getMessage()).strip();
         String name = line.getCommandSpec().qualifiedName();
         String one = found.replace('\n', ' ').replaceFirst("\\.$", "");
         return printError(line, "%s. See '%s --help'.".formatted(one, name), ExitCode.USAGE);
     }
 
     private static String unexpected(UnmatchedArgumentException e) {
-        String near =
-                e.getSuggestions().stream()
-                        .limit(MAX_SUGGESTIONS)
-                        .collect(Collectors.joining(", "));
+        String near = e.getSuggestions().stream().limit(MAX_SUGGESTIONS).collect(Collectors.joining(", "));
         return "Unexpected argument '%s'%s"
-                .formatted(
-                        String.join(" ", e.getUnmatched()),
-                        near.isEmpty() ? "" : "; did you mean: " + near);
+                .formatted(String.join(" ", e.getUnmatched()), near.isEmpty() ? "" : "; did you mean: " + near);
     }
 
-    /**
-     * Creates the help option. Adding picocli's mixin this late would shift the parameters of
-     * method commands.
-     */
+    /** Creates the help option. Adding picocli's mixin this late would shift the parameters of method commands. */
     private static OptionSpec help() {
         return OptionSpec.builder("-h", "--help")
                 .usageHelp(true)
@@ -248,12 +225,9 @@ public final class CliFactory {
         }
         return switch (e) {
             case CliException exception ->
-                    printError(
-                            line,
-                            String.valueOf(exception.getMessage()).replace('\n', '?'),
-                            exception.exit());
+                printError(line, String.valueOf(exception.getMessage()).replace('\n', '?'), exception.exit());
             case ProblemException problem ->
-                    printError(line, problem.problem().message(), ExitCode.of(problem.problem()));
+                printError(line, problem.problem().message(), ExitCode.of(problem.problem()));
             default -> printError(line, "Internal error: " + e, ExitCode.FAILED);
         };
     }

@@ -9,24 +9,17 @@ import picocli.CommandLine.Help;
 final class CommandListRenderer {
     private record Group(String heading, String commands) {}
 
-    private static final List<Group> GROUPS =
-            List.of(
-                    new Group(
-                            "Cluster and nodes",
-                            "status nodes masters links top events cluster node master join-info"
-                                    + " quorum standby address firewall time upgrade"),
-                    new Group("VPN", "inbound route user"),
-                    new Group(
-                            "Instances",
-                            "instance image volume pool flavor network keypair loadbalancer cloud"),
-                    new Group(
-                            "Administration",
-                            "config admin token audit backup cert mail webhook operation"
-                                    + " operations"),
-                    new Group(
-                            "This machine",
-                            "up create join server doctor reconnect leave uninstall login logout"
-                                    + " completion help"));
+    private static final List<Group> GROUPS = List.of(
+            new Group(
+                    "Cluster and nodes",
+                    "status nodes masters links top events cluster node master join-info"
+                            + " quorum standby address firewall time upgrade"),
+            new Group("VPN", "inbound route user"),
+            new Group("Instances", "instance image volume pool flavor network keypair loadbalancer cloud"),
+            new Group("Administration", "config admin token audit backup cert mail webhook operation" + " operations"),
+            new Group(
+                    "This machine",
+                    "up create join server doctor reconnect leave uninstall login logout" + " completion help"));
 
     private CommandListRenderer() {}
 
@@ -34,13 +27,8 @@ final class CommandListRenderer {
         Map<String, Help> remaining = new LinkedHashMap<>(help.subcommands());
         StringBuilder text = new StringBuilder();
         if (help.commandSpec().parent() == null) {
-            GROUPS.forEach(
-                    group ->
-                            text.append(
-                                    section(
-                                            group.heading(),
-                                            List.of(group.commands().split(" ")),
-                                            remaining)));
+            GROUPS.forEach(group -> text.append(
+                    section(group.heading(), List.of(group.commands().split(" ")), remaining)));
         }
         return text + section("Commands", List.copyOf(remaining.keySet()), remaining);
     }
@@ -52,10 +40,7 @@ final class CommandListRenderer {
             Help command = remaining.remove(name);
             if (command != null) {
                 var usage = command.commandSpec().usageMessage();
-                String description =
-                        String.join(
-                                " ",
-                                usage.header().length > 0 ? usage.header() : usage.description());
+                String description = String.join(" ", usage.header().length > 0 ? usage.header() : usage.description());
                 rows.append("  %-13s %s%n".formatted(name, description.split("(?<=\\.) ", 2)[0]));
             }
         }

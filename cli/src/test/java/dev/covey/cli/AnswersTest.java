@@ -21,13 +21,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What becomes of a master's answers. */
 final class AnswersTest {
 
-    private static final List<List<String>> WRITES =
-            List.of(
-                    List.of("user", "create", "anna"),
-                    List.of("user", "update", "anna", "--note", "x"),
-                    List.of("user", "delete", "anna", "--yes"));
+    private static final List<List<String>> WRITES = List.of(
+            List.of("user", "create", "anna"),
+            List.of("user", "update", "anna", "--note", "x"),
+            List.of("user", "delete", "anna", "--yes"));
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
+
     private FakeMaster master;
 
     @BeforeEach
@@ -42,17 +43,15 @@ final class AnswersTest {
 
     @Test
     void aListIsReadPageByPageToItsEnd() {
-        master.answer(
-                asked -> {
-                    int page = asked.target().contains("continue=p1") ? 1 : 0;
-                    page = asked.target().contains("continue=p2") ? 2 : page;
-                    String items =
-                            IntStream.range(page * 1000, page * 1000 + 1000)
-                                    .mapToObj(i -> "{\"name\":\"u" + i + "\"}")
-                                    .collect(Collectors.joining(","));
-                    String next = page < 2 ? ",\"continue\":\"p" + (page + 1) + "\"" : "";
-                    return Answer.json("{\"items\":[" + items + "]" + next + "}");
-                });
+        master.answer(asked -> {
+            int page = asked.target().contains("continue=p1") ? 1 : 0;
+            page = asked.target().contains("continue=p2") ? 2 : page;
+            String items = IntStream.range(page * 1000, page * 1000 + 1000)
+                    .mapToObj(i -> "{\"name\":\"u" + i + "\"}")
+                    .collect(Collectors.joining(","));
+            String next = page < 2 ? ",\"continue\":\"p" + (page + 1) + "\"" : "";
+            return Answer.json("{\"items\":[" + items + "]" + next + "}");
+        });
         CliRunner.Ended ended = CliRunner.run(directory, "user", "list");
         assertThat(ended.exit()).as(ended.err()).isZero();
         assertThat(ended.out().lines()).hasSize(3001);
@@ -66,13 +65,13 @@ final class AnswersTest {
 
     @ParameterizedTest
     @CsvSource({
-        "400, 2", "401, 5", "403, 5", "404, 3", "409, 4", "412, 4", "413, 2", "415, 2", "423, 4",
-        "429, 1", "500, 1", "502, 1", "503, 6", "504, 7", "507, 1",
+        "400, 2", "401, 5", "403, 5", "404, 3", "409, 4", "412, 4", "413, 2", "415, 2", "423, 4", "429, 1", "500, 1",
+        "502, 1", "503, 6", "504, 7", "507, 1",
     })
     void eachRefusalHasItsExitCode(int status, int exit) {
         master.answer(_ -> Answer.problem(status, "some_code"));
-        for (List<String> command :
-                Stream.concat(Stream.of(List.of("user", "list")), WRITES.stream()).toList()) {
+        for (List<String> command : Stream.concat(Stream.of(List.of("user", "list")), WRITES.stream())
+                .toList()) {
             CliRunner.Ended ended = CliRunner.run(directory, command);
             assertThat(ended.exit()).as(command.toString()).isEqualTo(exit);
             assertThat(ended.err()).isEqualTo("covey: Expected better, but no. Do it.\n");
@@ -159,10 +158,9 @@ final class AnswersTest {
             })
     void theQuorumIsToldInWords(String row) {
         String[] parts = row.split("#");
-        String quorum =
-                "{'leader':'%s','items':[],'quorum':{'voters':3,'needed':2,'reached':%s,'ok':%s,"
-                                .formatted(parts[0], parts[1], parts[2])
-                        + "'mayLose':%s,'fatalZones':[%s]}}".formatted(parts[3], parts[4]);
+        String quorum = "{'leader':'%s','items':[],'quorum':{'voters':3,'needed':2,'reached':%s,'ok':%s,"
+                        .formatted(parts[0], parts[1], parts[2])
+                + "'mayLose':%s,'fatalZones':[%s]}}".formatted(parts[3], parts[4]);
         master.answer(_ -> Answer.json(quorum.replace('\'', '"')));
         CliRunner.Ended ended = CliRunner.run(directory, "quorum", "show");
         assertThat(ended.exit()).as(ended.err()).isZero();
@@ -173,74 +171,55 @@ final class AnswersTest {
     @Test
     void aNodesLinksAreSentAsGiven() {
         CliRunner.Ended ended =
-                CliRunner.run(
-                        directory,
-                        "node readdress n --link1 10.0.0.7,priority=20 --link0 h.example"
-                                .split(" "));
+                CliRunner.run(directory, "node readdress n --link1 10.0.0.7,priority=20 --link0 h.example".split(" "));
         assertThat(ended.exit()).as(ended.err()).isZero();
         FakeMaster.Asked asked = master.asked().getLast();
         assertThat(asked.method()).isEqualTo("PATCH");
         assertThat(asked.target()).isEqualTo("/v1/clusters/self/nodes/n");
-        assertThat(asked.body().replaceAll("\\s", ""))
-                .isEqualTo(
-                        """
+        assertThat(asked.body().replaceAll("\\s", "")).isEqualTo("""
                         {"links":[{"number":0,"address":"h.example","priority":0},\
                         {"number":1,"address":"10.0.0.7","priority":20}]}\
                         """);
-        assertThat(CliRunner.run(directory, "node", "readdress", "n", "--link0", "a,b").exit())
+        assertThat(CliRunner.run(directory, "node", "readdress", "n", "--link0", "a,b")
+                        .exit())
                 .isEqualTo(2);
     }
 
     @Test
     void aLinkIsShownAsThoseDoWhoWatchIt() {
-        master.answer(
-                asked ->
-                        Answer.json(
-                                (asked.target().contains("metrics")
-                                                ? "{'items':[{'node':'b','links':[{'master':'a',"
-                                                        + "'address':'10.0.0.1','answers':true,"
-                                                        + "'carries':false,'roundTripMicros':1250,"
-                                                        + "'late':0.25}]}]}"
-                                                : "{'items':[{'id':'a','name':'one','links':"
-                                                      + "[{'number':1,'address':'10.0.0.1',"
-                                                      + "'priority':5}]},{'id':'b','name':'two'}]}")
-                                        .replace('\'', '"')));
+        master.answer(asked -> Answer.json((asked.target().contains("metrics")
+                        ? "{'items':[{'node':'b','links':[{'master':'a',"
+                                + "'address':'10.0.0.1','answers':true,"
+                                + "'carries':false,'roundTripMicros':1250,"
+                                + "'late':0.25}]}]}"
+                        : "{'items':[{'id':'a','name':'one','links':"
+                                + "[{'number':1,'address':'10.0.0.1',"
+                                + "'priority':5}]},{'id':'b','name':'two'}]}")
+                .replace('\'', '"')));
         assertThat(CliRunner.run(directory, "links").out())
                 .containsPattern("one +1 +10.0.0.1 +5 +1 of 1 +0 of 1 +1.3 ms +25 %");
-        assertThat(CliRunner.run(directory, "links", "-o", "json").out())
-                .contains("\"seenBy\"", "\"node\":\"two\"");
+        assertThat(CliRunner.run(directory, "links", "-o", "json").out()).contains("\"seenBy\"", "\"node\":\"two\"");
     }
 
     @Test
     void anUnknownHostKeyIsShownAndEndsWithFour() throws Exception {
         String key = "SHA256:" + "A".repeat(43);
-        String problem =
-                "{'code':'host_key_unconfirmed','detail':'no','hostKey':'%s'}".formatted(key);
+        String problem = "{'code':'host_key_unconfirmed','detail':'no','hostKey':'%s'}".formatted(key);
         master.answer(_ -> new Answer(409, problem.replace('\'', '"')));
         Path file = Files.writeString(directory.resolve("key"), "-----BEGIN PRIVATE KEY-----\n");
-        CliRunner.Ended ended =
-                CliRunner.run(
-                        directory, "node", "connect", "root@192.0.2.7", "--key", file.toString());
+        CliRunner.Ended ended = CliRunner.run(directory, "node", "connect", "root@192.0.2.7", "--key", file.toString());
         assertThat(ended.exit()).isEqualTo(4);
         assertThat(ended.err()).contains("--host-key " + key).contains("ssh-keygen");
     }
 
     @Test
     void aFailedOperationIsRetriedWithCredentialsForTheSameServer() throws Exception {
-        String operation =
-                "{'id':'op','parameters':{'host':'192.0.2.7','port':'2222','user':'adm','hostKey':'k'},"
-                    + "'status':{'state':'Running'}}";
+        String operation = "{'id':'op','parameters':{'host':'192.0.2.7','port':'2222','user':'adm','hostKey':'k'},"
+                + "'status':{'state':'Running'}}";
         master.answer(_ -> Answer.json(operation.replace('\'', '"')));
         Path file = Files.writeString(directory.resolve("key"), "-----BEGIN PRIVATE KEY-----\n");
         CliRunner.Ended ended =
-                CliRunner.run(
-                        directory,
-                        "operation",
-                        "retry",
-                        "op",
-                        "--key",
-                        file.toString(),
-                        "--no-wait");
+                CliRunner.run(directory, "operation", "retry", "op", "--key", file.toString(), "--no-wait");
         assertThat(ended.exit()).as(ended.err()).isZero();
         var sent = Json.readTree(Json.utf8(master.asked().getLast().body())).path("server");
         assertThat(sent.path("host").asString()).isEqualTo("192.0.2.7");
@@ -254,22 +233,14 @@ final class AnswersTest {
         {'id':'op','attempt':2,'status':{'attempt':%d,'state':'%s','result':'%s',
          'stages':[{'name':'Check','state':'%s'},{'name':'Upload','state':'Pending'}],
          'log':%s}}
-        """
-                .replace('\'', '"')
+        """.replace('\'', '"')
                 .replace("\n", "")
-                .formatted(
-                        attempt,
-                        state,
-                        state.equals("Failed") ? log.getLast() : "",
-                        state,
-                        Json.text(log));
+                .formatted(attempt, state, state.equals("Failed") ? log.getLast() : "", state, Json.text(log));
     }
 
     private void answerRetry(String started, String... events) {
         String stream =
-                Stream.of(events)
-                        .map(e -> "event: put\ndata: " + e + "\n\n")
-                        .collect(Collectors.joining());
+                Stream.of(events).map(e -> "event: put\ndata: " + e + "\n\n").collect(Collectors.joining());
         master.answer(asked -> Answer.json(asked.target().contains("watch") ? stream : started));
     }
 
@@ -280,15 +251,10 @@ final class AnswersTest {
                 before,
                 before,
                 operation(2, "Running", List.of("Debian 11", "Expected more.", "Debian 12")),
-                operation(
-                        2,
-                        "Failed",
-                        List.of("Debian 11", "Expected more.", "Debian 12", "Expected less.")));
+                operation(2, "Failed", List.of("Debian 11", "Expected more.", "Debian 12", "Expected less.")));
         CliRunner.Ended ended = CliRunner.run(directory, "operation", "retry", "op");
         assertThat(ended.exit()).isEqualTo(1);
-        assertThat(ended.err())
-                .isEqualTo(
-                        """
+        assertThat(ended.err()).isEqualTo("""
                         Check
                           Debian 12
                         covey: Failed: Expected less. To try again, run 'covey operation retry op'.
@@ -314,8 +280,7 @@ final class AnswersTest {
     @ValueSource(strings = {"", "null", "[]", "7", "{", "{\"items\":7}", "<html>", "\u0000"})
     void anAnswerThatIsNoneIsRefusedInOneLine(String body) {
         master.answer(_ -> Answer.json(body));
-        for (String command :
-                List.of("user list", "user show x", "status", "masters", "quorum show", "nodes")) {
+        for (String command : List.of("user list", "user show x", "status", "masters", "quorum show", "nodes")) {
             CliRunner.Ended ended = CliRunner.run(directory, command.split(" "));
             assertThat(ended.err()).doesNotContain("Exception").doesNotContain("Internal error");
             assertThat(ended.exit()).isLessThan(8);

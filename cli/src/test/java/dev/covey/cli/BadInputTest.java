@@ -25,10 +25,10 @@ final class BadInputTest {
     /** What every command has in common is tried on one. */
     private static final List<String> COMMON = List.of("--server", "--token", "--output");
 
-    private static final List<String> NOT_TRIED =
-            List.of("--help", "--version", "--data-dir", "--follow");
+    private static final List<String> NOT_TRIED = List.of("--help", "--version", "--data-dir", "--follow");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     /** By first word: making a parser takes far longer than running one. */
     private final Map<String, CommandLine> lines = new HashMap<>();
@@ -53,11 +53,9 @@ final class BadInputTest {
     @Test
     void rubbishInAnyPlaceEndsWithOneClearLineAtMost() throws IOException {
         try (FakeMaster master = new FakeMaster(directory)) {
-            master.answer(
-                    asked ->
-                            asked.target().length() > 8000
-                                    ? Answer.problem(400, "malformed_request")
-                                    : Answer.problem(404, "not_found"));
+            master.answer(asked -> asked.target().length() > 8000
+                    ? Answer.problem(400, "malformed_request")
+                    : Answer.problem(404, "not_found"));
             List<String> all = rubbish();
             leaves(CliRunner.commands(), List.of(), command -> everyPlace(command, all));
         }
@@ -69,13 +67,11 @@ final class BadInputTest {
         if (line.getSubcommands().isEmpty() && !line.getCommandSpec().helpCommand()) {
             each.accept(new Leaf(words, line));
         }
-        line.getSubcommands()
-                .forEach(
-                        (name, sub) -> {
-                            List<String> longer = new ArrayList<>(words);
-                            longer.add(name);
-                            leaves(sub, longer, each);
-                        });
+        line.getSubcommands().forEach((name, sub) -> {
+            List<String> longer = new ArrayList<>(words);
+            longer.add(name);
+            leaves(sub, longer, each);
+        });
     }
 
     private void everyPlace(Leaf command, List<String> all) {
@@ -115,8 +111,7 @@ final class BadInputTest {
             words.add("--yes");
         }
         words.add("--");
-        for (PositionalParamSpec positional :
-                command.line().getCommandSpec().positionalParameters()) {
+        for (PositionalParamSpec positional : command.line().getCommandSpec().positionalParameters()) {
             words.add(positional.equals(place) ? rubbish : "x");
         }
         return words;
@@ -128,16 +123,9 @@ final class BadInputTest {
         String name = words.getFirst();
         boolean fresh = name.equals("status");
         CliRunner.Ended ended =
-                CliRunner.run(
-                        fresh
-                                ? CliRunner.commands(name)
-                                : lines.computeIfAbsent(name, CliRunner::commands),
-                        all);
+                CliRunner.run(fresh ? CliRunner.commands(name) : lines.computeIfAbsent(name, CliRunner::commands), all);
         String said = ended.err();
-        assertThat(said)
-                .as(shown(words))
-                .doesNotContain("Exception")
-                .doesNotContain("Internal error");
+        assertThat(said).as(shown(words)).doesNotContain("Exception").doesNotContain("Internal error");
         assertThat(said.length()).as(shown(words)).isLessThan(3000);
         assertThat(said.codePoints().filter(c -> c != '\n').filter(BadInputTest::controls))
                 .as(shown(words) + " said " + said)
@@ -160,12 +148,10 @@ final class BadInputTest {
     @Test
     void aKeyFileMayBeAnythingButAKey() throws IOException {
         Path binary = Files.write(directory.resolve("binary"), new byte[] {0, (byte) 0xff, 7});
-        List<String> files =
-                List.of("/dev/null", binary.toString(), "/nowhere", directory.toString());
+        List<String> files = List.of("/dev/null", binary.toString(), "/nowhere", directory.toString());
         try (FakeMaster master = new FakeMaster(directory)) {
             for (String file : files) {
-                CliRunner.Ended ended =
-                        CliRunner.run(directory, "node", "connect", "192.0.2.7", "--key", file);
+                CliRunner.Ended ended = CliRunner.run(directory, "node", "connect", "192.0.2.7", "--key", file);
                 assertThat(ended.exit()).as(file).isEqualTo(2);
                 assertThat(ended.err()).as(file).contains(file);
             }

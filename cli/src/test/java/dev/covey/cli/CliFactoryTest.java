@@ -14,7 +14,8 @@ import picocli.CommandLine;
 
 final class CliFactoryTest {
 
-    @TempDir Path empty;
+    @TempDir
+    Path empty;
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -38,37 +39,31 @@ final class CliFactoryTest {
     }
 
     private static void collect(String path, CommandLine line, List<String> without) {
-        line.getSubcommands()
-                .forEach(
-                        (name, sub) -> {
-                            String full = path + " " + name;
-                            var spec = sub.getCommandSpec();
-                            if (spec.usageMessage().description().length == 0) {
-                                without.add(full + " has no description");
-                            }
-                            if (!name.equals("help") && !spec.optionsMap().containsKey("--help")) {
-                                without.add(full + " has no --help");
-                            }
-                            for (var argument : spec.args()) {
-                                if (argument.description().length == 0) {
-                                    without.add(full + ": " + argument + " has no description");
-                                }
-                                if (argument.arity().max() > 0
-                                        && argument.paramLabel().startsWith("<arg")) {
-                                    without.add(full + ": " + argument + " has no label");
-                                }
-                            }
-                            boolean leaf =
-                                    sub.getSubcommands().isEmpty()
-                                            && !name.equals("help")
-                                            && !spec.usageMessage().hidden();
-                            if (leaf
-                                    && HelpExamples.all().stream()
-                                            .noneMatch(e -> e.startsWith(full))) {
-                                without.add(full + " has no example");
-                            }
-                            collect(full, sub, without);
-                        });
+        line.getSubcommands().forEach((name, sub) -> {
+            String full = path + " " + name;
+            var spec = sub.getCommandSpec();
+            if (spec.usageMessage().description().length == 0) {
+                without.add(full + " has no description");
+            }
+            if (!name.equals("help") && !spec.optionsMap().containsKey("--help")) {
+                without.add(full + " has no --help");
+            }
+            for (var argument : spec.args()) {
+                if (argument.description().length == 0) {
+                    without.add(full + ": " + argument + " has no description");
+                }
+                if (argument.arity().max() > 0 && argument.paramLabel().startsWith("<arg")) {
+                    without.add(full + ": " + argument + " has no label");
+                }
+            }
+            boolean leaf = sub.getSubcommands().isEmpty()
+                    && !name.equals("help")
+                    && !spec.usageMessage().hidden();
+            if (leaf && HelpExamples.all().stream().noneMatch(e -> e.startsWith(full))) {
+                without.add(full + " has no example");
+            }
+            collect(full, sub, without);
+        });
     }
 
     @Test
@@ -109,7 +104,8 @@ final class CliFactoryTest {
 
     @Test
     void aServerThatIsNotThereIsUnavailable() {
-        assertThat(run("status", "--server", "https://127.0.0.1:1", "--token", "t")).isEqualTo(6);
+        assertThat(run("status", "--server", "https://127.0.0.1:1", "--token", "t"))
+                .isEqualTo(6);
         assertThat(err.toString()).contains("127.0.0.1:1").doesNotContain("Exception");
     }
 
@@ -118,15 +114,8 @@ final class CliFactoryTest {
         try (FakeMaster _ = new FakeMaster(empty);
                 FakeMaster stranger = new FakeMaster(other)) {
             for (Path data : List.of(empty, empty.resolve("without-a-ca"))) {
-                assertThat(
-                                CliRunner.run(
-                                                data,
-                                                "user",
-                                                "create",
-                                                "a",
-                                                "--server",
-                                                stranger.url())
-                                        .exit())
+                assertThat(CliRunner.run(data, "user", "create", "a", "--server", stranger.url())
+                                .exit())
                         .isEqualTo(6);
             }
             assertThat(stranger.asked()).isEmpty();
@@ -140,7 +129,8 @@ final class CliFactoryTest {
 
     @Test
     void anAddressThatIsNotHttpsIsRefusedBeforeATokenLeaves() {
-        assertThat(run("status", "--server", "http://127.0.0.1:1", "--token", "t")).isEqualTo(2);
+        assertThat(run("status", "--server", "http://127.0.0.1:1", "--token", "t"))
+                .isEqualTo(2);
     }
 
     @Test
@@ -175,8 +165,7 @@ final class CliFactoryTest {
         try (FakeMaster master = new FakeMaster(empty)) {
             master.answer(_ -> FakeMaster.Answer.json("{\"items\":[{\"name\":\"frankfurt 1\"}]}"));
             String directory = empty.toString();
-            assertThat(next("node", "show", "--data-dir", directory, "fr"))
-                    .containsExactly("frankfurt 1");
+            assertThat(next("node", "show", "--data-dir", directory, "fr")).containsExactly("frankfurt 1");
             assertThat(next("inbound", "create", "--data-dir=" + directory, "--node", "fr"))
                     .containsExactly("frankfurt 1");
             assertThat(master.asked().getFirst().target()).contains("/nodes?q=fr");

@@ -22,8 +22,7 @@ final class CliRunner {
     private CliRunner() {}
 
     static CommandLine commands(String... arguments) {
-        return CliFactory.commandLine(
-                "test", CliFactory.commands(InstantSource.system()), arguments);
+        return CliFactory.commandLine("test", CliFactory.commands(InstantSource.system()), arguments);
     }
 
     /** Runs one command against the master that a data directory leads to. */

@@ -34,7 +34,11 @@ import org.jspecify.annotations.Nullable;
 final class FakeMaster implements AutoCloseable {
 
     /** What came in. */
-    record Asked(String method, String target, String body, @Nullable String requestId) {}
+    record Asked(
+            String method,
+            String target,
+            String body,
+            @Nullable String requestId) {}
 
     /** What goes out. */
     record Answer(int status, String body) {
@@ -47,12 +51,11 @@ final class FakeMaster implements AutoCloseable {
         }
 
         static Answer problem(int status, String code) {
-            String body =
-                    Json.object()
-                            .put("status", status)
-                            .put("code", code)
-                            .put("detail", "Expected better, but no. Do it.")
-                            .toString();
+            String body = Json.object()
+                    .put("status", status)
+                    .put("code", code)
+                    .put("detail", "Expected better, but no. Do it.")
+                    .toString();
             return new Answer(status, body);
         }
     }
@@ -63,20 +66,13 @@ final class FakeMaster implements AutoCloseable {
 
     FakeMaster(Path dataDirectory) {
         try {
-            server =
-                    HttpsServer.create(
-                            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+            server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
             RandomSource chance = RandomSource.of(new SecureRandom());
             String id = "11111111-2222-3333-4444-555555555555";
             CertificateAuthority authority = CertificateAuthority.create(id, Instant.now(), chance);
             P256Key key = P256Key.generate();
-            var order =
-                    new CertificateTemplate(
-                            PeerName.server(id, id),
-                            key.publicKey(),
-                            Set.of(),
-                            Set.of(),
-                            Duration.ofDays(1));
+            var order = new CertificateTemplate(
+                    PeerName.server(id, id), key.publicKey(), Set.of(), Set.of(), Duration.ofDays(1));
             var chain = authority.issue(order, Instant.now(), chance);
             server.setHttpsConfigurator(new HttpsConfigurator(context(key, chain)));
             server.createContext("/", this::handle);
@@ -97,8 +93,7 @@ final class FakeMaster implements AutoCloseable {
         store.load(null, null);
         char[] none = {};
         store.setKeyEntry("k", key.privateKey(), none, chain.toArray(Certificate[]::new));
-        KeyManagerFactory keys =
-                KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, none);
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keys.getKeyManagers(), null, null);
@@ -108,20 +103,18 @@ final class FakeMaster implements AutoCloseable {
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             byte[] body = exchange.getRequestBody().readAllBytes();
-            Asked request =
-                    new Asked(
-                            exchange.getRequestMethod(),
-                            exchange.getRequestURI().toString(),
-                            new String(body, StandardCharsets.UTF_8),
-                            exchange.getRequestHeaders().getFirst("Request-Id"));
+            Asked request = new Asked(
+                    exchange.getRequestMethod(),
+                    exchange.getRequestURI().toString(),
+                    new String(body, StandardCharsets.UTF_8),
+                    exchange.getRequestHeaders().getFirst("Request-Id"));
             asked.add(request);
             Answer answer = answers.apply(request);
             if (answer.equals(Answer.NONE)) {
                 return;
             }
             byte[] content = answer.body().getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(
-                    answer.status(), content.length == 0 ? -1 : content.length);
+            exchange.sendResponseHeaders(answer.status(), content.length == 0 ? -1 : content.length);
             exchange.getResponseBody().write(content);
         }
     }

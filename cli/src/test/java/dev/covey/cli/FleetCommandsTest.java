@@ -18,18 +18,16 @@ final class FleetCommandsTest {
     private static final String CLUSTERS =
             "{'items':[{'id':'a','name':'own','self':true},{'id':'b','name':'b c','self':false}]}";
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
+
     private FakeMaster master;
 
     @BeforeEach
     void start() {
         master = new FakeMaster(directory);
-        master.answer(
-                asked ->
-                        Answer.json(
-                                asked.target().startsWith("/v1/clusters?")
-                                        ? CLUSTERS.replace('\'', '"')
-                                        : "{\"items\":[]}"));
+        master.answer(asked -> Answer.json(
+                asked.target().startsWith("/v1/clusters?") ? CLUSTERS.replace('\'', '"') : "{\"items\":[]}"));
     }
 
     @AfterEach
@@ -40,15 +38,16 @@ final class FleetCommandsTest {
     @Test
     void anotherClusterIsAskedWithEveryCommandAboutIt() {
         for (String name : new String[] {"b", "b c"}) {
-            CliRunner.Ended ended =
-                    CliRunner.run(directory, "user", "show", "ann", "--cluster", name);
+            CliRunner.Ended ended = CliRunner.run(directory, "user", "show", "ann", "--cluster", name);
             assertThat(ended.exit()).as(ended.err()).isZero();
             assertThat(last()).isEqualTo("/v1/clusters/linked/b/users/ann");
         }
-        assertThat(CliRunner.run(directory, "user", "show", "ann", "--cluster", "own").exit())
+        assertThat(CliRunner.run(directory, "user", "show", "ann", "--cluster", "own")
+                        .exit())
                 .isZero();
         assertThat(last()).isEqualTo("/v1/clusters/self/users/ann");
-        assertThat(CliRunner.run(directory, "nodes", "--cluster", "nobody").exit()).isEqualTo(3);
+        assertThat(CliRunner.run(directory, "nodes", "--cluster", "nobody").exit())
+                .isEqualTo(3);
     }
 
     @Test
@@ -70,9 +69,7 @@ final class FleetCommandsTest {
     void theTokenComesFromAFileAndIsNoArgument() throws IOException {
         Path file = Files.writeString(directory.resolve("token"), "covey_x\n");
         String digest = "sha256:" + "ab".repeat(32);
-        String[] command = {
-            "cluster", "link", "https://h:8443", "https://i", "--ca-digest", digest, "--no-wait"
-        };
+        String[] command = {"cluster", "link", "https://h:8443", "https://i", "--ca-digest", digest, "--no-wait"};
         assertThat(CliRunner.run(directory, command).exit()).isEqualTo(2);
         String[] whole = java.util.Arrays.copyOf(command, command.length + 2);
         whole[command.length] = "--token-file";

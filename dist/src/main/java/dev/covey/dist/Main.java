@@ -48,9 +48,8 @@ public final class Main {
     }
 
     /**
-     * Runs one command per line of standard input, for {@code covey-warm}: the JVM builds its class
-     * cache from a single process. Returns the highest exit code. A line that begins with "-" may
-     * fail, as in a makefile.
+     * Runs one command per line of standard input, for {@code covey-warm}: the JVM builds its class cache from a single
+     * process. Returns the highest exit code. A line that begins with "-" may fail, as in a makefile.
      */
     private static int train() {
         var input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

@@ -39,8 +39,7 @@ final class BenchInstallation {
         }
 
         private static long resident(ProcessHandle process) {
-            try (Stream<String> status =
-                    Files.lines(Path.of("/proc/" + process.pid() + "/status"))) {
+            try (Stream<String> status = Files.lines(Path.of("/proc/" + process.pid() + "/status"))) {
                 return status.filter(line -> line.startsWith("VmRSS:"))
                         .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) << 10)
                         .sum();
@@ -72,10 +71,10 @@ final class BenchInstallation {
 
         /** Starts a worker beside it, of which nothing is left when it ends. */
         Node worker() {
-            String string = covey("join-info", "--role", "worker").lines().toList().getLast();
+            String string =
+                    covey("join-info", "--role", "worker").lines().toList().getLast();
             Path own = data.resolveSibling("worker");
-            return installation.node(
-                    own, onLoopback(freeBase(), "join", string, "--node-name", "w1"));
+            return installation.node(own, onLoopback(freeBase(), "join", string, "--node-name", "w1"));
         }
 
         /** Asks the cluster something. */
@@ -94,8 +93,7 @@ final class BenchInstallation {
     /** Copies the program that the property {@code covey.app} names, with a checkout's caches. */
     static BenchInstallation copy(Path directory) {
         Path from = Path.of(System.getProperty("covey.app"));
-        BenchInstallation copy =
-                new BenchInstallation(directory.resolve("app"), directory.resolve("log.txt"));
+        BenchInstallation copy = new BenchInstallation(directory.resolve("app"), directory.resolve("log.txt"));
         copy.run(List.of("cp", "-a", from.toString(), copy.home.toString()));
         copy.run(List.of("rm", "-rf", copy.home.resolve("cache").toString()));
         copy.run(List.of(copy.home.resolve("bin/covey-warm").toString(), "server"));
@@ -118,8 +116,7 @@ final class BenchInstallation {
             // Probes would withdraw the inbound, and subscriptions would be measured empty.
             await().atMost(Duration.ofMinutes(1))
                     .ignoreExceptions()
-                    .untilAsserted(
-                            () -> founded.covey("inbound", "update", "inbound-1", "--no-probes"));
+                    .untilAsserted(() -> founded.covey("inbound", "update", "inbound-1", "--no-probes"));
         }
         return founded;
     }
@@ -209,11 +206,10 @@ final class BenchInstallation {
 
     private String run(List<String> command) {
         try {
-            Process process =
-                    new ProcessBuilder(command)
-                            .redirectInput(Path.of("/dev/null").toFile())
-                            .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                            .start();
+            Process process = new ProcessBuilder(command)
+                    .redirectInput(Path.of("/dev/null").toFile())
+                    .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                    .start();
             byte[] said = process.getInputStream().readAllBytes();
             if (process.waitFor() != 0) {
                 throw failed(command);

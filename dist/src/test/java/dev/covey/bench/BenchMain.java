@@ -7,18 +7,17 @@ import java.util.List;
 /** Measures: {@code [NAME...] [--quick] [-o json]}. */
 public final class BenchMain {
 
-    private static final List<String> ALL =
-            List.of(
-                    "start",
-                    "store",
-                    "failover",
-                    "membership",
-                    "subscriptions",
-                    "scheduler",
-                    "elastic",
-                    "rollout",
-                    "files",
-                    "migration");
+    private static final List<String> ALL = List.of(
+            "start",
+            "store",
+            "failover",
+            "membership",
+            "subscriptions",
+            "scheduler",
+            "elastic",
+            "rollout",
+            "files",
+            "migration");
 
     /** A part of another by itself. */
     private static final String INSTANCE = "failover/instance";
@@ -59,9 +58,7 @@ public final class BenchMain {
     private static void killServers() {
         ProcessHandle.current()
                 .descendants()
-                .filter(
-                        process ->
-                                process.info().command().orElse("").matches(".*(java|etcd|xray)"))
+                .filter(process -> process.info().command().orElse("").matches(".*(java|etcd|xray)"))
                 .forEach(ProcessHandle::destroyForcibly);
     }
 

@@ -11,8 +11,7 @@ import java.util.stream.Collectors;
  *
  * @param peer the same for the peer, where there is one on this machine
  */
-record BenchResult(
-        String name, double ours, OptionalDouble peer, String unit, Optional<BenchTarget> aim) {
+record BenchResult(String name, double ours, OptionalDouble peer, String unit, Optional<BenchTarget> aim) {
 
     private static final String COLUMNS = "%-26s %10s %10s %8s  %-6s %s";
 
@@ -26,9 +25,7 @@ record BenchResult(
         return new BenchResult(name, ours, OptionalDouble.empty(), unit, Optional.empty());
     }
 
-    /**
-     * Returns the heading of the lines, with the name of the program that Covey is compared with.
-     */
+    /** Returns the heading of the lines, with the name of the program that Covey is compared with. */
     static String header(String peer) {
         return COLUMNS.formatted("", "Covey", peer, "ratio", "", "aim");
     }
@@ -68,8 +65,6 @@ record BenchResult(
     }
 
     static String json(List<BenchResult> figures) {
-        return figures.stream()
-                .map(BenchResult::json)
-                .collect(Collectors.joining(",\n ", "[", "]"));
+        return figures.stream().map(BenchResult::json).collect(Collectors.joining(",\n ", "[", "]"));
     }
 }

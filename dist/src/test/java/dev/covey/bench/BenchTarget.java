@@ -33,17 +33,13 @@ record BenchTarget(Of of, boolean least, double bound) {
 
     /** The aim in words, and whether it is missed. */
     String line(BenchResult result) {
-        double found =
-                switch (of) {
-                    case OURS -> result.ours();
-                    case RATIO -> result.ratio().orElse(bound);
-                };
+        double found = switch (of) {
+            case OURS -> result.ours();
+            case RATIO -> result.ratio().orElse(bound);
+        };
         boolean met = least ? found >= bound : found <= bound;
         String number = bound == (long) bound ? Long.toString((long) bound) : dotted();
-        return (least ? ">= " : "<= ")
-                + number
-                + (of == Of.RATIO ? "x" : "")
-                + (met ? "" : "  MISSED");
+        return (least ? ">= " : "<= ") + number + (of == Of.RATIO ? "x" : "") + (met ? "" : "  MISSED");
     }
 
     private String dotted() {

@@ -33,11 +33,10 @@ final class BenchUsers {
         JsonNode local = Json.readTree(Files.readAllBytes(data.resolve("run/local.json")));
         server = local.path("server").asString();
         token = local.path("token").asString();
-        client =
-                HttpClient.newBuilder()
-                        .sslContext(trusting(Path.of(local.path("caFile").asString())))
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .build();
+        client = HttpClient.newBuilder()
+                .sslContext(trusting(Path.of(local.path("caFile").asString())))
+                .version(HttpClient.Version.HTTP_1_1)
+                .build();
     }
 
     String server() {
@@ -50,14 +49,12 @@ final class BenchUsers {
         List<Thread> threads = new ArrayList<>();
         long began = System.nanoTime();
         for (int i = 0; i < AT_ONCE; i++) {
-            threads.add(
-                    Thread.startVirtualThread(
-                            () -> {
-                                for (int n = next(made); n <= users; n = next(made)) {
-                                    String body = "{\"name\":\"user-" + n + "\"}";
-                                    call("POST", USERS, body);
-                                }
-                            }));
+            threads.add(Thread.startVirtualThread(() -> {
+                for (int n = next(made); n <= users; n = next(made)) {
+                    String body = "{\"name\":\"user-" + n + "\"}";
+                    call("POST", USERS, body);
+                }
+            }));
         }
         try {
             for (Thread thread : threads) {
@@ -85,12 +82,11 @@ final class BenchUsers {
     }
 
     private JsonNode call(String method, String path, String body) {
-        HttpRequest request =
-                HttpRequest.newBuilder(URI.create(server + path))
-                        .header("Authorization", "Bearer " + token)
-                        .header("Content-Type", "application/json")
-                        .method(method, HttpRequest.BodyPublishers.ofString(body))
-                        .build();
+        HttpRequest request = HttpRequest.newBuilder(URI.create(server + path))
+                .header("Authorization", "Bearer " + token)
+                .header("Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(body))
+                .build();
         try {
             var response = client.send(request, BodyHandlers.ofByteArray());
             if (response.statusCode() >= 300) {
@@ -110,8 +106,7 @@ final class BenchUsers {
             for (var one : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
                 store.setCertificateEntry("ca" + i++, one);
             }
-            var factory =
-                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             factory.init(store);
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, factory.getTrustManagers(), null);

@@ -30,12 +30,8 @@ final class ElasticBench {
             long began = System.nanoTime();
             List<RunningProcess> clients = ask(master, "cgi-bin/work");
             TwoNetworkLab.until(() -> web(master).path("answering").asInt(0) > 2);
-            report.tell(
-                    BenchResult.alone(
-                            "elastic/growth",
-                            (System.nanoTime() - began) / 1e9,
-                            "s",
-                            BenchTarget.atMost(PEER_SECONDS)));
+            report.tell(BenchResult.alone(
+                    "elastic/growth", (System.nanoTime() - began) / 1e9, "s", BenchTarget.atMost(PEER_SECONDS)));
             clients.forEach(RunningProcess::close);
         }
     }
@@ -54,14 +50,9 @@ final class ElasticBench {
             }
             clients.forEach(RunningProcess::close);
             report.tell(BenchResult.free("rollout/whole", BenchReport.middle(seconds), "s"));
+            report.tell(BenchResult.free("rollout/answered", lines(master, "answered"), "requests"));
             report.tell(
-                    BenchResult.free("rollout/answered", lines(master, "answered"), "requests"));
-            report.tell(
-                    BenchResult.alone(
-                            "rollout/failed",
-                            lines(master, "failed"),
-                            "requests",
-                            BenchTarget.atMost(0)));
+                    BenchResult.alone("rollout/failed", lines(master, "failed"), "requests", BenchTarget.atMost(0)));
             System.err.print(master.tried(SHORT, "sort /root/why 2>/dev/null | uniq -c"));
         }
     }
@@ -95,11 +86,10 @@ final class ElasticBench {
         List<RunningProcess> clients = new ArrayList<>();
         for (int i = 0; i < CLIENTS; i++) {
             String url = "http://10.77.0.%d:8000/%s".formatted(10 + i % 2, page);
-            clients.add(
-                    master.start(
-                            "client" + i,
-                            "bash -c 'while sleep 0.01; do curl -fsS -m 30 -o /dev/null %s 2>>/root/why && echo >>/root/answered || echo >>/root/failed; done'"
-                                    .formatted(url)));
+            clients.add(master.start(
+                    "client" + i,
+                    "bash -c 'while sleep 0.01; do curl -fsS -m 30 -o /dev/null %s 2>>/root/why && echo >>/root/answered || echo >>/root/failed; done'"
+                            .formatted(url)));
         }
         return clients;
     }

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Measures the longest pause, and the failed requests, of a client that writes through one standby
- * while something happens to another master.
+ * Measures the longest pause, and the failed requests, of a client that writes through one standby while something
+ * happens to another master.
  */
 final class FailoverBench {
 
@@ -33,25 +33,10 @@ final class FailoverBench {
                 TaskRunner tasks = new TaskRunner("client")) {
             Runnable writer = masters.writer(1, "anna");
             tasks.every(Duration.ofMillis(10), () -> write(writer));
-            measure(
-                    masters,
-                    "standby-kill",
-                    2000,
-                    () -> masters.java(2).destroyForcibly(),
-                    () -> masters.restart(2));
+            measure(masters, "standby-kill", 2000, () -> masters.java(2).destroyForcibly(), () -> masters.restart(2));
             measure(masters, "transfer", 2000, () -> masters.transferTo(2), () -> {});
-            measure(
-                    masters,
-                    "stop",
-                    2000,
-                    () -> masters.java(0).destroy(),
-                    () -> masters.restart(0));
-            measure(
-                    masters,
-                    "kill",
-                    2000,
-                    () -> masters.java(0).destroyForcibly(),
-                    () -> masters.restart(0));
+            measure(masters, "stop", 2000, () -> masters.java(0).destroy(), () -> masters.restart(0));
+            measure(masters, "kill", 2000, () -> masters.java(0).destroyForcibly(), () -> masters.restart(0));
             measure(
                     masters,
                     "freeze",
@@ -73,8 +58,7 @@ final class FailoverBench {
         }
     }
 
-    private void measure(
-            ThreeMasters masters, String name, int aimMillis, Runnable fault, Runnable repair) {
+    private void measure(ThreeMasters masters, String name, int aimMillis, Runnable fault, Runnable repair) {
         List<Double> pauses = new ArrayList<>();
         long errors = 0;
         for (int i = 0; i < report.times(3, 7); i++) {
@@ -91,11 +75,7 @@ final class FailoverBench {
         }
         report.tell(BenchResult.free(name + "/pause", BenchReport.middle(pauses), "ms"));
         report.tell(
-                BenchResult.alone(
-                        name + "/worst-pause",
-                        Collections.max(pauses),
-                        "ms",
-                        BenchTarget.atMost(aimMillis)));
+                BenchResult.alone(name + "/worst-pause", Collections.max(pauses), "ms", BenchTarget.atMost(aimMillis)));
         report.tell(BenchResult.free(name + "/errors", (double) errors, ""));
     }
 

@@ -28,18 +28,13 @@ final class InstanceBench {
             for (int i = 0; i <= report.times(1, 3); i++) {
                 workers.add(worker(lab, master, i));
             }
-            TwoNetworkLab.covey(
-                    master, "instance create db --class singleton" + HeartbeatInstance.RUN);
+            TwoNetworkLab.covey(master, "instance create db --class singleton" + HeartbeatInstance.RUN);
             List<Double> seconds = new ArrayList<>();
             while (workers.size() > 1) {
                 seconds.add(away(master, workers));
             }
-            report.tell(
-                    BenchResult.alone(
-                            "failover/instance",
-                            BenchReport.middle(seconds),
-                            "s",
-                            BenchTarget.atMost(MAX_SECONDS)));
+            report.tell(BenchResult.alone(
+                    "failover/instance", BenchReport.middle(seconds), "s", BenchTarget.atMost(MAX_SECONDS)));
         }
     }
 

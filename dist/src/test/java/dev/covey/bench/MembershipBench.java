@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Measures what people wait for while machines come, go and change places. Clients write through
- * all masters meanwhile; a gap is the longest time in which none of them succeeded.
+ * Measures what people wait for while machines come, go and change places. Clients write through all masters meanwhile;
+ * a gap is the longest time in which none of them succeeded.
  */
 final class MembershipBench {
 
@@ -49,21 +49,17 @@ final class MembershipBench {
     }
 
     private static String links(int number) {
-        return " --link0 10.77.0.%d,priority=20 --link1 %s"
-                .formatted(number, TwoNetworkLab.second(number));
+        return " --link0 10.77.0.%d,priority=20 --link1 %s".formatted(number, TwoNetworkLab.second(number));
     }
 
     private static double join(LabHost one, LabHost host, int number, String role) {
         String string = TwoNetworkLab.covey(one, "join-info --role " + role);
-        return TwoNetworkLab.start(
-                host, "join --node-name " + host.name() + links(number) + " " + string);
+        return TwoNetworkLab.start(host, "join --node-name " + host.name() + links(number) + " " + string);
     }
 
     private static void voters(LabHost one, int count) {
-        TwoNetworkLab.until(
-                () ->
-                        TwoNetworkLab.document(one, "quorum show").at("/quorum/reached").asInt()
-                                == count);
+        TwoNetworkLab.until(() ->
+                TwoNetworkLab.document(one, "quorum show").at("/quorum/reached").asInt() == count);
     }
 
     private void joins(TwoNetworkLab lab, LabHost one) {
@@ -80,11 +76,7 @@ final class MembershipBench {
     private record Writing(LabHost from, String token) {
 
         double gap(Runnable event) {
-            List<String> masters =
-                    List.of(
-                            TwoNetworkLab.second(1),
-                            TwoNetworkLab.second(2),
-                            TwoNetworkLab.second(3));
+            List<String> masters = List.of(TwoNetworkLab.second(1), TwoNetworkLab.second(2), TwoNetworkLab.second(3));
             try (RunningProcess writes = TwoNetworkLab.write(from, token, masters)) {
                 TwoNetworkLab.until(() -> TwoNetworkLab.written(writes) > SETTLED);
                 long before = TwoNetworkLab.written(writes);
@@ -102,23 +94,15 @@ final class MembershipBench {
         for (int i = 0; i < report.times(3, 7); i++) {
             lead(one);
             TwoNetworkLab.until(() -> carries(one, 0));
-            gaps.add(
-                    writing.gap(
-                            () -> {
-                                one.run(
-                                        "nft 'add table ip dead; add chain ip dead in { type filter"
-                                            + " hook input priority 0; }; add rule ip dead in ip"
-                                            + " daddr 10.77.0.1 drop'");
-                                TwoNetworkLab.until(() -> carries(one, 1));
-                            }));
+            gaps.add(writing.gap(() -> {
+                one.run("nft 'add table ip dead; add chain ip dead in { type filter"
+                        + " hook input priority 0; }; add rule ip dead in ip"
+                        + " daddr 10.77.0.1 drop'");
+                TwoNetworkLab.until(() -> carries(one, 1));
+            }));
             one.run("nft delete table ip dead");
         }
-        report.tell(
-                BenchResult.alone(
-                        "link-failover/gap",
-                        BenchReport.middle(gaps),
-                        "ms",
-                        BenchTarget.atMost(1000)));
+        report.tell(BenchResult.alone("link-failover/gap", BenchReport.middle(gaps), "ms", BenchTarget.atMost(1000)));
     }
 
     /** Whether both other masters reach the first one over a link. */
@@ -140,23 +124,16 @@ final class MembershipBench {
         join(one, four, 4, "worker");
         lead(one);
         List<Double> millis = new ArrayList<>();
-        double gap =
-                writing.gap(
-                        () -> {
-                            String id =
-                                    TwoNetworkLab.document(one, "master swap four")
-                                            .path("id")
-                                            .asString();
-                            TwoNetworkLab.until(() -> state(one, id).equals("AwaitingCode"));
-                            String code =
-                                    TwoNetworkLab.covey(
-                                            one, "operation show %s --code".formatted(id));
-                            long began = System.nanoTime();
-                            TwoNetworkLab.covey(
-                                    one, "operation confirm --no-wait " + id + " " + code);
-                            TwoNetworkLab.until(() -> state(four, id).equals("Succeeded"));
-                            millis.add((System.nanoTime() - began) / 1e6);
-                        });
+        double gap = writing.gap(() -> {
+            String id =
+                    TwoNetworkLab.document(one, "master swap four").path("id").asString();
+            TwoNetworkLab.until(() -> state(one, id).equals("AwaitingCode"));
+            String code = TwoNetworkLab.covey(one, "operation show %s --code".formatted(id));
+            long began = System.nanoTime();
+            TwoNetworkLab.covey(one, "operation confirm --no-wait " + id + " " + code);
+            TwoNetworkLab.until(() -> state(four, id).equals("Succeeded"));
+            millis.add((System.nanoTime() - began) / 1e6);
+        });
         report.tell(BenchResult.free("swap/whole", millis.getFirst(), "ms"));
         report.tell(BenchResult.free("swap/gap", gap, "ms"));
     }
@@ -170,19 +147,17 @@ final class MembershipBench {
     }
 
     private static void lead(LabHost host) {
-        TwoNetworkLab.until(
-                () -> {
-                    boolean leads =
-                            TwoNetworkLab.document(host, "quorum show")
-                                    .path("items")
-                                    .valueStream()
-                                    .filter(m -> m.path("name").asString().equals(host.name()))
-                                    .anyMatch(m -> m.path("state").asString().equals("active"));
-                    if (!leads) {
-                        String _ = TwoNetworkLab.tried(host, "master transfer " + host.name());
-                    }
-                    return leads;
-                });
+        TwoNetworkLab.until(() -> {
+            boolean leads = TwoNetworkLab.document(host, "quorum show")
+                    .path("items")
+                    .valueStream()
+                    .filter(m -> m.path("name").asString().equals(host.name()))
+                    .anyMatch(m -> m.path("state").asString().equals("active"));
+            if (!leads) {
+                String _ = TwoNetworkLab.tried(host, "master transfer " + host.name());
+            }
+            return leads;
+        });
     }
 
     /** Three masters, 50 ms from each other and back, lose the active one. */

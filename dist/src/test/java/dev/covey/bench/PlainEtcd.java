@@ -21,24 +21,22 @@ final class PlainEtcd implements AutoCloseable {
     private final int base = BenchInstallation.freeBase();
 
     PlainEtcd(Path directory, int size) throws IOException {
-        String cluster =
-                IntStream.range(0, size)
-                        .mapToObj(i -> "n" + i + "=" + peerUrl(i))
-                        .collect(Collectors.joining(","));
+        String cluster = IntStream.range(0, size)
+                .mapToObj(i -> "n" + i + "=" + peerUrl(i))
+                .collect(Collectors.joining(","));
         for (int i = 0; i < size; i++) {
-            members.add(
-                    new ProcessBuilder(
-                                    PROGRAMS.resolve("etcd").toString(),
-                                    "--name=n" + i,
-                                    "--data-dir=" + directory.resolve("etcd" + i),
-                                    "--listen-client-urls=" + clientUrl(i),
-                                    "--advertise-client-urls=" + clientUrl(i),
-                                    "--listen-peer-urls=" + peerUrl(i),
-                                    "--initial-advertise-peer-urls=" + peerUrl(i),
-                                    "--initial-cluster=" + cluster,
-                                    "--peer-auto-tls")
-                            .redirectError(ProcessBuilder.Redirect.DISCARD)
-                            .start());
+            members.add(new ProcessBuilder(
+                            PROGRAMS.resolve("etcd").toString(),
+                            "--name=n" + i,
+                            "--data-dir=" + directory.resolve("etcd" + i),
+                            "--listen-client-urls=" + clientUrl(i),
+                            "--advertise-client-urls=" + clientUrl(i),
+                            "--listen-peer-urls=" + peerUrl(i),
+                            "--initial-advertise-peer-urls=" + peerUrl(i),
+                            "--initial-cluster=" + cluster,
+                            "--peer-auto-tls")
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start());
         }
         TwoNetworkLab.until(
                 () -> ShellRunner.run(Duration.ofMinutes(1), healthCommand()).exit() == 0);
@@ -57,34 +55,25 @@ final class PlainEtcd implements AutoCloseable {
     }
 
     List<String> healthCommand() {
-        return List.of(
-                PROGRAMS.resolve("etcdctl").toString(),
-                "--endpoints=" + clientUrl(0),
-                "endpoint",
-                "health");
+        return List.of(PROGRAMS.resolve("etcdctl").toString(), "--endpoints=" + clientUrl(0), "endpoint", "health");
     }
 
     /** Returns the command that stores its standard input on the leader. */
     List<String> putCommand() {
-        return List.of(
-                PROGRAMS.resolve("etcdctl").toString(),
-                "--endpoints=" + leaderUrl(),
-                "put",
-                "file");
+        return List.of(PROGRAMS.resolve("etcdctl").toString(), "--endpoints=" + leaderUrl(), "put", "file");
     }
 
     /** Runs etcd's own benchmark against the leader: transactions of one put of 256 bytes. */
     double transactionsPerSecond(int clients, int total) {
-        List<String> command =
-                List.of(
-                        PROGRAMS.resolve("benchmark").toString(),
-                        "txn-put",
-                        "--endpoints=" + leaderUrl(),
-                        "--conns=" + clients,
-                        "--clients=" + clients,
-                        "--total=" + total,
-                        "--val-size=256",
-                        "--key-space-size=64");
+        List<String> command = List.of(
+                PROGRAMS.resolve("benchmark").toString(),
+                "txn-put",
+                "--endpoints=" + leaderUrl(),
+                "--conns=" + clients,
+                "--clients=" + clients,
+                "--total=" + total,
+                "--val-size=256",
+                "--key-space-size=64");
         String report = ShellRunner.run(Duration.ofMinutes(10), command).orThrow(command);
         return Double.parseDouble(
                 RATE.matcher(report).results().findFirst().orElseThrow().group(1));

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Measures how long it takes to choose workers: for ten thousand instances of several sizes on a
- * thousand workers in ten zones, and then for one more. What is chosen is written besides.
+ * Measures how long it takes to choose workers: for ten thousand instances of several sizes on a thousand workers in
+ * ten zones, and then for one more. What is chosen is written besides.
  */
 final class SchedulerBench {
 
@@ -47,17 +47,14 @@ final class SchedulerBench {
     }
 
     private void tell(String name, List<Double> millis, double most) {
-        report.tell(
-                BenchResult.alone(
-                        name, BenchReport.middle(millis), "ms", BenchTarget.atMost(most)));
+        report.tell(BenchResult.alone(name, BenchReport.middle(millis), "ms", BenchTarget.atMost(most)));
     }
 
     private static List<CandidateNode> hosts() {
         List<CandidateNode> hosts = new ArrayList<>();
         for (int i = 0; i < NODES; i++) {
             CandidateNode.NodeCapacity capacity =
-                    new CandidateNode.NodeCapacity(
-                            16_000, 64 * GIBIBYTE, 1_000 * GIBIBYTE, true, true);
+                    new CandidateNode.NodeCapacity(16_000, 64 * GIBIBYTE, 1_000 * GIBIBYTE, true, true);
             hosts.add(new CandidateNode("node-" + i, "zone-" + i % 10, Optional.empty(), capacity));
         }
         return hosts;
@@ -68,16 +65,15 @@ final class SchedulerBench {
         int kind = number % 10;
         String zone = kind == 1 ? "zone-" + number / 10 % 10 : "";
         String apart = kind == 2 ? "group-" + number / 1_000 : "";
-        ResourceRequirements requirements =
-                new ResourceRequirements(
-                        500 + kind * 100,
-                        GIBIBYTE + kind * (GIBIBYTE / 4),
-                        10 * GIBIBYTE,
-                        kind == 0 ? Set.of(8_000 + number / 10 % 50) : Set.of(),
-                        kind == 3,
-                        false,
-                        new InstanceSpec.Placement("", zone, apart, ""),
-                        Set.of());
+        ResourceRequirements requirements = new ResourceRequirements(
+                500 + kind * 100,
+                GIBIBYTE + kind * (GIBIBYTE / 4),
+                10 * GIBIBYTE,
+                kind == 0 ? Set.of(8_000 + number / 10 % 50) : Set.of(),
+                kind == 3,
+                false,
+                new InstanceSpec.Placement("", zone, apart, ""),
+                Set.of());
         if (scheduler.place(requirements).isEmpty()) {
             throw new IllegalStateException(scheduler.why(requirements));
         }

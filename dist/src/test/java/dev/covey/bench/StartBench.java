@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Measures how soon the program is there and how much memory it holds: as built, and with the
- * caches of classes that an installed program has.
+ * Measures how soon the program is there and how much memory it holds: as built, and with the caches of classes that an
+ * installed program has.
  */
 final class StartBench {
 
@@ -37,8 +37,7 @@ final class StartBench {
     }
 
     /** In turns, so that what disturbs one disturbs both. */
-    private void measure(BenchInstallation.Home built, BenchInstallation.Home installed)
-            throws IOException {
+    private void measure(BenchInstallation.Home built, BenchInstallation.Home installed) throws IOException {
         List<Double> builtMillis = new ArrayList<>();
         List<Double> installedMillis = new ArrayList<>();
         for (int i = 0; i < report.times(3, 9); i++) {
@@ -46,11 +45,7 @@ final class StartBench {
             installedMillis.add(start(installed));
         }
         tell("ready/built", BenchReport.middle(builtMillis), "ms", BenchTarget.atMost(3000));
-        tell(
-                "ready/installed",
-                BenchReport.middle(installedMillis),
-                "ms",
-                BenchTarget.atMost(1500));
+        tell("ready/installed", BenchReport.middle(installedMillis), "ms", BenchTarget.atMost(1500));
         running(built, "built", List.of(System.getProperty("covey.root") + "/covey"));
         running(installed, "installed", installed.installation().command());
     }
@@ -61,8 +56,7 @@ final class StartBench {
         }
     }
 
-    private void running(BenchInstallation.Home home, String how, List<String> launcher)
-            throws IOException {
+    private void running(BenchInstallation.Home home, String how, List<String> launcher) throws IOException {
         try (BenchInstallation.Node server = home.up();
                 BenchInstallation.Node worker = home.worker()) {
             TaskRunner.pause(Duration.ofMillis(SETTLED_MILLIS));

@@ -14,8 +14,7 @@ import java.util.stream.Stream;
 /** Measures {@code covey status} as a whole process, in turns with {@code etcdctl}. */
 final class StatusBench {
 
-    private static final String TIMED =
-            "LC_NUMERIC=C TIMEFORMAT='%R %U %S'; time \"$@\" >/dev/null 2>&1";
+    private static final String TIMED = "LC_NUMERIC=C TIMEFORMAT='%R %U %S'; time \"$@\" >/dev/null 2>&1";
 
     private final BenchReport report;
     private final List<Cost> ours = new ArrayList<>();
@@ -63,7 +62,8 @@ final class StatusBench {
         if (process.onExit().join().exitValue() != 0) {
             throw new IllegalStateException(command + " failed");
         }
-        double[] seconds = Stream.of(times.split(" ")).mapToDouble(Double::parseDouble).toArray();
+        double[] seconds =
+                Stream.of(times.split(" ")).mapToDouble(Double::parseDouble).toArray();
         return new Cost(seconds[0] * 1000, (seconds[1] + seconds[2]) * 1000);
     }
 }

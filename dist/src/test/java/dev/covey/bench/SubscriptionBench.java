@@ -28,8 +28,7 @@ final class SubscriptionBench {
         }
         Path directory = TempDirectories.make();
         try {
-            BenchInstallation.Home home =
-                    BenchInstallation.copy(directory).founded(directory.resolve("data"));
+            BenchInstallation.Home home = BenchInstallation.copy(directory).founded(directory.resolve("data"));
             try (BenchInstallation.Node node = home.up()) {
                 measure(directory, new BenchUsers(home.data()), node);
             }
@@ -38,8 +37,7 @@ final class SubscriptionBench {
         }
     }
 
-    private void measure(Path directory, BenchUsers benchUsers, BenchInstallation.Node node)
-            throws IOException {
+    private void measure(Path directory, BenchUsers benchUsers, BenchInstallation.Node node) throws IOException {
         int users = report.times(10_000, 100_000);
         double seconds = benchUsers.make(users);
         String size = "/" + users / 1000 + "k";
@@ -55,17 +53,9 @@ final class SubscriptionBench {
             highs.add(millis(said));
         }
         report.tell(
-                BenchResult.alone(
-                        "subscriptions" + size,
-                        BenchReport.middle(rates),
-                        "1/s",
-                        BenchTarget.atLeast(5000)));
+                BenchResult.alone("subscriptions" + size, BenchReport.middle(rates), "1/s", BenchTarget.atLeast(5000)));
         report.tell(
-                BenchResult.alone(
-                        "subscriptions-p99" + size,
-                        BenchReport.middle(highs),
-                        "ms",
-                        BenchTarget.atMost(20)));
+                BenchResult.alone("subscriptions-p99" + size, BenchReport.middle(highs), "ms", BenchTarget.atMost(20)));
         report.tell(BenchResult.free("memory" + size, node.memory() / (double) (1 << 20), "MiB"));
     }
 
@@ -84,22 +74,20 @@ final class SubscriptionBench {
                 print("failed")
             end
         end
-        """
-                .formatted("\"" + String.join("\", \"", paths) + "\"");
+        """.formatted("\"" + String.join("\", \"", paths) + "\"");
     }
 
     private static String wrk(String server, Path script, int seconds) throws IOException {
-        Process wrk =
-                new ProcessBuilder(
-                                WRK.toString(),
-                                "--threads=1",
-                                "--connections=32",
-                                "--duration=" + seconds + "s",
-                                "--latency",
-                                "--script=" + script,
-                                server)
-                        .redirectErrorStream(true)
-                        .start();
+        Process wrk = new ProcessBuilder(
+                        WRK.toString(),
+                        "--threads=1",
+                        "--connections=32",
+                        "--duration=" + seconds + "s",
+                        "--latency",
+                        "--script=" + script,
+                        server)
+                .redirectErrorStream(true)
+                .start();
         String said = new String(wrk.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (said.contains("failed") || said.contains("Non-2xx")) {
             throw new IllegalStateException("Expected every request to succeed: " + said);
@@ -109,12 +97,11 @@ final class SubscriptionBench {
 
     private static double millis(String said) {
         Matcher found = match(said, "99% +([0-9.]+)(us|ms|s)\\b");
-        double factor =
-                switch (found.group(2)) {
-                    case "us" -> 0.001;
-                    case "ms" -> 1;
-                    default -> 1000;
-                };
+        double factor = switch (found.group(2)) {
+            case "us" -> 0.001;
+            case "ms" -> 1;
+            default -> 1000;
+        };
         return Double.parseDouble(found.group(1)) * factor;
     }
 

@@ -20,7 +20,8 @@ final class ThreeMasters implements AutoCloseable {
     private static final String SELF = "/v1/clusters/self";
 
     final Path directory = TempDirectories.make();
-    private final BenchInstallation installation = BenchInstallation.copy(directory).warmed();
+    private final BenchInstallation installation =
+            BenchInstallation.copy(directory).warmed();
     private final List<BenchInstallation.Node> nodes = new ArrayList<>();
     private final List<BenchInstallation.Home> homes = new ArrayList<>();
     private final String token;
@@ -42,28 +43,28 @@ final class ThreeMasters implements AutoCloseable {
     private void add(String... command) {
         String name = "m" + nodes.size();
         BenchInstallation.Home home =
-                new BenchInstallation.Home(
-                        installation, directory.resolve(name), BenchInstallation.freeBase());
-        String[] named =
-                Stream.concat(Stream.of(command), Stream.of("--node-name", name))
-                        .toArray(String[]::new);
-        nodes.add(
-                installation.node(home.data(), BenchInstallation.onLoopback(home.ports(), named)));
+                new BenchInstallation.Home(installation, directory.resolve(name), BenchInstallation.freeBase());
+        String[] named = Stream.concat(Stream.of(command), Stream.of("--node-name", name))
+                .toArray(String[]::new);
+        nodes.add(installation.node(home.data(), BenchInstallation.onLoopback(home.ports(), named)));
         homes.add(home);
     }
 
     /** Waits until all three vote, and makes the first one active. */
     void settle() {
-        TwoNetworkLab.until(
-                () -> {
-                    try {
-                        return client(0).get(SELF + "/masters").json().at("/quorum/reached").asInt()
-                                        == 3
-                                && transferTo(0);
-                    } catch (CliException e) {
-                        return false;
-                    }
-                });
+        TwoNetworkLab.until(() -> {
+            try {
+                return client(0)
+                                        .get(SELF + "/masters")
+                                        .json()
+                                        .at("/quorum/reached")
+                                        .asInt()
+                                == 3
+                        && transferTo(0);
+            } catch (CliException e) {
+                return false;
+            }
+        });
     }
 
     boolean transferTo(int master) {
@@ -75,12 +76,9 @@ final class ThreeMasters implements AutoCloseable {
 
     /** Returns a client with an HTTPS connection of its own. */
     ApiClient client(int master) {
-        ApiTarget local =
-                ApiTarget.find(
-                        new ApiTarget.Overrides(null, null, homes.get(master).data()),
-                        new LoginContexts(directory));
-        return new ApiClient(
-                new ApiTarget(local.server(), token, local.caFile(), Optional.empty()));
+        ApiTarget local = ApiTarget.find(
+                new ApiTarget.Overrides(null, null, homes.get(master).data()), new LoginContexts(directory));
+        return new ApiClient(new ApiTarget(local.server(), token, local.caFile(), Optional.empty()));
     }
 
     /** Creates a user, and returns an action that changes that user through a master. */
@@ -88,10 +86,7 @@ final class ThreeMasters implements AutoCloseable {
         ApiClient client = client(master);
         client.post(SELF + "/users", Json.object().put("name", user));
         AtomicLong count = new AtomicLong();
-        return () ->
-                client.patch(
-                        SELF + "/users/" + user,
-                        Json.object().put("note", "" + count.incrementAndGet()));
+        return () -> client.patch(SELF + "/users/" + user, Json.object().put("note", "" + count.incrementAndGet()));
     }
 
     Path data(int master) {

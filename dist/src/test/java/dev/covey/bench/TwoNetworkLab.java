@@ -15,8 +15,8 @@ import java.util.stream.Gatherers;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Hosts on two networks, 10.77.0.0/24 and 10.78.0.0/24, with the program on them. What is asked for
- * is waited for, for as long as it may take.
+ * Hosts on two networks, 10.77.0.0/24 and 10.78.0.0/24, with the program on them. What is asked for is waited for, for
+ * as long as it may take.
  */
 final class TwoNetworkLab implements AutoCloseable {
 
@@ -49,13 +49,12 @@ final class TwoNetworkLab implements AutoCloseable {
 
     /** Runs a command of Covey, again while it says that nothing was done; its last line. */
     static String covey(LabHost host, String arguments) {
-        String said =
-                host.run(
-                        BOUND,
-                        "for try in {1..30}; do out=$(%s 2>/root/said); code=$?; [ $code = 6 ] || break;"
-                                        .formatted(command(arguments))
-                                + " sleep 0.5; done; [ $code = 0 ] || cat /root/said;"
-                                + " printf '%s\\n' \"$out\"; exit $code");
+        String said = host.run(
+                BOUND,
+                "for try in {1..30}; do out=$(%s 2>/root/said); code=$?; [ $code = 6 ] || break;"
+                                .formatted(command(arguments))
+                        + " sleep 0.5; done; [ $code = 0 ] || cat /root/said;"
+                        + " printf '%s\\n' \"$out\"; exit $code");
         return said.strip().substring(said.strip().lastIndexOf('\n') + 1);
     }
 
@@ -72,13 +71,12 @@ final class TwoNetworkLab implements AutoCloseable {
     static double start(LabHost host, String arguments) {
         long began = System.nanoTime();
         RunningProcess node = host.start("node-" + began, command(arguments));
-        until(
-                () -> {
-                    if (!node.alive()) {
-                        throw new IllegalStateException(node.output());
-                    }
-                    return node.output().contains("The node is ready.");
-                });
+        until(() -> {
+            if (!node.alive()) {
+                throw new IllegalStateException(node.output());
+            }
+            return node.output().contains("The node is ready.");
+        });
         return (System.nanoTime() - began) / 1e6;
     }
 

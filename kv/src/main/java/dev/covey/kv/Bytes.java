@@ -69,13 +69,12 @@ public final class Bytes implements Comparable<Bytes> {
     /** Returns whether these bytes start with the prefix. */
     public boolean startsWith(Bytes prefix) {
         return array.length >= prefix.array.length
-                && Arrays.equals(
-                        array, 0, prefix.array.length, prefix.array, 0, prefix.array.length);
+                && Arrays.equals(array, 0, prefix.array.length, prefix.array, 0, prefix.array.length);
     }
 
     /**
-     * The first key after all keys that begin with these bytes; empty when there is none, that is
-     * when every byte is 0xff.
+     * The first key after all keys that begin with these bytes; empty when there is none, that is when every byte is
+     * 0xff.
      */
     public Bytes afterPrefix() {
         int last = array.length - 1;

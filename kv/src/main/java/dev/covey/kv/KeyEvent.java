@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  * @param current the version that was put, or {@link KeyValue#deleted}
  * @param previous the previous version, if any
  */
-public record KeyEvent(Kind kind, KeyValue current, @Nullable KeyValue previous) {
+public record KeyEvent(
+        Kind kind, KeyValue current, @Nullable KeyValue previous) {
 
     /** Put or deleted. */
     public enum Kind {

@@ -4,8 +4,8 @@ package dev.covey.kv;
  * A single key or a range of keys, in etcd's notation.
  *
  * @param key the first key
- * @param end empty for a single key; one zero byte for no upper bound; otherwise the exclusive
- *     upper bound (the range is empty if it is at or before the key)
+ * @param end empty for a single key; one zero byte for no upper bound; otherwise the exclusive upper bound (the range
+ *     is empty if it is at or before the key)
  */
 public record KeyRange(Bytes key, Bytes end) {
 

@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All keys at one revision, and the commits that led there. Immutable and thread-safe; successive
- * instances share most of their memory.
+ * All keys at one revision, and the commits that led there. Immutable and thread-safe; successive instances share most
+ * of their memory.
  */
 public final class KeySpace {
 
@@ -27,9 +27,7 @@ public final class KeySpace {
 
     private record Totals(long bytes, long hash) {
         Totals plus(int sign, @Nullable KeyValue kv) {
-            return kv == null
-                    ? this
-                    : new Totals(bytes + sign * kv.heapBytes(), hash + sign * kv.hash());
+            return kv == null ? this : new Totals(bytes + sign * kv.heapBytes(), hash + sign * kv.hash());
         }
     }
 
@@ -47,8 +45,7 @@ public final class KeySpace {
         }
     }
 
-    private KeySpace(
-            long revision, PersistentTree<Bytes, KeyValue> index, Totals totals, History history) {
+    private KeySpace(long revision, PersistentTree<Bytes, KeyValue> index, Totals totals, History history) {
         this.revision = revision;
         this.index = index;
         this.totals = totals;
@@ -57,7 +54,8 @@ public final class KeySpace {
 
     /** Returns a key space with these distinct keys and no history. */
     public static KeySpace of(long revision, List<KeyValue> keys) {
-        TreeEditor<Bytes, KeyValue> index = PersistentTree.<Bytes, KeyValue>empty().edit();
+        TreeEditor<Bytes, KeyValue> index =
+                PersistentTree.<Bytes, KeyValue>empty().edit();
         Totals totals = new Totals(0, 0);
         for (KeyValue kv : keys) {
             index.put(kv.key(), kv);
@@ -103,16 +101,13 @@ public final class KeySpace {
             return one == null ? List.of() : List.of(one);
         }
         List<KeyValue> found = new ArrayList<>();
-        index.walk(
-                range.key(),
-                range.isOpen() ? null : range.end(),
-                (_, kv) -> found.add(kv) && found.size() < limit);
+        index.walk(range.key(), range.isOpen() ? null : range.end(), (_, kv) -> found.add(kv) && found.size() < limit);
         return found;
     }
 
     /**
-     * Returns the commits after a revision, reduced to the events in a range. Stops after the
-     * commit that brings the number of events to {@code enough}.
+     * Returns the commits after a revision, reduced to the events in a range. Stops after the commit that brings the
+     * number of events to {@code enough}.
      *
      * @throws IllegalArgumentException if the revision is below the {@link #floor}
      */
@@ -122,21 +117,16 @@ public final class KeySpace {
         }
         List<KeySpaceCommit> commits = new ArrayList<>();
         int[] found = {0};
-        history.commits()
-                .walk(
-                        after + 1,
-                        null,
-                        (at, commit) -> {
-                            List<KeyEvent> events =
-                                    commit.events().stream()
-                                            .filter(e -> range.contains(e.key()))
-                                            .toList();
-                            if (!events.isEmpty()) {
-                                commits.add(new KeySpaceCommit(at, events));
-                            }
-                            found[0] += events.size();
-                            return found[0] < enough;
-                        });
+        history.commits().walk(after + 1, null, (at, commit) -> {
+            List<KeyEvent> events = commit.events().stream()
+                    .filter(e -> range.contains(e.key()))
+                    .toList();
+            if (!events.isEmpty()) {
+                commits.add(new KeySpaceCommit(at, events));
+            }
+            found[0] += events.size();
+            return found[0] < enough;
+        });
         return commits;
     }
 
@@ -145,7 +135,7 @@ public final class KeySpace {
         return switch (compare) {
             case KvTransaction.ModifiedAt(Bytes key, long at) -> modRevision(key) == at;
             case KvTransaction.NotModifiedAfter(KeyRange keys, long at) ->
-                    list(keys).stream().allMatch(kv -> kv.modRevision() <= at);
+                list(keys).stream().allMatch(kv -> kv.modRevision() <= at);
         };
     }
 
@@ -173,22 +163,15 @@ public final class KeySpace {
             Bytes value = write.value();
             sums = sums.plus(-1, old);
             if (value != null) {
-                KeyValue kv =
-                        old == null
-                                ? new KeyValue(write.key(), value, at, at, 1)
-                                : new KeyValue(
-                                        old.key(),
-                                        value,
-                                        old.createRevision(),
-                                        at,
-                                        old.version() + 1);
+                KeyValue kv = old == null
+                        ? new KeyValue(write.key(), value, at, at, 1)
+                        : new KeyValue(old.key(), value, old.createRevision(), at, old.version() + 1);
                 next.put(kv.key(), kv);
                 sums = sums.plus(1, kv);
                 events.add(new KeyEvent(KeyEvent.Kind.PUT, kv, old));
             } else if (old != null) {
                 next.remove(old.key());
-                events.add(
-                        new KeyEvent(KeyEvent.Kind.DELETE, KeyValue.deleted(old.key(), at), old));
+                events.add(new KeyEvent(KeyEvent.Kind.DELETE, KeyValue.deleted(old.key(), at), old));
             }
         }
         return events.isEmpty()

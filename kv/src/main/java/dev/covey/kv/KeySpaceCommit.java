@@ -14,10 +14,7 @@ public record KeySpaceCommit(long revision, List<KeyEvent> events) {
         long bytes = 0;
         for (KeyEvent event : events) {
             KeyValue previous = event.previous();
-            bytes +=
-                    Math.max(
-                            event.current().heapBytes(),
-                            previous == null ? 0 : previous.heapBytes());
+            bytes += Math.max(event.current().heapBytes(), previous == null ? 0 : previous.heapBytes());
         }
         return bytes;
     }

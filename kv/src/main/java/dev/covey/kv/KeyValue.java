@@ -9,8 +9,7 @@ import java.util.zip.CRC32C;
  * @param modRevision the revision that wrote this version
  * @param version 1 for the put that created the key, one more with each put
  */
-public record KeyValue(
-        Bytes key, Bytes value, long createRevision, long modRevision, long version) {
+public record KeyValue(Bytes key, Bytes value, long createRevision, long modRevision, long version) {
 
     private static final int OBJECT_BYTES = 128;
 

@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The subset of etcd's transactions that Covey uses: if all compares hold, all writes happen at one
- * revision. No key may be written twice.
+ * The subset of etcd's transactions that Covey uses: if all compares hold, all writes happen at one revision. No key
+ * may be written twice.
  */
 public record KvTransaction(List<Compare> compares, List<Write> writes) {
 

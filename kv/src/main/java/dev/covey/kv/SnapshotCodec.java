@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Serializes a key space without its history, for backups. The format has no checksum because the
- * backup's authenticated encryption detects damage.
+ * Serializes a key space without its history, for backups. The format has no checksum because the backup's
+ * authenticated encryption detects damage.
  */
 public final class SnapshotCodec {
 
@@ -39,9 +39,7 @@ public final class SnapshotCodec {
         long revision = in.readLong();
         List<KeyValue> all = new ArrayList<>();
         for (int left = in.readInt(); left > 0; left--) {
-            all.add(
-                    new KeyValue(
-                            bytes(in), bytes(in), in.readLong(), in.readLong(), in.readLong()));
+            all.add(new KeyValue(bytes(in), bytes(in), in.readLong(), in.readLong(), in.readLong()));
         }
         if (in.read() >= 0) {
             throw new IOException("data follows the end of the snapshot");

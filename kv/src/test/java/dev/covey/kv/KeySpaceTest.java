@@ -19,20 +19,20 @@ class KeySpaceTest {
         return List.of(new KvTransaction.Write(Bytes.of(key), Bytes.of(value)));
     }
 
-    private final KeySpace keys =
-            KeySpace.EMPTY
-                    .apply(put("a", "1"))
-                    .apply(put("b", "2"))
-                    .apply(put("a", "3"))
-                    .apply(put("c", "4"))
-                    .apply(List.of(new KvTransaction.Write(Bytes.of("b"), null)));
+    private final KeySpace keys = KeySpace.EMPTY
+            .apply(put("a", "1"))
+            .apply(put("b", "2"))
+            .apply(put("a", "3"))
+            .apply(put("c", "4"))
+            .apply(List.of(new KvTransaction.Write(Bytes.of("b"), null)));
 
     @Test
     void theHashDependsOnTheContentAndNotOnHowItCameAbout() {
         KeySpace loaded = KeySpace.of(keys.revision(), keys.list(KeyRange.all()));
         assertThat(loaded.hash()).isEqualTo(keys.hash());
         assertThat(loaded.heapBytes()).isEqualTo(keys.heapBytes());
-        assertThat(keys.apply(put("d", "x")).hash()).isNotEqualTo(keys.apply(put("d", "y")).hash());
+        assertThat(keys.apply(put("d", "x")).hash())
+                .isNotEqualTo(keys.apply(put("d", "y")).hash());
     }
 
     @Test

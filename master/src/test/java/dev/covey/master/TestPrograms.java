@@ -12,36 +12,24 @@ public final class TestPrograms {
 
     private TestPrograms() {}
 
-    /**
-     * The program that a variable names, or of that name on the PATH, or among what was fetched.
-     */
+    /** The program that a variable names, or of that name on the PATH, or among what was fetched. */
     public static Path need(String variable, String name) {
-        return Stream.of(
-                        Stream.ofNullable(System.getenv(variable)).map(Path::of),
-                        onPath(name),
-                        fetched(name))
+        return Stream.of(Stream.ofNullable(System.getenv(variable)).map(Path::of), onPath(name), fetched(name))
                 .flatMap(paths -> paths)
                 .filter(Files::isExecutable)
                 .findFirst()
-                .orElseGet(
-                        () ->
-                                Assumptions.abort(
-                                        "no %s: set %s or put it on the PATH"
-                                                .formatted(name, variable)));
+                .orElseGet(() -> Assumptions.abort("no %s: set %s or put it on the PATH".formatted(name, variable)));
     }
 
     private static Stream<Path> onPath(String name) {
         String path = Optional.ofNullable(System.getenv("PATH")).orElse("");
-        return Stream.of(path.split(":"))
-                .filter(folder -> !folder.isEmpty())
-                .map(folder -> Path.of(folder, name));
+        return Stream.of(path.split(":")).filter(folder -> !folder.isEmpty()).map(folder -> Path.of(folder, name));
     }
 
     private static Stream<Path> fetched(String name) {
-        Optional<String> cache =
-                Optional.ofNullable(System.getenv("COVEY_CACHE"))
-                        .or(() -> environment("XDG_CACHE_HOME", "covey"))
-                        .or(() -> environment("HOME", ".cache/covey"));
+        Optional<String> cache = Optional.ofNullable(System.getenv("COVEY_CACHE"))
+                .or(() -> environment("XDG_CACHE_HOME", "covey"))
+                .or(() -> environment("HOME", ".cache/covey"));
         Path folder = cache.map(Path::of).orElse(Path.of("/nonexistent"));
         if (!Files.isDirectory(folder)) {
             return Stream.empty();

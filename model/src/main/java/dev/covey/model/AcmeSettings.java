@@ -3,8 +3,7 @@ package dev.covey.model;
 import java.time.Instant;
 
 /**
- * The ACME service (RFC 8555) that issues a publicly trusted certificate for the masters or a
- * domain.
+ * The ACME service (RFC 8555) that issues a publicly trusted certificate for the masters or a domain.
  *
  * @param directory URL of the service's directory
  * @param email contact address of the account; may be empty

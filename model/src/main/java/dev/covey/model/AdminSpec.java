@@ -6,8 +6,7 @@ package dev.covey.model;
  * @param passwordHash Argon2id in PHC string format
  * @param mustChangePassword true until an assigned password has been changed
  */
-public record AdminSpec(AccessRole role, String passwordHash, boolean mustChangePassword)
-        implements ResourceSpec {
+public record AdminSpec(AccessRole role, String passwordHash, boolean mustChangePassword) implements ResourceSpec {
 
     @Override
     public String toString() {

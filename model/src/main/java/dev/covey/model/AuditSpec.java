@@ -8,8 +8,7 @@ package dev.covey.model;
  * @param subject key of the resource, such as {@code user/…}
  * @param detail one line without secrets; a long one is abbreviated
  */
-public record AuditSpec(String actor, String action, String subject, String detail)
-        implements ResourceSpec {
+public record AuditSpec(String actor, String action, String subject, String detail) implements ResourceSpec {
 
     /** Id suffix of entries caused by unauthenticated clients. They never evict other entries. */
     public static final String ANONYMOUS_ID_SUFFIX = "-anon";

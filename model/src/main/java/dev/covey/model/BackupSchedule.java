@@ -14,12 +14,7 @@ import java.util.Optional;
  * @param access present if the destination is a bucket
  */
 public record BackupSchedule(
-        Instant since,
-        String to,
-        int everyHours,
-        int keep,
-        SealedSecret passphrase,
-        Optional<BucketAccess> access) {
+        Instant since, String to, int everyHours, int keep, SealedSecret passphrase, Optional<BucketAccess> access) {
 
     /** The prefix of S3 destinations. */
     public static final String BUCKET = "s3://";
@@ -47,10 +42,7 @@ public record BackupSchedule(
         FieldChecks.range("everyHours", everyHours, 0, MAX_HOURS);
         FieldChecks.range("keep", keep, 1, MAX_KEPT);
         FieldChecks.that(
-                access.isPresent() == to.startsWith(BUCKET),
-                "to",
-                "a directory, or a bucket with its access key",
-                to);
+                access.isPresent() == to.startsWith(BUCKET), "to", "a directory, or a bucket with its access key", to);
     }
 
     /** Returns the AWS S3 endpoint of a region. */
@@ -63,10 +55,7 @@ public record BackupSchedule(
         FieldChecks.text(field, to, 1, 512);
         boolean bucket = to.matches("s3://[a-z0-9][a-z0-9.-]{1,61}[a-z0-9](/[A-Za-z0-9._/-]*)?");
         FieldChecks.that(
-                bucket || to.startsWith("/"),
-                field,
-                "a directory such as /mnt/backups, or s3://BUCKET/PREFIX",
-                to);
+                bucket || to.startsWith("/"), field, "a directory such as /mnt/backups, or s3://BUCKET/PREFIX", to);
     }
 
     /**
@@ -75,8 +64,7 @@ public record BackupSchedule(
      * @param endpoint URL of the S3 service
      * @param region used to sign requests
      */
-    public record BucketAccess(
-            String endpoint, String region, String accessKey, SealedSecret secretKey) {
+    public record BucketAccess(String endpoint, String region, String accessKey, SealedSecret secretKey) {
 
         public BucketAccess {
             FieldChecks.text("endpoint", endpoint, 8, 255);

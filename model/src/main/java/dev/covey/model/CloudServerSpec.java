@@ -39,7 +39,6 @@ public record CloudServerSpec(
 
     @Override
     public CloudServerSpec ownedBy(Owner cluster, PublishedPort port, String address) {
-        return new CloudServerSpec(
-                image, flavor, running, List.of(port), Optional.of(cluster), setting.at(address));
+        return new CloudServerSpec(image, flavor, running, List.of(port), Optional.of(cluster), setting.at(address));
     }
 }

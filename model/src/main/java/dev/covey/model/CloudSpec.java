@@ -54,8 +54,7 @@ public record CloudSpec(
                 "a URL such as https://cloud.example.org:5000/v3",
                 authUrl);
         FieldChecks.text("region", region, 0, MAX_LENGTH);
-        FieldChecks.that(
-                authorities.length() <= MAX_PEM, "caCertificate", "at most 64 KiB", "more");
+        FieldChecks.that(authorities.length() <= MAX_PEM, "caCertificate", "at most 64 KiB", "more");
         FieldChecks.text("network", network, 1, MAX_LENGTH);
         FieldChecks.text("publicNetwork", publicNetwork, 0, MAX_LENGTH);
         FieldChecks.text("dnsZone", dnsZone, 0, MAX_LENGTH);

@@ -3,8 +3,7 @@ package dev.covey.model;
 import java.util.Optional;
 
 /** A cluster of any kind. All kinds share one key prefix and one namespace. */
-public sealed interface ClusterSpec extends ResourceSpec
-        permits OwnClusterSpec, LinkedClusterSpec, ElasticClusterSpec {
+public sealed interface ClusterSpec extends ResourceSpec permits OwnClusterSpec, LinkedClusterSpec, ElasticClusterSpec {
 
     /** Returns the connection details if this is a linked cluster. */
     default Optional<RemoteCluster> remote() {

@@ -8,8 +8,7 @@ import java.util.List;
  * @param why the reason for the state, in one sentence
  * @param warnings for administrators, such as an even number of masters
  */
-public record ClusterStatus(State state, String why, List<String> warnings)
-        implements ResourceStatus {
+public record ClusterStatus(State state, String why, List<String> warnings) implements ResourceStatus {
 
     /** The lifecycle states of a cluster. */
     public enum State implements StateEnum {

@@ -15,8 +15,7 @@ import java.util.Objects;
  * @param endpoint URL of the S3 service; empty for a path.
  * @param region S3 region; empty for a path.
  */
-public record ClusterTombstone(
-        Instant at, String by, String backup, String node, String endpoint, String region) {
+public record ClusterTombstone(Instant at, String by, String backup, String node, String endpoint, String region) {
 
     /** Validates the fields, which may come from a linked cluster. */
     public ClusterTombstone {
@@ -28,11 +27,9 @@ public record ClusterTombstone(
 
     /** Returns the shell command that restores the cluster. */
     public String restoreCommand() {
-        String bucket =
-                endpoint.isEmpty()
-                        ? ""
-                        : " --endpoint %s --region %s"
-                                .formatted(ShellWords.quote(endpoint), ShellWords.quote(region));
+        String bucket = endpoint.isEmpty()
+                ? ""
+                : " --endpoint %s --region %s".formatted(ShellWords.quote(endpoint), ShellWords.quote(region));
         return "covey backup restore %s%s --service".formatted(ShellWords.quote(backup), bucket);
     }
 
@@ -40,10 +37,7 @@ public record ClusterTombstone(
     public String summary() {
         return "The cluster was deleted by %s at %s. Its final backup is %s%s."
                 .formatted(
-                        by,
-                        at.truncatedTo(ChronoUnit.SECONDS),
-                        backup,
-                        endpoint.isEmpty() ? " on '" + node + "'" : "");
+                        by, at.truncatedTo(ChronoUnit.SECONDS), backup, endpoint.isEmpty() ? " on '" + node + "'" : "");
     }
 
     /** Returns the summary, followed by the command that restores the cluster. */

@@ -6,8 +6,8 @@ import java.util.Locale;
 /**
  * What a container may do beyond the restricted default.
  *
- * @param capabilities those of {@link #DROPPED_BY_DEFAULT} that it keeps; accepted in any case and
- *     with or without {@code CAP_}
+ * @param capabilities those of {@link #DROPPED_BY_DEFAULT} that it keeps; accepted in any case and with or without
+ *     {@code CAP_}
  * @param maxProcesses the limit on its processes and threads together
  */
 public record ContainerPrivileges(List<String> capabilities, int maxProcesses) {
@@ -21,15 +21,13 @@ public record ContainerPrivileges(List<String> capabilities, int maxProcesses) {
     public static final ContainerPrivileges DEFAULT = new ContainerPrivileges(List.of(), 2048);
 
     public ContainerPrivileges {
-        capabilities =
-                capabilities.stream()
-                        .map(name -> name.toUpperCase(Locale.ROOT).replaceFirst("^CAP_", ""))
-                        .distinct()
-                        .sorted()
-                        .toList();
+        capabilities = capabilities.stream()
+                .map(name -> name.toUpperCase(Locale.ROOT).replaceFirst("^CAP_", ""))
+                .distinct()
+                .sorted()
+                .toList();
         for (String name : capabilities) {
-            FieldChecks.that(
-                    DROPPED_BY_DEFAULT.contains(name), "capabilities", "MKNOD or NET_RAW", name);
+            FieldChecks.that(DROPPED_BY_DEFAULT.contains(name), "capabilities", "MKNOD or NET_RAW", name);
         }
         FieldChecks.range("maxProcesses", maxProcesses, 1, HIGHEST_PROCESS_LIMIT);
     }

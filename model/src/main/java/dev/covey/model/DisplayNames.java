@@ -3,8 +3,8 @@ package dev.covey.model;
 import java.text.Normalizer;
 
 /**
- * The rules for names that people read: any printable text in any script. Code that puts a name
- * into a URL, a command, a host name or a file must escape or convert it (decision 40).
+ * The rules for names that people read: any printable text in any script. Code that puts a name into a URL, a command,
+ * a host name or a file must escape or convert it (decision 40).
  */
 public final class DisplayNames {
 
@@ -27,20 +27,16 @@ public final class DisplayNames {
 
     /** Returns a text of at most this many code points, with an ellipsis if it was longer. */
     public static String abbreviated(String text, int codePoints) {
-        return text.codePointCount(0, text.length()) <= codePoints
-                ? text
-                : prefix(text, codePoints - 1) + "…";
+        return text.codePointCount(0, text.length()) <= codePoints ? text : prefix(text, codePoints - 1) + "…";
     }
 
     /** Returns whether a character may be shown: it neither controls nor reorders other text. */
     static boolean isPrintable(int character) {
         int type = Character.getType(character);
         boolean overridesDirection =
-                (character >= 0x202A && character <= 0x202E)
-                        || (character >= 0x2066 && character <= 0x2069);
+                (character >= 0x202A && character <= 0x202E) || (character >= 0x2066 && character <= 0x2069);
         // YAML parsers refuse the first two. U+FFFD is what a decoder leaves of damaged input.
-        boolean damaged =
-                character == 0xFEFF || (character & 0xFFFE) == 0xFFFE || character == 0xFFFD;
+        boolean damaged = character == 0xFEFF || (character & 0xFFFE) == 0xFFFE || character == 0xFFFD;
         return type != Character.CONTROL
                 && type != Character.SURROGATE
                 && type != Character.LINE_SEPARATOR
@@ -52,8 +48,6 @@ public final class DisplayNames {
     /** Returns whether a character shows something by itself, unlike blanks and joiners. */
     static boolean isVisible(int character) {
         int type = Character.getType(character);
-        return type != Character.SPACE_SEPARATOR
-                && type != Character.FORMAT
-                && type != Character.NON_SPACING_MARK;
+        return type != Character.SPACE_SEPARATOR && type != Character.FORMAT && type != Character.NON_SPACING_MARK;
     }
 }

@@ -4,8 +4,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A DNS name that Covey keeps current with dynamic updates (RFC 2136), signed with a shared TSIG
- * key (RFC 8945).
+ * A DNS name that Covey keeps current with dynamic updates (RFC 2136), signed with a shared TSIG key (RFC 8945).
  *
  * @param name fully qualified, lowercase, without the trailing dot
  * @param server the primary server of the name's zone
@@ -13,8 +12,7 @@ import java.util.regex.Pattern;
  * @param algorithm such as {@code hmac-sha256}
  * @param secret the key in base64, sealed
  */
-public record DnsName(
-        String name, HostPort server, String keyName, String algorithm, SealedSecret secret) {
+public record DnsName(String name, HostPort server, String keyName, String algorithm, SealedSecret secret) {
 
     /** The default DNS port. */
     public static final int PORT = 53;
@@ -22,8 +20,7 @@ public record DnsName(
     private static final int MAX_LENGTH = 180;
 
     private static final Pattern NAME =
-            Pattern.compile(
-                    "([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\\.)+[a-z]([a-z0-9-]{0,61}[a-z0-9])?");
+            Pattern.compile("([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\\.)+[a-z]([a-z0-9-]{0,61}[a-z0-9])?");
 
     private static final Pattern KEY_NAME = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,253}");
     private static final Pattern ALGORITHM = Pattern.compile("hmac-sha(256|384|512)");
@@ -42,10 +39,7 @@ public record DnsName(
                 algorithm);
     }
 
-    /**
-     * Returns these settings for this name or a subdomain, otherwise empty. The server may still
-     * reject it.
-     */
+    /** Returns these settings for this name or a subdomain, otherwise empty. The server may still reject it. */
     public Optional<DnsName> of(String other) {
         return other.equals(name) || other.endsWith("." + name)
                 ? Optional.of(new DnsName(other, server, keyName, algorithm, secret))

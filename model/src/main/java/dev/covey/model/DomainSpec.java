@@ -9,8 +9,7 @@ import java.util.Optional;
  * @param acme the certificate's issuer; absent for an uploaded certificate
  * @param certificate absent until one is issued or uploaded
  */
-public record DomainSpec(
-        String cluster, Optional<AcmeSettings> acme, Optional<Certificate> certificate)
+public record DomainSpec(String cluster, Optional<AcmeSettings> acme, Optional<Certificate> certificate)
         implements ResourceSpec {
 
     /** The type of the operation that obtains the certificate. */

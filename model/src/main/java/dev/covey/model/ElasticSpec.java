@@ -5,11 +5,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The configuration of an elastic cluster: identical instances behind one address, scaled with
- * their load.
+ * The configuration of an elastic cluster: identical instances behind one address, scaled with their load.
  *
- * @param member the instance template. It has no ports, which are allocated per instance, and its
- *     environment is sealed for the cluster's row
+ * @param member the instance template. It has no ports, which are allocated per instance, and its environment is sealed
+ *     for the cluster's row
  * @param version the template version, from 1; incremented whenever {@code member} changes
  * @param scale the scaling policy
  * @param entrance the load balancer's listener
@@ -58,12 +57,7 @@ public record ElasticSpec(
     }
 
     /** Creates a spec without a custom DNS name, bastion or VPN settings. */
-    public ElasticSpec(
-            InstanceSpec member,
-            int version,
-            ScalingPolicy policy,
-            ListenerSpec spec,
-            Rollout rollout) {
+    public ElasticSpec(InstanceSpec member, int version, ScalingPolicy policy, ListenerSpec spec, Rollout rollout) {
         this(member, version, policy, spec, rollout, "", Optional.empty(), Optional.empty());
     }
 
@@ -86,15 +80,12 @@ public record ElasticSpec(
                 "none");
         // VPN workers have no load balancer, so only they can omit its ports.
         FieldChecks.that(
-                vpn.isPresent() || (entrance.port().isPresent() && entrance.inside().isPresent()),
+                vpn.isPresent()
+                        || (entrance.port().isPresent() && entrance.inside().isPresent()),
                 "port",
                 "a port",
                 "none");
-        FieldChecks.that(
-                member.ports().isEmpty(),
-                "ports",
-                "none: ports are allocated per instance",
-                "some");
+        FieldChecks.that(member.ports().isEmpty(), "ports", "none: ports are allocated per instance", "some");
     }
 
     /** Returns whether the instances are cloud servers rather than containers on workers. */
@@ -115,10 +106,9 @@ public record ElasticSpec(
     /** Returns a copy at an earlier version. A bastion that this version cannot have is dropped. */
     public ElasticSpec rolledBack(int number, InstanceSpec earlier) {
         LaunchSettings setting = earlier.setting();
-        Optional<Bastion> kept =
-                bastion.filter(_ -> !setting.keypair().isEmpty() && !setting.network().isEmpty());
-        return new ElasticSpec(
-                earlier, number, scale, entrance, rollout.withoutCanary(), dnsName, kept, vpn);
+        Optional<Bastion> kept = bastion.filter(
+                _ -> !setting.keypair().isEmpty() && !setting.network().isEmpty());
+        return new ElasticSpec(earlier, number, scale, entrance, rollout.withoutCanary(), dnsName, kept, vpn);
     }
 
     /**
@@ -126,12 +116,11 @@ public record ElasticSpec(
      *
      * @param port on those workers
      * @param inside the port on which each instance serves
-     * @param healthPath what a healthy instance answers with a 2xx or 3xx; empty if it is enough
-     *     that it takes connections. Only for HTTP
+     * @param healthPath what a healthy instance answers with a 2xx or 3xx; empty if it is enough that it takes
+     *     connections. Only for HTTP
      * @param tlsPort where the same is served by TLS, once there is a domain with a certificate
      * @param onlyTls whether {@code port} then sends everybody on to {@code tlsPort}. Only for HTTP
-     * @param drainSeconds how long connections of a leaving instance or load balancer may take to
-     *     end
+     * @param drainSeconds how long connections of a leaving instance or load balancer may take to end
      * @param clients what load balancers on workers accept from clients
      */
     public record ListenerSpec(
@@ -167,16 +156,8 @@ public record ElasticSpec(
                     "none with protocol tcp",
                     healthPath);
             FieldChecks.port("tlsPort", tlsPort);
-            FieldChecks.that(
-                    !port.equals(OptionalInt.of(tlsPort)),
-                    "tlsPort",
-                    "a port other than " + tlsPort,
-                    tlsPort);
-            FieldChecks.that(
-                    !onlyTls || protocol == Protocol.HTTP,
-                    "onlyTls",
-                    "false with protocol tcp",
-                    onlyTls);
+            FieldChecks.that(!port.equals(OptionalInt.of(tlsPort)), "tlsPort", "a port other than " + tlsPort, tlsPort);
+            FieldChecks.that(!onlyTls || protocol == Protocol.HTTP, "onlyTls", "false with protocol tcp", onlyTls);
             FieldChecks.range("drainSeconds", drainSeconds, 0, 3600);
             // Missing in rows that earlier versions wrote.
             clients = Objects.requireNonNullElse(clients, ClientPolicy.DEFAULT);
@@ -192,13 +173,7 @@ public record ElasticSpec(
      * @param unavailable how many fewer than wanted may serve during a rolling update
      * @param rebalance whether healthy instances are replaced to restore an even spread
      */
-    public record Rollout(
-            Mode mode,
-            int surge,
-            int readySeconds,
-            int canary,
-            Integer unavailable,
-            Boolean rebalance) {
+    public record Rollout(Mode mode, int surge, int readySeconds, int canary, Integer unavailable, Boolean rebalance) {
 
         /** Creates settings that keep full capacity and rebalance. */
         public Rollout(Mode mode, int surge, int readySeconds, int canary) {

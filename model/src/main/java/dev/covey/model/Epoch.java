@@ -1,11 +1,11 @@
 package dev.covey.model;
 
 /**
- * The fencing token of one leader term, ordered by incarnation, then term. Every controller write,
- * effect and message to an agent carries it; lower epochs are rejected.
+ * The fencing token of one leader term, ordered by incarnation, then term. Every controller write, effect and message
+ * to an agent carries it; lower epochs are rejected.
  *
- * @param incarnation 1 for a new cluster; each restore, forced recovery and promotion picks a
- *     higher one that no other has
+ * @param incarnation 1 for a new cluster; each restore, forced recovery and promotion picks a higher one that no other
+ *     has
  * @param term increases with each claim and is at least the Raft term; from 1
  */
 public record Epoch(long incarnation, long term) implements Comparable<Epoch> {

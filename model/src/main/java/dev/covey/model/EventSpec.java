@@ -6,8 +6,7 @@ package dev.covey.model;
  * @param subject key of the affected resource, such as {@code node/…}; may be empty
  * @param reason a stable code, such as {@code node_lost}
  */
-public record EventSpec(Severity severity, String reason, String subject, String text)
-        implements ResourceSpec {
+public record EventSpec(Severity severity, String reason, String subject, String text) implements ResourceSpec {
 
     /** How serious an event is. */
     public enum Severity {

@@ -2,10 +2,7 @@ package dev.covey.model;
 
 import java.util.regex.Pattern;
 
-/**
- * Validates the fields of records and API inputs. Each failure is thrown as a {@link
- * Problem.Invalid}.
- */
+/** Validates the fields of records and API inputs. Each failure is thrown as a {@link Problem.Invalid}. */
 public final class FieldChecks {
 
     /** Maximum length of an id. */
@@ -58,9 +55,7 @@ public final class FieldChecks {
     /** Validates that a string has no control characters and a length, in code points. */
     public static void text(String field, String value, int least, int most) {
         that(
-                length(value) >= least
-                        && length(value) <= most
-                        && value.chars().noneMatch(Character::isISOControl),
+                length(value) >= least && length(value) <= most && value.chars().noneMatch(Character::isISOControl),
                 field,
                 least + "-" + most + " characters without control characters",
                 value);
@@ -78,11 +73,7 @@ public final class FieldChecks {
 
     /** Validates that a number is within an inclusive range. */
     public static void range(String field, long value, long least, long most) {
-        that(
-                value >= least && value <= most,
-                field,
-                "a number from " + least + " to " + most,
-                value);
+        that(value >= least && value <= most, field, "a number from " + least + " to " + most, value);
     }
 
     /** Validates that a count does not exceed a maximum. */

@@ -1,8 +1,7 @@
 package dev.covey.model;
 
 /**
- * The CPU, memory and disk size of an instance. Immutable, because scheduling decisions depend on
- * it.
+ * The CPU, memory and disk size of an instance. Immutable, because scheduling decisions depend on it.
  *
  * @param cpuMillis CPU limit in thousandths of a core
  * @param memoryBytes memory limit

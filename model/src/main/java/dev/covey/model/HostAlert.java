@@ -43,16 +43,11 @@ public record HostAlert(Cause cause, String text) {
     public String remedy() {
         return switch (cause) {
             case MACHINE_PAUSED ->
-                    "If this repeats, reduce the machine's load ('vmstat 1' shows it) or move the"
-                            + " node.";
-            case CPU_STARVED ->
-                    "Give the machine more processor time, or reduce its load ('vmstat 1' shows"
-                            + " it).";
+                "If this repeats, reduce the machine's load ('vmstat 1' shows it) or move the" + " node.";
+            case CPU_STARVED -> "Give the machine more processor time, or reduce its load ('vmstat 1' shows" + " it).";
             case CORE_RESTARTED -> "Apps reconnect automatically.";
-            case DISK_SLOW ->
-                    "Find what else uses the disk ('iostat -x 1'), or move to a faster one.";
-            case DISK_LOW, DISK_FULL ->
-                    "Free some space; 'du -xsh /var/* | sort -h' shows what is large.";
+            case DISK_SLOW -> "Find what else uses the disk ('iostat -x 1'), or move to a faster one.";
+            case DISK_LOW, DISK_FULL -> "Free some space; 'du -xsh /var/* | sort -h' shows what is large.";
         };
     }
 }

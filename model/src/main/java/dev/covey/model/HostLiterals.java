@@ -66,8 +66,6 @@ public final class HostLiterals {
         byte[] one = parse(a).map(InetAddress::getAddress).orElse(new byte[0]);
         byte[] other = parse(b).map(InetAddress::getAddress).orElse(new byte[0]);
         int prefix = one.length == 16 ? 8 : 3;
-        return one.length > 0
-                && one.length == other.length
-                && Arrays.equals(one, 0, prefix, other, 0, prefix);
+        return one.length > 0 && one.length == other.length && Arrays.equals(one, 0, prefix, other, 0, prefix);
     }
 }

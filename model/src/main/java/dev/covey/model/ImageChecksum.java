@@ -15,8 +15,7 @@ import java.util.regex.Pattern;
  */
 public record ImageChecksum(String algorithm, String hex) {
 
-    private static final Pattern FORMAT =
-            Pattern.compile("sha256:[0-9a-f]{64}|sha512:[0-9a-f]{128}");
+    private static final Pattern FORMAT = Pattern.compile("sha256:[0-9a-f]{64}|sha512:[0-9a-f]{128}");
 
     /** Reads {@code ALGORITHM:HEX}; throws a {@link ProblemException} for anything else. */
     public static ImageChecksum parse(String text) {
@@ -44,9 +43,8 @@ public record ImageChecksum(String algorithm, String hex) {
         String found = HexFormat.of().formatHex(filled.digest());
         return found.equals(hex)
                 ? Optional.empty()
-                : Optional.of(
-                        "Expected the checksum %s, but the image has %s:%s. Nothing was imported."
-                                .formatted(this, algorithm, found));
+                : Optional.of("Expected the checksum %s, but the image has %s:%s. Nothing was imported."
+                        .formatted(this, algorithm, found));
     }
 
     @Override

@@ -83,8 +83,7 @@ public final class ImageLayoutDetector {
     }
 
     private static IOException unknown() {
-        return new IOException(
-                "it is not a tar file, a disk or an ISO. If it is compressed, decompress it first");
+        return new IOException("it is not a tar file, a disk or an ISO. If it is compressed, decompress it first");
     }
 
     private static String text(byte[] header, int from, int length) {

@@ -45,8 +45,7 @@ public record InboundSpec(
         shortIds = List.copyOf(shortIds);
         FieldChecks.range("shortIds", shortIds.size(), 1, 8);
         for (String id : shortIds) {
-            FieldChecks.that(
-                    id.matches("([0-9a-f]{2}){1,8}"), "shortIds", "2-16 hexadecimal digits", id);
+            FieldChecks.that(id.matches("([0-9a-f]{2}){1,8}"), "shortIds", "2-16 hexadecimal digits", id);
         }
     }
 

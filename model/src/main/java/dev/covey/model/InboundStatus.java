@@ -9,8 +9,7 @@ import java.util.Optional;
  * @param observedGeneration the generation that the worker last carried out; 0 for none
  * @param reason why it is unavailable or in doubt, for programs
  */
-public record InboundStatus(
-        State state, String why, long observedGeneration, Optional<Reason> reason)
+public record InboundStatus(State state, String why, long observedGeneration, Optional<Reason> reason)
         implements ResourceStatus {
 
     /** A status without a reason. */

@@ -4,9 +4,7 @@ package dev.covey.model;
 public enum InstanceClass {
     /** Stays on its worker and is never rescheduled, because its disk exists only there. */
     KEEP,
-    /**
-     * Keeps running while a replacement starts elsewhere; one is removed when the worker returns.
-     */
+    /** Keeps running while a replacement starts elsewhere; one is removed when the worker returns. */
     REPLICA,
     /** Never runs twice: it is stopped on the old worker before it starts on another. */
     SINGLETON;

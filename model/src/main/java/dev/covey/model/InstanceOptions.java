@@ -26,15 +26,7 @@ public record InstanceOptions(
 
     /** The options of an instance that sets none. */
     public static final InstanceOptions DEFAULT =
-            new InstanceOptions(
-                    Optional.empty(),
-                    RestartPolicy.ALWAYS,
-                    0,
-                    0,
-                    0,
-                    List.of(),
-                    "",
-                    Optional.empty());
+            new InstanceOptions(Optional.empty(), RestartPolicy.ALWAYS, 0, 0, 0, List.of(), "", Optional.empty());
 
     /** The upper bound of the shutdown timeout and the boot delay. */
     public static final int MAX_SECONDS = 3600;
@@ -57,31 +49,25 @@ public record InstanceOptions(
         FieldChecks.range("bootDelaySeconds", bootDelaySeconds, 0, MAX_SECONDS);
         volumes = List.copyOf(volumes);
         FieldChecks.maxCount("volumes", volumes.size(), MAX_VOLUMES);
-        List<String> paths =
-                volumes.stream().map(VolumeMount::path).filter(path -> !path.isEmpty()).toList();
-        FieldChecks.that(
-                Set.copyOf(paths).size() == paths.size(),
-                "path",
-                "a path that no other volume uses",
-                paths);
+        List<String> paths = volumes.stream()
+                .map(VolumeMount::path)
+                .filter(path -> !path.isEmpty())
+                .toList();
+        FieldChecks.that(Set.copyOf(paths).size() == paths.size(), "path", "a path that no other volume uses", paths);
         sshKey = sshKey.isEmpty() ? "" : new KeypairSpec(sshKey).publicKey();
     }
 
     /** Returns a copy with other volumes. */
     public InstanceOptions withVolumes(List<VolumeMount> others) {
         return new InstanceOptions(
-                size,
-                restart,
-                shutdownSeconds,
-                bootOrder,
-                bootDelaySeconds,
-                others,
-                sshKey,
-                machine);
+                size, restart, shutdownSeconds, bootOrder, bootDelaySeconds, others, sshKey, machine);
     }
 
     /** Returns the id of a virtual machine's root volume. */
     public Optional<String> rootVolume() {
-        return volumes.stream().filter(VolumeMount::isRoot).map(VolumeMount::volume).findFirst();
+        return volumes.stream()
+                .filter(VolumeMount::isRoot)
+                .map(VolumeMount::volume)
+                .findFirst();
     }
 }

@@ -3,11 +3,8 @@ package dev.covey.model;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * One running copy of an image: a container or virtual machine on a worker, or a server in a cloud.
- */
-public sealed interface InstanceSpec extends ResourceSpec
-        permits WorkerInstanceSpec, CloudServerSpec {
+/** One running copy of an image: a container or virtual machine on a worker, or a server in a cloud. */
+public sealed interface InstanceSpec extends ResourceSpec permits WorkerInstanceSpec, CloudServerSpec {
 
     /**
      * Constraints on where the scheduler may place an instance.
@@ -107,10 +104,7 @@ public sealed interface InstanceSpec extends ResourceSpec
         return this instanceof CloudServerSpec;
     }
 
-    /**
-     * Returns whether a string is valid as an argument or variable: at most 4096 characters, no
-     * NUL.
-     */
+    /** Returns whether a string is valid as an argument or variable: at most 4096 characters, no NUL. */
     static boolean isText(String value) {
         return value.length() <= WorkerInstanceSpec.MAX_TEXT_LENGTH && value.indexOf('\0') < 0;
     }

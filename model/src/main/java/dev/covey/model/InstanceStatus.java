@@ -13,12 +13,7 @@ import java.util.Optional;
  * @param lastExit how its last run ended, unless it was asked to; stays when it starts again
  */
 public record InstanceStatus(
-        State state,
-        String node,
-        String why,
-        String before,
-        Optional<Applied> applied,
-        Optional<InstanceExit> lastExit)
+        State state, String node, String why, String before, Optional<Applied> applied, Optional<InstanceExit> lastExit)
         implements ResourceStatus {
 
     /**
@@ -37,8 +32,7 @@ public record InstanceStatus(
     }
 
     /** Creates the status of an instance that has never ended. */
-    public InstanceStatus(
-            State state, String node, String why, String before, Optional<Applied> applied) {
+    public InstanceStatus(State state, String node, String why, String before, Optional<Applied> applied) {
         this(state, node, why, before, applied, Optional.empty());
     }
 
@@ -55,11 +49,7 @@ public record InstanceStatus(
     /** Returns the status of a generation of the specification that no worker can take. */
     public static InstanceStatus unschedulable(String why, long generation) {
         return new InstanceStatus(
-                State.PENDING,
-                "",
-                why,
-                "",
-                Optional.of(new Applied(generation, List.of(), List.of())));
+                State.PENDING, "", why, "", Optional.of(new Applied(generation, List.of(), List.of())));
     }
 
     /** Returns a copy with another reason. */
@@ -79,14 +69,9 @@ public record InstanceStatus(
         RUNNING,
         STOPPED,
         FAILED,
-        /**
-         * A singleton that is stopping, and starts on another worker once it has certainly stopped.
-         */
+        /** A singleton that is stopping, and starts on another worker once it has certainly stopped. */
         MOVING,
-        /**
-         * Its worker is unreachable, so it may still be running. A singleton's lease is not
-         * renewed.
-         */
+        /** Its worker is unreachable, so it may still be running. A singleton's lease is not renewed. */
         UNREACHABLE;
 
         /** Returns whether a singleton's lease on its worker is no longer renewed. */

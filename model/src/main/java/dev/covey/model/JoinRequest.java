@@ -10,8 +10,7 @@ import java.util.Set;
  *
  * @param id the request's id; never a node id
  * @param name the requested node name; may be empty
- * @param keyPin hex SHA-256 of the machine's public key, which both sides compare and which
- *     identifies it on retries
+ * @param keyPin hex SHA-256 of the machine's public key, which both sides compare and which identifies it on retries
  * @param from the source address
  * @param expiresAt cluster time after which the machine must send a new request
  * @param decidedBy the administrator; empty while pending

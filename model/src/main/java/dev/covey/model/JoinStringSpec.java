@@ -4,8 +4,7 @@ import java.time.Instant;
 import java.util.Set;
 
 /**
- * The stored form of a join string, which lets machines join the cluster. The secret itself is
- * never stored.
+ * The stored form of a join string, which lets machines join the cluster. The secret itself is never stored.
  *
  * @param secretHash hex SHA-256 of the secret
  * @param uses how many machines may join with it, 1-1000
@@ -13,12 +12,7 @@ import java.util.Set;
  * @param admission whether an administrator must approve each machine
  */
 public record JoinStringSpec(
-        Set<NodeRole> roles,
-        String secretHash,
-        Instant expiresAt,
-        int uses,
-        String cidr,
-        Admission admission)
+        Set<NodeRole> roles, String secretHash, Instant expiresAt, int uses, String cidr, Admission admission)
         implements ResourceSpec {
 
     /** Whether a machine with the secret is admitted immediately or after approval. */

@@ -5,14 +5,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The uses of a join string, written in the transaction that admits a machine or queues its
- * request.
+ * The uses of a join string, written in the transaction that admits a machine or queues its request.
  *
  * @param usedBy ids of the nodes that joined with it
  * @param requests requests that are pending, or decided but not yet collected by the machine
  */
-public record JoinStringStatus(List<String> usedBy, List<JoinRequest> requests)
-        implements ResourceStatus {
+public record JoinStringStatus(List<String> usedBy, List<JoinRequest> requests) implements ResourceStatus {
 
     /** The status of an unused join string. */
     public static final JoinStringStatus NONE = new JoinStringStatus(List.of(), List.of());

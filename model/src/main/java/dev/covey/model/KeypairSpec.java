@@ -12,8 +12,7 @@ public record KeypairSpec(String publicKey) implements ResourceSpec {
     public KeypairSpec {
         FieldChecks.text("publicKey", publicKey, 1, MAX_LENGTH);
         FieldChecks.that(
-                publicKey.matches(
-                        "(ssh|ecdsa|sk)-[a-z0-9@.-]+ [A-Za-z0-9+/]{40,}={0,2}( [^\\r\\n]*)?"),
+                publicKey.matches("(ssh|ecdsa|sk)-[a-z0-9@.-]+ [A-Za-z0-9+/]{40,}={0,2}( [^\\r\\n]*)?"),
                 "publicKey",
                 "a public key in OpenSSH format, as in a .pub file",
                 publicKey.startsWith("-----") ? "a private key" : publicKey);

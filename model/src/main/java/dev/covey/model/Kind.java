@@ -33,17 +33,13 @@ public enum Kind {
     AUDIT("audit", AuditSpec.class, NoStatus.class);
 
     /** Kinds without unique names: dependent resources and log entries. */
-    private static final Set<Kind> UNNAMED =
-            EnumSet.of(EVENT, SESSION, AUDIT, LOAD_BALANCER, SEGMENT);
+    private static final Set<Kind> UNNAMED = EnumSet.of(EVENT, SESSION, AUDIT, LOAD_BALANCER, SEGMENT);
 
     private final String plural;
     private final Class<? extends ResourceSpec> spec;
     private final Class<? extends ResourceStatus> status;
 
-    Kind(
-            String plural,
-            Class<? extends ResourceSpec> spec,
-            Class<? extends ResourceStatus> status) {
+    Kind(String plural, Class<? extends ResourceSpec> spec, Class<? extends ResourceStatus> status) {
         this.plural = plural;
         this.spec = spec;
         this.status = status;

@@ -6,12 +6,10 @@ import java.util.Optional;
  * Where an instance is, and what it is given there beside its image.
  *
  * @param cloud id of the cloud whose server it is; empty for this cluster's own workers
- * @param network that it is in: its id on workers, where it may be empty for none; in a cloud its
- *     name or id
+ * @param network that it is in: its id on workers, where it may be empty for none; in a cloud its name or id
  * @param address its own in that network, on workers; it keeps it wherever it is moved to
  * @param keypair whose key can log in: its id on workers, its name in a cloud; empty for none
- * @param userData a script that runs before all else, or what cloud-init is to do; sealed as the
- *     environment is
+ * @param userData a script that runs before all else, or what cloud-init is to do; sealed as the environment is
  * @param privileges what its container may do; always the default in a cloud
  * @param cpuReporting whether a reporter is added to the user data of a server in a cloud
  */
@@ -40,19 +38,8 @@ public record LaunchSettings(
 
     /** With the default privileges and no reporter. */
     public LaunchSettings(
-            String cloud,
-            String network,
-            String address,
-            String keypair,
-            Optional<SealedSecret> userData) {
-        this(
-                cloud,
-                network,
-                address,
-                keypair,
-                userData,
-                ContainerPrivileges.DEFAULT,
-                CpuReporting.NONE);
+            String cloud, String network, String address, String keypair, Optional<SealedSecret> userData) {
+        this(cloud, network, address, keypair, userData, ContainerPrivileges.DEFAULT, CpuReporting.NONE);
     }
 
     public LaunchSettings {
@@ -76,8 +63,7 @@ public record LaunchSettings(
 
     /** Returns a copy with the given user data. */
     public LaunchSettings with(SealedSecret other) {
-        return new LaunchSettings(
-                cloud, network, address, keypair, Optional.of(other), privileges, cpuReporting);
+        return new LaunchSettings(cloud, network, address, keypair, Optional.of(other), privileges, cpuReporting);
     }
 
     /** Returns a copy with the given IP address. */

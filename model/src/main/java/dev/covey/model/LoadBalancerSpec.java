@@ -11,8 +11,8 @@ import java.util.Optional;
  * @param entrance how it serves
  * @param members ordered by instance
  * @param domains whose certificates it shows, ordered by id
- * @param account digest of the key of the cluster's account at ACME services, for which it answers
- *     questions (RFC 8555, 8.3); empty for none
+ * @param account digest of the key of the cluster's account at ACME services, for which it answers questions (RFC 8555,
+ *     8.3); empty for none
  * @param drain empty while it is in service
  */
 public record LoadBalancerSpec(

@@ -11,8 +11,8 @@ import java.util.List;
 public record MachineSettings(Firmware firmware, String cpuModel, List<String> bridges) {
 
     /**
-     * The microarchitecture levels of the x86-64 psABI, each a superset of the one before. A guest
-     * with such a model runs on every worker that reaches the level.
+     * The microarchitecture levels of the x86-64 psABI, each a superset of the one before. A guest with such a model
+     * runs on every worker that reaches the level.
      */
     public static final List<String> PORTABLE_CPU_MODELS =
             List.of("x86-64-v1", "x86-64-v2", "x86-64-v2-aes", "x86-64-v3", "x86-64-v4");
@@ -37,12 +37,7 @@ public record MachineSettings(Firmware firmware, String cpuModel, List<String> b
         bridges = bridges.stream().distinct().toList();
         FieldChecks.maxCount("bridges", bridges.size(), MAX_BRIDGES);
         bridges.forEach(
-                name ->
-                        FieldChecks.that(
-                                isBridgeName(name),
-                                "bridges",
-                                "names of Linux bridges, such as vmbr0",
-                                name));
+                name -> FieldChecks.that(isBridgeName(name), "bridges", "names of Linux bridges, such as vmbr0", name));
     }
 
     /** Returns whether guests may join a bridge. Those of private networks are excluded. */

@@ -14,8 +14,8 @@ public final class NearestName {
     private NearestName() {}
 
     /**
-     * Returns the valid name that is closest to a mistyped one, ignoring case. It is empty if even
-     * that one neither starts with what was typed nor shares two thirds of its characters.
+     * Returns the valid name that is closest to a mistyped one, ignoring case. It is empty if even that one neither
+     * starts with what was typed nor shares two thirds of its characters.
      */
     public static Optional<String> of(String typed, Collection<String> valid) {
         if (typed.isEmpty() || typed.length() > MAX_LENGTH) {
@@ -23,10 +23,8 @@ public final class NearestName {
         }
         String wanted = lower(typed);
         return valid.stream()
-                .filter(
-                        name ->
-                                lower(name).startsWith(wanted)
-                                        || distance(wanted, lower(name)) <= (name.length() + 2) / 3)
+                .filter(name ->
+                        lower(name).startsWith(wanted) || distance(wanted, lower(name)) <= (name.length() + 2) / 3)
                 .sorted()
                 .min(Comparator.comparingInt(name -> distance(wanted, lower(name))));
     }

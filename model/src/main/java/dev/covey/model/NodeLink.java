@@ -18,21 +18,17 @@ import java.util.stream.Stream;
  * @param local the address on the node's interface, if NAT translates it to the advertised one
  * @param ipv6 the IPv6 address of the same interface, on a dual-stack node
  */
-public record NodeLink(
-        int number, String address, int priority, Optional<String> local, Optional<String> ipv6) {
+public record NodeLink(int number, String address, int priority, Optional<String> local, Optional<String> ipv6) {
 
     /** The highest link number. */
     public static final int LAST = 7;
 
     /** Sorts the preferred link first. */
     public static final Comparator<NodeLink> BEST_FIRST =
-            Comparator.comparingInt(NodeLink::priority)
-                    .reversed()
-                    .thenComparingInt(NodeLink::number);
+            Comparator.comparingInt(NodeLink::priority).reversed().thenComparingInt(NodeLink::number);
 
     private static final String SYNTAX = "ADDRESS[,local=ADDRESS][,ipv6=ADDRESS][,priority=N]";
-    private static final Pattern SETTING =
-            Pattern.compile("priority=[0-9]{1,3}|(local|ipv6)=[^=]+");
+    private static final Pattern SETTING = Pattern.compile("priority=[0-9]{1,3}|(local|ipv6)=[^=]+");
 
     public NodeLink {
         String field = "link" + number;
@@ -41,13 +37,7 @@ public record NodeLink(
         FieldChecks.range(field + ".priority", priority, 0, 255);
         local.ifPresent(host -> checkLiteral(field + ".local", host));
         ipv6.ifPresent(host -> checkLiteral(field + ".ipv6", host));
-        ipv6.ifPresent(
-                host ->
-                        FieldChecks.that(
-                                HostLiterals.isIpv6(host),
-                                field + ".ipv6",
-                                "an IPv6 address",
-                                host));
+        ipv6.ifPresent(host -> FieldChecks.that(HostLiterals.isIpv6(host), field + ".ipv6", "an IPv6 address", host));
     }
 
     /** Creates a link with a single address. */
@@ -66,8 +56,7 @@ public record NodeLink(
         Map<String, String> settings = new HashMap<>();
         for (String part : parts.subList(1, parts.size())) {
             String[] pair = part.split("=", 2);
-            boolean valid =
-                    SETTING.matcher(part).matches() && settings.put(pair[0], pair[1]) == null;
+            boolean valid = SETTING.matcher(part).matches() && settings.put(pair[0], pair[1]) == null;
             FieldChecks.that(valid, "link" + number, SYNTAX, text);
         }
         return new NodeLink(
@@ -119,8 +108,8 @@ public record NodeLink(
     }
 
     /**
-     * Returns the addresses that another machine may be able to reach, the likeliest first. The
-     * order is a guess, because unrelated private networks can use the same addresses.
+     * Returns the addresses that another machine may be able to reach, the likeliest first. The order is a guess,
+     * because unrelated private networks can use the same addresses.
      *
      * @param own the addresses on that machine's interfaces
      */
@@ -128,11 +117,7 @@ public record NodeLink(
         Optional<String> inside = local.filter(_ -> own.stream().anyMatch(HostLiterals::isPrivate));
         Optional<String> six = ipv6.filter(_ -> own.stream().anyMatch(HostLiterals::isIpv6));
         return Stream.of(
-                        local.filter(
-                                host ->
-                                        own.stream()
-                                                .anyMatch(
-                                                        o -> HostLiterals.areNeighbours(o, host))),
+                        local.filter(host -> own.stream().anyMatch(o -> HostLiterals.areNeighbours(o, host))),
                         six.filter(_ -> own.stream().allMatch(HostLiterals::isIpv6)),
                         Optional.of(address),
                         inside,

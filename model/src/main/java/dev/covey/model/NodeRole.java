@@ -5,9 +5,7 @@ public enum NodeRole {
     MASTER,
     WORKER,
     WITNESS,
-    /**
-     * Combined with {@link #MASTER}: a remote master that replicates the database but never votes.
-     */
+    /** Combined with {@link #MASTER}: a remote master that replicates the database but never votes. */
     OBSERVER;
 
     /** Returns whether nodes with this role hold the database and may be voters. */

@@ -6,16 +6,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The configuration of one machine in the cluster. Its id and key identify it; everything else may
- * change.
+ * The configuration of one machine in the cluster. Its id and key identify it; everything else may change.
  *
  * @param zone failure domain; empty if unset
  * @param links addresses for other nodes, link0 first; at least one
  * @param publicAddress the address that VPN users connect to
  * @param keyPin SHA-256 of the node's public key (SubjectPublicKeyInfo), hex; pinned at join
  * @param coefficientMilli load coefficient in thousandths: 2000 counts traffic twice
- * @param standInSeconds how long a master must be lost before this worker replaces it; absent for
- *     never
+ * @param standInSeconds how long a master must be lost before this worker replaces it; absent for never
  */
 public record NodeSpec(
         Set<NodeRole> roles,
@@ -43,8 +41,7 @@ public record NodeSpec(
     }
 
     public NodeSpec {
-        FieldChecks.that(
-                !roles.isEmpty(), "roles", "at least one of master, worker, witness", "none");
+        FieldChecks.that(!roles.isEmpty(), "roles", "at least one of master, worker, witness", "none");
         roles = Set.copyOf(roles);
         FieldChecks.that(
                 !roles.contains(NodeRole.OBSERVER) || roles.contains(NodeRole.MASTER),
@@ -61,11 +58,9 @@ public record NodeSpec(
                 "unique link numbers",
                 links.stream().map(NodeLink::number).toList());
         FieldChecks.host("publicAddress", publicAddress);
-        FieldChecks.that(
-                keyPin.matches("[0-9a-f]{64}"), "keyPin", "64 hexadecimal digits", keyPin.length());
+        FieldChecks.that(keyPin.matches("[0-9a-f]{64}"), "keyPin", "64 hexadecimal digits", keyPin.length());
         FieldChecks.range("coefficientMilli", coefficientMilli, 0, 1_000_000);
-        standInSeconds.ifPresent(
-                s -> FieldChecks.range("standInSeconds", s, MIN_STAND_IN, MAX_STAND_IN));
+        standInSeconds.ifPresent(s -> FieldChecks.range("standInSeconds", s, MIN_STAND_IN, MAX_STAND_IN));
     }
 
     /** Creates the spec of a node that is not a stand-in. */
@@ -78,16 +73,7 @@ public record NodeSpec(
             String keyPin,
             Availability availability,
             int coefficientMilli) {
-        this(
-                roles,
-                zone,
-                links,
-                publicAddress,
-                ports,
-                keyPin,
-                availability,
-                coefficientMilli,
-                Optional.empty());
+        this(roles, zone, links, publicAddress, ports, keyPin, availability, coefficientMilli, Optional.empty());
     }
 
     /** True if the node is a voter or standby of the database and serves the API. */
@@ -127,16 +113,14 @@ public record NodeSpec(
 
     /** The public address and all addresses of all links. */
     public List<String> hosts() {
-        return Stream.concat(
-                        Stream.of(publicAddress),
-                        links.stream().flatMap(link -> link.hosts().stream()))
+        return Stream.concat(Stream.of(publicAddress), links.stream().flatMap(link -> link.hosts().stream()))
                 .distinct()
                 .toList();
     }
 
     /**
-     * Returns the one address that another node should use, for traffic that cannot try several.
-     * Nodes in different zones are taken not to share a private network, unless they share a NAT.
+     * Returns the one address that another node should use, for traffic that cannot try several. Nodes in different
+     * zones are taken not to share a private network, unless they share a NAT.
      */
     public String addressFrom(NodeSpec other) {
         NodeLink best = bestLink();
@@ -144,14 +128,9 @@ public record NodeSpec(
             return best.interfaceAddress();
         }
         boolean together = zone.equals(other.zone);
-        List<String> own =
-                other.links.stream()
-                        .flatMap(
-                                link ->
-                                        Stream.concat(
-                                                Stream.of(link.interfaceAddress()),
-                                                link.ipv6().stream()))
-                        .toList();
+        List<String> own = other.links.stream()
+                .flatMap(link -> Stream.concat(Stream.of(link.interfaceAddress()), link.ipv6().stream()))
+                .toList();
         return best.hostsFrom(own).stream()
                 .filter(host -> together || !best.local().equals(Optional.of(host)))
                 .findFirst()
@@ -161,57 +140,24 @@ public record NodeSpec(
     /** Returns a copy with the given roles. */
     public NodeSpec withRoles(Set<NodeRole> others) {
         return new NodeSpec(
-                others,
-                zone,
-                links,
-                publicAddress,
-                ports,
-                keyPin,
-                availability,
-                coefficientMilli,
-                standInSeconds);
+                others, zone, links, publicAddress, ports, keyPin, availability, coefficientMilli, standInSeconds);
     }
 
     /** Returns a copy with the given links. */
     public NodeSpec withLinks(List<NodeLink> others) {
         return new NodeSpec(
-                roles,
-                zone,
-                others,
-                publicAddress,
-                ports,
-                keyPin,
-                availability,
-                coefficientMilli,
-                standInSeconds);
+                roles, zone, others, publicAddress, ports, keyPin, availability, coefficientMilli, standInSeconds);
     }
 
     /** Returns a copy with the given key pin. */
     public NodeSpec withKeyPin(String other) {
         return new NodeSpec(
-                roles,
-                zone,
-                links,
-                publicAddress,
-                ports,
-                other,
-                availability,
-                coefficientMilli,
-                standInSeconds);
+                roles, zone, links, publicAddress, ports, other, availability, coefficientMilli, standInSeconds);
     }
 
     /** Returns a copy with the given availability. */
     public NodeSpec withAvailability(Availability other) {
-        return new NodeSpec(
-                roles,
-                zone,
-                links,
-                publicAddress,
-                ports,
-                keyPin,
-                other,
-                coefficientMilli,
-                standInSeconds);
+        return new NodeSpec(roles, zone, links, publicAddress, ports, keyPin, other, coefficientMilli, standInSeconds);
     }
 
     /** Returns a copy that stands in for a master lost for this many seconds; 0 means never. */

@@ -5,16 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The observed state of a node, written by the membership controller. Live metrics (CPU, traffic)
- * are never stored.
+ * The observed state of a node, written by the membership controller. Live metrics (CPU, traffic) are never stored.
  *
  * @param since cluster time of the last state change
  * @param why the reason for the state; for a ready node, why it is slow
  * @param version the node's Covey version; empty until its first report
  * @param warnings such as "Xray is missing: …" or a stepped clock
  */
-public record NodeStatus(
-        State state, Instant since, String why, String version, List<String> warnings)
+public record NodeStatus(State state, Instant since, String why, String version, List<String> warnings)
         implements ResourceStatus {
 
     /** The lifecycle states of a node. */

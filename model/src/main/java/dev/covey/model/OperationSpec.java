@@ -24,9 +24,7 @@ public record OperationSpec(
         Optional<ConfirmationCode> confirmation)
         implements ResourceSpec {
 
-    /**
-     * The type of operation that moves the control plane to another node. It locks the topology.
-     */
+    /** The type of operation that moves the control plane to another node. It locks the topology. */
     public static final String MASTER_SWAP = "master-swap";
 
     /** The type of operation that replaces a lost master with a worker. It locks the topology. */
@@ -41,8 +39,7 @@ public record OperationSpec(
     private static final String PREDECESSOR = "from";
 
     /** Creates the first attempt of an operation that needs no confirmation. */
-    public static OperationSpec of(
-            String type, String subject, String actor, Map<String, String> parameters) {
+    public static OperationSpec of(String type, String subject, String actor, Map<String, String> parameters) {
         return new OperationSpec(type, subject, actor, parameters, 1, false, Optional.empty());
     }
 
@@ -68,9 +65,7 @@ public record OperationSpec(
     }
 
     private Optional<String> swapped(String name) {
-        return OF_MASTERS.contains(type)
-                ? Optional.ofNullable(parameters.get(name))
-                : Optional.empty();
+        return OF_MASTERS.contains(type) ? Optional.ofNullable(parameters.get(name)) : Optional.empty();
     }
 
     /** Returns whether the operation is waiting for its confirmation code. */
@@ -85,13 +80,11 @@ public record OperationSpec(
 
     /** Returns a copy for the next attempt. */
     public OperationSpec nextAttempt() {
-        return new OperationSpec(
-                type, subject, actor, parameters, attempt + 1, false, confirmation);
+        return new OperationSpec(type, subject, actor, parameters, attempt + 1, false, confirmation);
     }
 
     /** Returns a copy with the given confirmation state. */
     public OperationSpec with(ConfirmationCode other) {
-        return new OperationSpec(
-                type, subject, actor, parameters, attempt, cancelled, Optional.of(other));
+        return new OperationSpec(type, subject, actor, parameters, attempt, cancelled, Optional.of(other));
     }
 }

@@ -12,8 +12,7 @@ import java.util.Optional;
  * @param log the last lines, at most 200
  * @param result the result, such as a node id, or the reason for failure; empty until finished
  */
-public record OperationStatus(
-        State state, int attempt, List<Stage> stages, List<String> log, String result)
+public record OperationStatus(State state, int attempt, List<Stage> stages, List<String> log, String result)
         implements ResourceStatus {
 
     private static final int MAX_LINES = 200;
@@ -39,11 +38,7 @@ public record OperationStatus(
      * @param message what happened, or why it failed
      */
     public record Stage(
-            String name,
-            State state,
-            String message,
-            Optional<Instant> startedAt,
-            Optional<Instant> endedAt) {}
+            String name, State state, String message, Optional<Instant> startedAt, Optional<Instant> endedAt) {}
 
     public OperationStatus {
         stages = List.copyOf(stages);

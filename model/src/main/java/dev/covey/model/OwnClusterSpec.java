@@ -43,10 +43,8 @@ public record OwnClusterSpec(
     public OwnClusterSpec {
         FieldChecks.text("profileTitle", profileTitle, 0, DisplayNames.MAX_LENGTH);
         FieldChecks.text("supportUrl", supportUrl, 0, 255);
-        electionTimeoutMillis.ifPresent(
-                millis -> FieldChecks.range("electionTimeoutMillis", millis, 500, 30_000));
-        nodeTimeoutMillis.ifPresent(
-                millis -> FieldChecks.range("nodeTimeoutMillis", millis, 12_000, 300_000));
+        electionTimeoutMillis.ifPresent(millis -> FieldChecks.range("electionTimeoutMillis", millis, 500, 30_000));
+        nodeTimeoutMillis.ifPresent(millis -> FieldChecks.range("nodeTimeoutMillis", millis, 12_000, 300_000));
         firewallPorts = List.copyOf(firewallPorts);
         FieldChecks.maxCount("firewallPorts", firewallPorts.size(), 64);
     }
@@ -70,16 +68,7 @@ public record OwnClusterSpec(
     public OwnClusterSpec withSettings(
             String title, String url, Optional<Long> electionMillis, Optional<Long> nodeMillis) {
         return new OwnClusterSpec(
-                title,
-                url,
-                firewallPorts,
-                backups,
-                mail,
-                webhook,
-                address,
-                acme,
-                electionMillis,
-                nodeMillis);
+                title, url, firewallPorts, backups, mail, webhook, address, acme, electionMillis, nodeMillis);
     }
 
     /** Returns how long the leader may be silent before the other masters elect a new one. */
@@ -114,12 +103,7 @@ public record OwnClusterSpec(
 
     /** Returns a copy with another stable address. */
     public OwnClusterSpec with(StableAddress other) {
-        return copyWith(
-                backups,
-                mail,
-                webhook,
-                Optional.of(other).filter(o -> !o.equals(StableAddress.NONE)),
-                acme);
+        return copyWith(backups, mail, webhook, Optional.of(other).filter(o -> !o.equals(StableAddress.NONE)), acme);
     }
 
     private OwnClusterSpec copyWith(

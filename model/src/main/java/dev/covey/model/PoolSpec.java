@@ -3,8 +3,8 @@ package dev.covey.model;
 import java.util.List;
 
 /**
- * A storage pool in which workers keep volumes. Every worker also has a default pool, a directory
- * in its data directory, which is no resource.
+ * A storage pool in which workers keep volumes. Every worker also has a default pool, a directory in its data
+ * directory, which is no resource.
  *
  * @param source an absolute path, {@code VG/THINPOOL} for LVM, or a ZFS dataset
  * @param nodes ids of the workers that were able to use it
@@ -27,23 +27,17 @@ public record PoolSpec(Driver driver, String source, List<String> nodes) impleme
         FieldChecks.text("source", source, 1, 200);
         switch (driver) {
             case DIRECTORY, BTRFS, SHARED ->
-                    FieldChecks.that(
-                            source.matches("(/" + WORD + ")+"),
-                            "source",
-                            "an absolute path such as /srv/volumes",
-                            source);
+                FieldChecks.that(
+                        source.matches("(/" + WORD + ")+"), "source", "an absolute path such as /srv/volumes", source);
             case LVM_THIN ->
-                    FieldChecks.that(
-                            source.matches(WORD + "/" + WORD),
-                            "source",
-                            "a volume group and a thin pool, such as pve/data",
-                            source);
+                FieldChecks.that(
+                        source.matches(WORD + "/" + WORD),
+                        "source",
+                        "a volume group and a thin pool, such as pve/data",
+                        source);
             case ZFS ->
-                    FieldChecks.that(
-                            source.matches(WORD + "(/" + WORD + ")*"),
-                            "source",
-                            "a dataset such as tank/covey",
-                            source);
+                FieldChecks.that(
+                        source.matches(WORD + "(/" + WORD + ")*"), "source", "a dataset such as tank/covey", source);
         }
         nodes = nodes.stream().distinct().sorted().toList();
     }

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 
 /**
- * The private IPv4 range (RFC 1918) of an instance network. The network address, the gateway after
- * it and the broadcast address are reserved.
+ * The private IPv4 range (RFC 1918) of an instance network. The network address, the gateway after it and the broadcast
+ * address are reserved.
  *
  * @param first the network address as an integer
  * @param bits the prefix length, 16-28
@@ -17,8 +17,7 @@ public record PrivateSubnet(int first, int bits) {
 
     public PrivateSubnet {
         FieldChecks.range("range", bits, MIN_BITS, MAX_BITS);
-        FieldChecks.that(
-                isPrivate(first), "range", "private addresses, such as 10.200.0.0/16", text(first));
+        FieldChecks.that(isPrivate(first), "range", "private addresses, such as 10.200.0.0/16", text(first));
         FieldChecks.that(
                 (first & ((1 << (32 - bits)) - 1)) == 0,
                 "range",
@@ -38,8 +37,7 @@ public record PrivateSubnet(int first, int bits) {
                 "a range such as 10.200.0.0/16",
                 text);
         int slash = text.indexOf('/');
-        return new PrivateSubnet(
-                number(text.substring(0, slash)), Integer.parseInt(text.substring(slash + 1)));
+        return new PrivateSubnet(number(text.substring(0, slash)), Integer.parseInt(text.substring(slash + 1)));
     }
 
     private static int number(String address) {

@@ -3,9 +3,9 @@ package dev.covey.model;
 import java.time.Duration;
 
 /**
- * The reason why a request failed, as reported to API clients and CLI users. Exhaustive switches
- * map it to an HTTP response and an exit code; code never matches on the message. The message
- * states what was expected, what was found and what to do.
+ * The reason why a request failed, as reported to API clients and CLI users. Exhaustive switches map it to an HTTP
+ * response and an exit code; code never matches on the message. The message states what was expected, what was found
+ * and what to do.
  */
 public sealed interface Problem {
 
@@ -54,8 +54,7 @@ public sealed interface Problem {
         @Override
         public String message() {
             String article = "aeio".indexOf(kind.word().charAt(0)) < 0 ? "a " : "an ";
-            return "There is already %s%s '%s'. Choose another name."
-                    .formatted(article, kind.word(), name);
+            return "There is already %s%s '%s'. Choose another name.".formatted(article, kind.word(), name);
         }
     }
 
@@ -98,10 +97,7 @@ public sealed interface Problem {
     /** A documented limit has been reached. */
     record LimitReached(String code, String message) implements Problem {}
 
-    /**
-     * There is no quorum or active master, or the server is overloaded. Nothing changed; retry
-     * later.
-     */
+    /** There is no quorum or active master, or the server is overloaded. Nothing changed; retry later. */
     record Unavailable(String message, Duration retryAfter) implements Problem {
         @Override
         public String code() {
@@ -118,9 +114,7 @@ public sealed interface Problem {
 
         @Override
         public String message() {
-            return "The outcome is unknown: the request may have succeeded. Retry with request id '"
-                    + requestId
-                    + "'.";
+            return "The outcome is unknown: the request may have succeeded. Retry with request id '" + requestId + "'.";
         }
     }
 

@@ -5,7 +5,8 @@ import java.io.Serial;
 /** Propagates a {@link Problem} to the API or CLI layer that reports it. Has no stack trace. */
 public final class ProblemException extends RuntimeException {
 
-    @Serial private static final long serialVersionUID = 1;
+    @Serial
+    private static final long serialVersionUID = 1;
 
     private final transient Problem problem;
 

@@ -27,8 +27,7 @@ public record RemoteCluster(
         FieldChecks.that(
                 caDigest.matches("[0-9a-f]{64}"),
                 "caDigest",
-                "sha256: and 64 hexadecimal digits, as printed by 'covey cluster show' on that"
-                        + " cluster",
+                "sha256: and 64 hexadecimal digits, as printed by 'covey cluster show' on that" + " cluster",
                 caDigest);
     }
 

@@ -12,8 +12,7 @@ import java.util.Map;
  * @param createdAt cluster time
  * @param labels at most 32, keys and values at most 63 characters
  */
-public record ResourceMeta(
-        String id, String name, long generation, Instant createdAt, Map<String, String> labels) {
+public record ResourceMeta(String id, String name, long generation, Instant createdAt, Map<String, String> labels) {
 
     private static final int MAX_LABELS = 32;
 
@@ -23,11 +22,10 @@ public record ResourceMeta(
         name = DisplayNames.normalized(name);
         labels = Map.copyOf(labels);
         FieldChecks.maxCount("labels", labels.size(), MAX_LABELS);
-        labels.forEach(
-                (k, v) -> {
-                    FieldChecks.text("labels", k, 1, 63);
-                    FieldChecks.text("labels." + k, v, 0, 63);
-                });
+        labels.forEach((k, v) -> {
+            FieldChecks.text("labels", k, 1, 63);
+            FieldChecks.text("labels." + k, v, 0, 63);
+        });
     }
 
     /** Creates metadata at generation 1, without labels. */

@@ -12,8 +12,7 @@ import java.util.Locale;
  * @param growAbove utilization, 0-1, above which to scale out
  * @param shrinkBelow utilization below which to scale in; less than {@code growAbove}
  * @param measure the metric to scale by
- * @param full the metric's value for one fully loaded instance; 1 for {@link Metric#CPU}, which is
- *     a fraction
+ * @param full the metric's value for one fully loaded instance; 1 for {@link Metric#CPU}, which is a fraction
  * @param fixed a fixed size that overrides autoscaling; 0 for none
  * @param periods weekly windows with a higher minimum size
  */
@@ -50,12 +49,10 @@ public record ScalingPolicy(
                     return metric;
                 }
             }
-            throw new ProblemException(
-                    new Problem.Invalid(
-                            "scaleBy",
-                            "cpu, or the capacity of one instance, such as requests:100 (per"
-                                    + " second) or connections:500",
-                            text));
+            throw new ProblemException(new Problem.Invalid(
+                    "scaleBy",
+                    "cpu, or the capacity of one instance, such as requests:100 (per" + " second) or connections:500",
+                    text));
         }
     }
 
@@ -64,10 +61,7 @@ public record ScalingPolicy(
         FieldChecks.range("maxSize", most, 1, MAX_MEMBERS);
         FieldChecks.that(least <= most, "maxSize", "at least minSize, " + least, most);
         FieldChecks.that(
-                growAbove >= 0.05 && growAbove <= 1,
-                "scaleOutThreshold",
-                "a fraction from 0.05 to 1",
-                growAbove);
+                growAbove >= 0.05 && growAbove <= 1, "scaleOutThreshold", "a fraction from 0.05 to 1", growAbove);
         FieldChecks.that(
                 shrinkBelow >= 0 && shrinkBelow < growAbove,
                 "scaleInThreshold",
@@ -80,7 +74,9 @@ public record ScalingPolicy(
                 "a number from %d to %d, or 0 to scale by load".formatted(least, most),
                 fixed);
         FieldChecks.maxCount("schedules", periods.size(), MAX_PERIODS);
-        periods = periods.stream().map(text -> ScalingWindow.parse(text).toString()).toList();
+        periods = periods.stream()
+                .map(text -> ScalingWindow.parse(text).toString())
+                .toList();
         for (String each : periods) {
             int then = ScalingWindow.parse(each).least();
             FieldChecks.that(then <= most, "schedules", "no more than maxSize, " + most, then);
@@ -106,16 +102,11 @@ public record ScalingPolicy(
             int fixed,
             List<String> periods) {
         Metric metric = Metric.parse(scaleBy);
-        int full =
-                metric == Metric.CPU
-                        ? 1
-                        : Integer.parseInt(scaleBy.substring(scaleBy.indexOf(':') + 1));
+        int full = metric == Metric.CPU ? 1 : Integer.parseInt(scaleBy.substring(scaleBy.indexOf(':') + 1));
         return new ScalingPolicy(least, most, growAbove, shrinkBelow, metric, full, fixed, periods);
     }
 
-    /**
-     * Returns the metric's text form: {@code cpu}, {@code requests:100}, {@code connections:500}.
-     */
+    /** Returns the metric's text form: {@code cpu}, {@code requests:100}, {@code connections:500}. */
     public String scaleBy() {
         String word = measure.name().toLowerCase(Locale.ROOT);
         return measure == Metric.CPU ? word : word + ":" + full;
@@ -128,12 +119,11 @@ public record ScalingPolicy(
 
     /** Returns a copy with the bounds in effect at an instant, given schedules and a fixed size. */
     public ScalingPolicy at(Instant now) {
-        int floor =
-                periods.stream()
-                        .map(ScalingWindow::parse)
-                        .filter(window -> window.contains(now))
-                        .mapToInt(ScalingWindow::least)
-                        .reduce(least, Math::max);
+        int floor = periods.stream()
+                .map(ScalingWindow::parse)
+                .filter(window -> window.contains(now))
+                .mapToInt(ScalingWindow::least)
+                .reduce(least, Math::max);
         return new ScalingPolicy(
                 fixed == 0 ? floor : fixed,
                 fixed == 0 ? most : fixed,

@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A weekly time window that raises the minimum size of an elastic cluster, regardless of load.
- * Written as {@code mon-fri 08:00-18:00 6 Europe/Berlin}; the default zone is UTC.
+ * A weekly time window that raises the minimum size of an elastic cluster, regardless of load. Written as
+ * {@code mon-fri 08:00-18:00 6 Europe/Berlin}; the default zone is UTC.
  *
  * @param first the first day
  * @param last the last day; the range may wrap around the week
@@ -22,18 +22,15 @@ import java.util.regex.Pattern;
  * @param to the end time; on the next day unless it is after the start
  * @param least minimum number of instances, 1-100
  */
-public record ScalingWindow(
-        DayOfWeek first, DayOfWeek last, LocalTime from, LocalTime to, int least, ZoneId zone) {
+public record ScalingWindow(DayOfWeek first, DayOfWeek last, LocalTime from, LocalTime to, int least, ZoneId zone) {
 
     private static final Pattern TEXT =
-            Pattern.compile(
-                    "([a-z]{3})(?:-([a-z]{3}))? ([0-9]{2}:[0-9]{2})-([0-9]{2}:[0-9]{2})"
-                            + " ([0-9]{1,3})(?: ([A-Za-z0-9/_+-]{1,64}))?");
+            Pattern.compile("([a-z]{3})(?:-([a-z]{3}))? ([0-9]{2}:[0-9]{2})-([0-9]{2}:[0-9]{2})"
+                    + " ([0-9]{1,3})(?: ([A-Za-z0-9/_+-]{1,64}))?");
 
-    private static final List<String> DAYS =
-            Arrays.stream(DayOfWeek.values())
-                    .map(day -> day.name().substring(0, 3).toLowerCase(Locale.ROOT))
-                    .toList();
+    private static final List<String> DAYS = Arrays.stream(DayOfWeek.values())
+            .map(day -> day.name().substring(0, 3).toLowerCase(Locale.ROOT))
+            .toList();
 
     public ScalingWindow {
         FieldChecks.range("schedules", least, 1, ScalingPolicy.MAX_MEMBERS);
@@ -57,12 +54,11 @@ public record ScalingWindow(
         } catch (DateTimeException e) {
             // reported below
         }
-        throw new ProblemException(
-                new Problem.Invalid(
-                        "schedules",
-                        "days, hours, a number of instances and a time zone, such as 'mon-fri"
-                                + " 08:00-18:00 6 Europe/Berlin'",
-                        text));
+        throw new ProblemException(new Problem.Invalid(
+                "schedules",
+                "days, hours, a number of instances and a time zone, such as 'mon-fri"
+                        + " 08:00-18:00 6 Europe/Berlin'",
+                text));
     }
 
     private static DayOfWeek day(String word) {

@@ -11,8 +11,7 @@ import java.util.List;
  * @param peers ordered by key
  * @param neighbours all instances in the network, ordered by address
  */
-public record SegmentSpec(
-        String network, String node, String range, List<Peer> peers, List<Neighbour> neighbours)
+public record SegmentSpec(String network, String node, String range, List<Peer> peers, List<Neighbour> neighbours)
         implements ResourceSpec {
 
     /**

@@ -8,5 +8,4 @@ import java.time.Instant;
  * @param admin id of the administrator
  * @param csrfHash hex SHA-256 of the CSRF token that writes must include
  */
-public record SessionSpec(String admin, String csrfHash, Instant expiresAt)
-        implements ResourceSpec {}
+public record SessionSpec(String admin, String csrfHash, Instant expiresAt) implements ResourceSpec {}

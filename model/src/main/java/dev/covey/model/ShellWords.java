@@ -11,8 +11,8 @@ public final class ShellWords {
     private ShellWords() {}
 
     /**
-     * Returns the text as one word. Double quotes are used where they are safe, because messages
-     * put single quotes around a command.
+     * Returns the text as one word. Double quotes are used where they are safe, because messages put single quotes
+     * around a command.
      */
     public static String quote(String text) {
         if (PLAIN.matcher(text).matches()) {

@@ -20,8 +20,7 @@ public record StableAddress(
 
     /** Only the masters' own addresses. */
     public static final StableAddress NONE =
-            new StableAddress(
-                    Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+            new StableAddress(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
     /** Returns a copy with the given virtual IP, or none. */
     public StableAddress withVirtualIp(Optional<VirtualIp> other) {
@@ -45,10 +44,7 @@ public record StableAddress(
 
     /** Returns the hosts that point directly at a master, and so work for every port. */
     public List<String> direct() {
-        return Stream.of(
-                        virtualIp.map(VirtualIp::address),
-                        dnsName.map(DnsName::name),
-                        dnsZone.map(DnsZone::name))
+        return Stream.of(virtualIp.map(VirtualIp::address), dnsName.map(DnsName::name), dnsZone.map(DnsZone::name))
                 .flatMap(Optional::stream)
                 .distinct()
                 .toList();
@@ -57,17 +53,14 @@ public record StableAddress(
     /** Returns every host that clients connect to, which certificates must cover. */
     public List<String> hosts() {
         return Stream.of(
-                        direct().stream(),
-                        balancer.map(HostPort::host).stream(),
-                        dnsZone.map(DnsZone::active).stream())
+                        direct().stream(), balancer.map(HostPort::host).stream(), dnsZone.map(DnsZone::active).stream())
                 .flatMap(hosts -> hosts)
                 .toList();
     }
 
     /** Returns the API endpoints, given the masters' API port. */
     public List<HostPort> endpoints(int port) {
-        return Stream.concat(
-                        direct().stream().map(host -> new HostPort(host, port)), balancer.stream())
+        return Stream.concat(direct().stream().map(host -> new HostPort(host, port)), balancer.stream())
                 .toList();
     }
 }

@@ -9,6 +9,5 @@ import java.util.Optional;
  * @param tokenHash hex SHA-256 of the token
  * @param expiresAt cluster time; absent for never
  */
-public record TokenSpec(
-        AccessRole role, String tokenHash, String createdBy, Optional<Instant> expiresAt)
+public record TokenSpec(AccessRole role, String tokenHash, String createdBy, Optional<Instant> expiresAt)
         implements ResourceSpec {}

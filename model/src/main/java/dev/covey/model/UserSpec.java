@@ -55,8 +55,7 @@ public record UserSpec(
     }
 
     /** Returns a copy with new secrets. */
-    public UserSpec withSecrets(
-            SealedSecret newCredential, SealedSecret newSubscription, String newHash) {
+    public UserSpec withSecrets(SealedSecret newCredential, SealedSecret newSubscription, String newHash) {
         return new UserSpec(
                 number,
                 enabled,

@@ -15,10 +15,9 @@ public record VolumeMount(String volume, String path, String serial) {
     public VolumeMount {
         FieldChecks.id("volume", volume);
         FieldChecks.text("serial", serial, 0, DisplayNames.MAX_LENGTH);
-        boolean plain =
-                path.length() <= 255
-                        && path.matches("/?|(/[A-Za-z0-9_.@+-]+)+")
-                        && !(path + "/").matches(".*/\\.\\.?/.*");
+        boolean plain = path.length() <= 255
+                && path.matches("/?|(/[A-Za-z0-9_.@+-]+)+")
+                && !(path + "/").matches(".*/\\.\\.?/.*");
         FieldChecks.that(plain, "path", "an absolute path such as /var/lib/data", path);
     }
 
@@ -27,9 +26,7 @@ public record VolumeMount(String volume, String path, String serial) {
         this(volume, path, "");
     }
 
-    /**
-     * Returns by which serial number a virtual machine knows the disk, for example in its fstab.
-     */
+    /** Returns by which serial number a virtual machine knows the disk, for example in its fstab. */
     public String serialOr(String volumeName) {
         if (isRoot()) {
             return "root";

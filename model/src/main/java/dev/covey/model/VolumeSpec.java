@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A disk of a fixed size that outlives instances. A virtual machine sees it as a disk, a container
- * as a mounted file system.
+ * A disk of a fixed size that outlives instances. A virtual machine sees it as a disk, a container as a mounted file
+ * system.
  *
  * @param bytes its size, a multiple of {@link #ALIGNMENT}; it can only grow
  * @param pool id of its pool; empty for the default pool
@@ -81,59 +81,37 @@ public record VolumeSpec(
     /** Returns a new, detached volume. */
     public static VolumeSpec of(long bytes, String pool, Origin origin) {
         boolean filled = !origin.image().isEmpty() || !origin.copy().isEmpty();
-        return new VolumeSpec(
-                bytes, pool, origin, "", filled, Optional.empty(), List.of(), "", false);
+        return new VolumeSpec(bytes, pool, origin, "", filled, Optional.empty(), List.of(), "", false);
     }
 
     /** Returns a copy that is attached to an instance, or detached if the id is empty. */
     public VolumeSpec attachedTo(String other) {
         return new VolumeSpec(
-                bytes,
-                pool,
-                origin,
-                other,
-                holdsData || !other.isEmpty(),
-                replication,
-                snapshots,
-                filling,
-                deleting);
+                bytes, pool, origin, other, holdsData || !other.isEmpty(), replication, snapshots, filling, deleting);
     }
 
     /** Returns a copy with another size. */
     public VolumeSpec withBytes(long other) {
-        return new VolumeSpec(
-                other,
-                pool,
-                origin,
-                instance,
-                holdsData,
-                replication,
-                snapshots,
-                filling,
-                deleting);
+        return new VolumeSpec(other, pool, origin, instance, holdsData, replication, snapshots, filling, deleting);
     }
 
     /** Returns a copy with another replication, or none. */
     public VolumeSpec withReplication(Optional<Replication> other) {
-        return new VolumeSpec(
-                bytes, pool, origin, instance, holdsData, other, snapshots, filling, deleting);
+        return new VolumeSpec(bytes, pool, origin, instance, holdsData, other, snapshots, filling, deleting);
     }
 
     /** Returns a copy with other snapshots. */
     public VolumeSpec withSnapshots(List<VolumeSnapshot> others) {
-        return new VolumeSpec(
-                bytes, pool, origin, instance, holdsData, replication, others, filling, deleting);
+        return new VolumeSpec(bytes, pool, origin, instance, holdsData, replication, others, filling, deleting);
     }
 
     /** Returns a copy that an operation is filling, or that is complete if the id is empty. */
     public VolumeSpec filledBy(String operation) {
-        return new VolumeSpec(
-                bytes, pool, origin, instance, true, replication, snapshots, operation, deleting);
+        return new VolumeSpec(bytes, pool, origin, instance, true, replication, snapshots, operation, deleting);
     }
 
     /** Returns a detached copy that is marked for deletion. */
     public VolumeSpec asDeleting() {
-        return new VolumeSpec(
-                bytes, pool, origin, "", holdsData, replication, snapshots, filling, true);
+        return new VolumeSpec(bytes, pool, origin, "", holdsData, replication, snapshots, filling, true);
     }
 }

@@ -42,12 +42,7 @@ public record VolumeStatus(
      * @param failovers how often a replica has taken the place of the volume
      */
     public record Location(
-            String node,
-            String copy,
-            boolean provisioned,
-            boolean released,
-            String previousNode,
-            int failovers) {
+            String node, String copy, boolean provisioned, boolean released, String previousNode, int failovers) {
 
         /** Returns the location after a move to another worker. */
         public Location movedTo(String otherNode, String otherCopy) {

@@ -70,17 +70,7 @@ public record WorkerInstanceSpec(
             Placement placement,
             InstanceClass kind,
             LaunchSettings setting) {
-        this(
-                image,
-                flavor,
-                running,
-                command,
-                environment,
-                ports,
-                placement,
-                kind,
-                Optional.empty(),
-                setting);
+        this(image, flavor, running, command, environment, ports, placement, kind, Optional.empty(), setting);
     }
 
     public WorkerInstanceSpec {
@@ -93,13 +83,8 @@ public record WorkerInstanceSpec(
         }
         command = List.copyOf(command);
         FieldChecks.maxCount("command", command.size(), MAX_ENTRIES);
-        command.forEach(
-                word ->
-                        FieldChecks.that(
-                                InstanceSpec.isText(word),
-                                "command",
-                                "arguments of at most 4096 characters without NUL",
-                                "another"));
+        command.forEach(word -> FieldChecks.that(
+                InstanceSpec.isText(word), "command", "arguments of at most 4096 characters without NUL", "another"));
         environment = Map.copyOf(environment);
         FieldChecks.maxCount("environment", environment.size(), MAX_ENTRIES);
         for (String name : environment.keySet()) {
@@ -118,57 +103,26 @@ public record WorkerInstanceSpec(
     @Override
     public WorkerInstanceSpec running(boolean now) {
         return new WorkerInstanceSpec(
-                image,
-                flavor,
-                now,
-                command,
-                environment,
-                ports,
-                wish,
-                kind,
-                owner,
-                setting,
-                options);
+                image, flavor, now, command, environment, ports, wish, kind, owner, setting, options);
     }
 
     /** Returns a copy with other options. */
     public WorkerInstanceSpec with(InstanceOptions others) {
         return new WorkerInstanceSpec(
-                image,
-                flavor,
-                running,
-                command,
-                environment,
-                ports,
-                wish,
-                kind,
-                owner,
-                setting,
-                others);
+                image, flavor, running, command, environment, ports, wish, kind, owner, setting, others);
     }
 
     /** Returns a copy with other placement constraints. */
     public WorkerInstanceSpec with(Placement other) {
         return new WorkerInstanceSpec(
-                image,
-                flavor,
-                running,
-                command,
-                environment,
-                ports,
-                other,
-                kind,
-                owner,
-                setting,
-                options);
+                image, flavor, running, command, environment, ports, other, kind, owner, setting, options);
     }
 
     /** Returns a running copy with an additional variable. */
     public WorkerInstanceSpec started(String variable, SealedSecret value) {
         Map<String, SealedSecret> more = new HashMap<>(environment);
         more.put(variable, value);
-        return new WorkerInstanceSpec(
-                image, flavor, true, command, more, ports, wish, kind, owner, setting, options);
+        return new WorkerInstanceSpec(image, flavor, true, command, more, ports, wish, kind, owner, setting, options);
     }
 
     @Override

@@ -17,9 +17,7 @@ final class ContainerPrivilegesTest {
 
     @Test
     void spellingAndOrderOfCapabilitiesDoNotMatter() {
-        assertThat(
-                        new ContainerPrivileges(List.of("cap_net_raw", "MKNOD", "NET_RAW"), 9)
-                                .capabilities())
+        assertThat(new ContainerPrivileges(List.of("cap_net_raw", "MKNOD", "NET_RAW"), 9).capabilities())
                 .containsExactly("MKNOD", "NET_RAW");
     }
 
@@ -27,7 +25,6 @@ final class ContainerPrivilegesTest {
     void otherCapabilitiesAndUnlimitedProcessesAreRefused() {
         assertThatThrownBy(() -> new ContainerPrivileges(List.of("SYS_ADMIN"), 9))
                 .hasMessageContaining("capabilities");
-        assertThatThrownBy(() -> new ContainerPrivileges(List.of(), 0))
-                .hasMessageContaining("maxProcesses");
+        assertThatThrownBy(() -> new ContainerPrivileges(List.of(), 0)).hasMessageContaining("maxProcesses");
     }
 }

@@ -12,24 +12,11 @@ final class FieldChecksTest {
     @ParameterizedTest
     @ValueSource(strings = {"", " a", "a ", "a\nb", "\u0000", "..", "a\u202eb", "a\ud83c"})
     void aNameThatWouldConfuseIsRefused(String name) {
-        assertThatThrownBy(() -> FieldChecks.name("name", name))
-                .isInstanceOf(ProblemException.class);
+        assertThatThrownBy(() -> FieldChecks.name("name", name)).isInstanceOf(ProblemException.class);
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "a",
-                "Anna",
-                "vpn-1",
-                "Köln 🇩🇪",
-                "🇩🇪 Köln",
-                "日本",
-                "a.b@c_d",
-                "a/b",
-                "<b>",
-                "-a"
-            })
+    @ValueSource(strings = {"a", "Anna", "vpn-1", "Köln 🇩🇪", "🇩🇪 Köln", "日本", "a.b@c_d", "a/b", "<b>", "-a"})
     void aNameThatPeopleUseIsTaken(String name) {
         FieldChecks.name("name", name);
     }
@@ -44,8 +31,7 @@ final class FieldChecksTest {
     @ParameterizedTest
     @ValueSource(strings = {"a:0", "a:70000", "a:b", "[::1", "a b", "", "a:1:b?"})
     void aBrokenEndpointIsRefused(String text) {
-        assertThatThrownBy(() -> HostPort.parse("site", text, 443))
-                .isInstanceOf(ProblemException.class);
+        assertThatThrownBy(() -> HostPort.parse("site", text, 443)).isInstanceOf(ProblemException.class);
     }
 
     @Test

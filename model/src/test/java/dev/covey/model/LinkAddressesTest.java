@@ -13,13 +13,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class LinkAddressesTest {
 
-    private static final NodeLink LINK =
-            NodeLink.parse(0, "203.0.113.7,local=10.0.0.7,ipv6=2001:db8::7,priority=5");
+    private static final NodeLink LINK = NodeLink.parse(0, "203.0.113.7,local=10.0.0.7,ipv6=2001:db8::7,priority=5");
 
     @Test
     void aLinkPrintsTheOptionThatMadeIt() {
-        assertThat(LINK.option())
-                .isEqualTo("--link0 203.0.113.7,local=10.0.0.7,ipv6=2001:db8::7,priority=5");
+        assertThat(LINK.option()).isEqualTo("--link0 203.0.113.7,local=10.0.0.7,ipv6=2001:db8::7,priority=5");
     }
 
     @Test
@@ -62,10 +60,7 @@ final class LinkAddressesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     203.0.113.8,local=10.0.0.8 | a | 10.0.0.7
                     10.0.0.8                   | a | 10.0.0.7
                     203.0.113.8,local=10.0.0.8 | b | 203.0.113.7
@@ -74,8 +69,7 @@ final class LinkAddressesTest {
                     198.51.100.1               | a | 203.0.113.7
                     2001:db8:5::1              | b | 2001:db8::7
                     """)
-    void tunnelsAndBalancersUseThePrivateAddressOnlyInsideItsNetwork(
-            String link, String zone, String used) {
+    void tunnelsAndBalancersUseThePrivateAddressOnlyInsideItsNetwork(String link, String zone, String used) {
         assertThat(node(LINK, "a").addressFrom(node(NodeLink.parse(0, link), zone)))
                 .isEqualTo(used);
     }

@@ -16,8 +16,7 @@ final class PrivateSubnetTest {
         assertThat(small.address(0)).isEqualTo("10.200.3.18");
         assertThat(small.address(12)).isEqualTo("10.200.3.30");
         assertThat(small).hasToString("10.200.3.16/28");
-        assertThat(PrivateSubnet.parse("192.168.0.0/16").address(65_532))
-                .isEqualTo("192.168.255.254");
+        assertThat(PrivateSubnet.parse("192.168.0.0/16").address(65_532)).isEqualTo("192.168.255.254");
     }
 
     @Test
@@ -30,18 +29,9 @@ final class PrivateSubnetTest {
 
     @Test
     void onlyPrivateRangesOfBearableSizeAreTaken() {
-        for (String bad :
-                List.of(
-                        "8.8.0.0/16",
-                        "10.0.0.0/8",
-                        "10.0.0.0/30",
-                        "10.0.0.1/24",
-                        "10.0.300.0/24",
-                        "10.0.0.0",
-                        "::1/24")) {
-            assertThatThrownBy(() -> PrivateSubnet.parse(bad))
-                    .as(bad)
-                    .isInstanceOf(ProblemException.class);
+        for (String bad : List.of(
+                "8.8.0.0/16", "10.0.0.0/8", "10.0.0.0/30", "10.0.0.1/24", "10.0.300.0/24", "10.0.0.0", "::1/24")) {
+            assertThatThrownBy(() -> PrivateSubnet.parse(bad)).as(bad).isInstanceOf(ProblemException.class);
         }
     }
 }

@@ -20,7 +20,9 @@ final class ScalingPolicyTest {
     @Test
     void thereAreMoreAtSomeTimesOfTheWeek() {
         ScalingPolicy office = with("mon-fri 08:00-18:00 6 Europe/Berlin", "sat 22:00-02:00 4");
-        assertThat(least(office, "2026-12-21T06:59:59Z")).as("monday, before eight").isEqualTo(2);
+        assertThat(least(office, "2026-12-21T06:59:59Z"))
+                .as("monday, before eight")
+                .isEqualTo(2);
         assertThat(least(office, "2026-12-21T07:00:00Z")).isEqualTo(6);
         assertThat(least(office, "2026-12-21T17:00:00Z")).isEqualTo(2);
         assertThat(least(office, "2026-12-26T23:00:00Z")).as("saturday night").isEqualTo(4);
@@ -32,9 +34,7 @@ final class ScalingPolicyTest {
 
     @Test
     void aFixedNumberCountsWhateverElseIsSaid() {
-        ScalingPolicy fixed =
-                ScalingPolicy.of(
-                        2, 10, 0.7, 0.2, "requests:50", 7, List.of("mon-sun 00:00-00:00 9"));
+        ScalingPolicy fixed = ScalingPolicy.of(2, 10, 0.7, 0.2, "requests:50", 7, List.of("mon-sun 00:00-00:00 9"));
         ScalingPolicy now = fixed.at(Instant.EPOCH);
         assertThat(now.least()).isEqualTo(7);
         assertThat(now.most()).isEqualTo(7);
@@ -43,15 +43,14 @@ final class ScalingPolicyTest {
 
     @Test
     void whatMakesNoSenseIsRefusedWithAnExample() {
-        for (String bad :
-                List.of(
-                        "mon",
-                        "xxx 08:00-18:00 6",
-                        "mon 8-18 6",
-                        "mon 08:00-25:00 6",
-                        "mon 08:00-18:00 6 Nowhere/Land",
-                        "mon 08:00-18:00 0",
-                        "mon 08:00-18:00 11")) {
+        for (String bad : List.of(
+                "mon",
+                "xxx 08:00-18:00 6",
+                "mon 8-18 6",
+                "mon 08:00-25:00 6",
+                "mon 08:00-18:00 6 Nowhere/Land",
+                "mon 08:00-18:00 0",
+                "mon 08:00-18:00 11")) {
             assertThatThrownBy(() -> with(bad)).as(bad).hasMessageContaining("schedules");
         }
         for (String bad : List.of("", "requests", "requests:0", "cpu:1", "connections:-1")) {

@@ -12,28 +12,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ShellWordsTest {
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "",
-                "a",
-                "bob (phone)",
-                "it's",
-                "'; echo x #",
-                "$(id) `id`",
-                "\"\\",
-                "~",
-                "*",
-                "🇩🇪 | 1"
-            })
+    @ValueSource(strings = {"", "a", "bob (phone)", "it's", "'; echo x #", "$(id) `id`", "\"\\", "~", "*", "🇩🇪 | 1"})
     void aShellReadsBackTheSameWord(String text) throws IOException {
         Process shell = new ProcessBuilder("/bin/sh").start();
         try (OutputStream script = shell.getOutputStream()) {
-            script.write(
-                    ("printf '[%s]' " + ShellWords.quote(text)).getBytes(StandardCharsets.UTF_8));
+            script.write(("printf '[%s]' " + ShellWords.quote(text)).getBytes(StandardCharsets.UTF_8));
         }
-        assertThat(shell.getInputStream())
-                .asString(StandardCharsets.UTF_8)
-                .isEqualTo("[" + text + "]");
+        assertThat(shell.getInputStream()).asString(StandardCharsets.UTF_8).isEqualTo("[" + text + "]");
     }
 
     @Test

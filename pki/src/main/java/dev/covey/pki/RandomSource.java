@@ -3,8 +3,8 @@ package dev.covey.pki;
 import java.security.SecureRandom;
 
 /**
- * A thread-safe source of cryptographically secure random bytes, which callers inject. The JDK uses
- * its own source for key pairs and signatures.
+ * A thread-safe source of cryptographically secure random bytes, which callers inject. The JDK uses its own source for
+ * key pairs and signatures.
  */
 @FunctionalInterface
 public interface RandomSource {

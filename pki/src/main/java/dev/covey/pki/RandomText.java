@@ -4,8 +4,7 @@ package dev.covey.pki;
 public final class RandomText {
 
     /** Letters and digits: safe in URLs and file names, and one click selects them all. */
-    public static final String LETTERS_AND_DIGITS =
-            "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
+    public static final String LETTERS_AND_DIGITS = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 
     private RandomText() {}
 

@@ -40,7 +40,6 @@ public final class Sha256Digests {
 
     /** Compares two strings in constant time. */
     public static boolean constantTimeEquals(String one, String other) {
-        return MessageDigest.isEqual(
-                one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
+        return MessageDigest.isEqual(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -19,14 +19,8 @@ public final class ExternalCertificates {
     /** A self-signed certificate for an RSA key, as someone might buy one for a web site. */
     public static X509Certificate certificate(KeyPair rsa) throws Exception {
         var name = new X500Principal("CN=vpn.example.com");
-        var builder =
-                new JcaX509v3CertificateBuilder(
-                        name,
-                        BigInteger.ONE,
-                        Date.from(NOW),
-                        Date.from(NOW.plusSeconds(3600)),
-                        name,
-                        rsa.getPublic());
+        var builder = new JcaX509v3CertificateBuilder(
+                name, BigInteger.ONE, Date.from(NOW), Date.from(NOW.plusSeconds(3600)), name, rsa.getPublic());
         var signer = new JcaContentSignerBuilder("SHA256withRSA").build(rsa.getPrivate());
         return PemCodec.certificate(builder.build(signer).getEncoded());
     }

@@ -35,13 +35,8 @@ public record TestTrust(CertificateAuthority authority) {
     /** A node whose certificate was issued at a time. */
     public NodeIdentity node(String id, P256Key key, Instant issued) {
         var request = SigningRequest.read(SigningRequest.create(key));
-        var order =
-                CertificateTemplate.node(
-                        authority.clusterId(),
-                        id,
-                        request.key(),
-                        Set.of("n.example"),
-                        Set.of("127.0.0.1"));
+        var order = CertificateTemplate.node(
+                authority.clusterId(), id, request.key(), Set.of("n.example"), Set.of("127.0.0.1"));
         return new NodeIdentity(key, authority.issue(order, issued, RANDOM), authorities());
     }
 
@@ -53,13 +48,12 @@ public record TestTrust(CertificateAuthority authority) {
     /** Credentials of another kind. */
     public TlsCredentials holder(PeerName.Kind kind, String id, Instant issued) {
         P256Key key = P256Key.generate();
-        var order =
-                new CertificateTemplate(
-                        new PeerName(authority.clusterId(), kind, id),
-                        key.publicKey(),
-                        Set.of(),
-                        Set.of("127.0.0.1", "::1"),
-                        Duration.ofDays(90));
+        var order = new CertificateTemplate(
+                new PeerName(authority.clusterId(), kind, id),
+                key.publicKey(),
+                Set.of(),
+                Set.of("127.0.0.1", "::1"),
+                Duration.ofDays(90));
         return new TlsCredentials(key.privateKey(), authority.issue(order, issued, RANDOM));
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Infrastructure shared by masters and agents: the store and quorum interfaces, the controller
- * engine, clocks and tasks.
+ * Infrastructure shared by masters and agents: the store and quorum interfaces, the controller engine, clocks and
+ * tasks.
  */
 @NullMarked
 package dev.covey.runtime;

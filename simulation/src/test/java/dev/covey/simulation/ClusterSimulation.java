@@ -42,8 +42,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * A cluster of masters and workers in one thread under virtual time. The same seed and the same
- * calls give the same course. For one thread.
+ * A cluster of masters and workers in one thread under virtual time. The same seed and the same calls give the same
+ * course. For one thread.
  */
 public final class ClusterSimulation {
 
@@ -68,26 +68,24 @@ public final class ClusterSimulation {
         this.jobs = new SimulatedJobs(trace, names);
         Map<String, SimulatedMachine> machines = new TreeMap<>();
         EpochWriterChecker checker = new EpochWriterChecker();
-        SimulatedRaftGroup group =
-                new SimulatedRaftGroup(
-                        new SimulatedRaftGroup.Surroundings(scheduler, network, trace, checker),
-                        masters,
-                        name -> machines.containsKey(name) && machines.get(name).runs());
-        this.world =
-                new SimulatedWorld(
-                        seed,
-                        scheduler,
-                        network,
-                        trace,
-                        names,
-                        group,
-                        checker,
-                        new SingletonOverlapDetector(),
-                        new AvailabilityTracker(),
-                        jobs.jobs(),
-                        machines,
-                        new ArrayList<>(),
-                        faults::add);
+        SimulatedRaftGroup group = new SimulatedRaftGroup(
+                new SimulatedRaftGroup.Surroundings(scheduler, network, trace, checker),
+                masters,
+                name -> machines.containsKey(name) && machines.get(name).runs());
+        this.world = new SimulatedWorld(
+                seed,
+                scheduler,
+                network,
+                trace,
+                names,
+                group,
+                checker,
+                new SingletonOverlapDetector(),
+                new AvailabilityTracker(),
+                jobs.jobs(),
+                machines,
+                new ArrayList<>(),
+                faults::add);
         masters.forEach(name -> add(name, NodeRole.MASTER));
         workers.forEach(name -> add(name, NodeRole.WORKER));
         this.lines = new RowLines(trace, names);
@@ -95,14 +93,8 @@ public final class ClusterSimulation {
         group.lead(masters.getFirst());
         this.parser = new ScriptCommandParser(new SeededIdGenerator(seed));
         this.recovery = new SimulatedRecovery(world, new SeededIdGenerator(seed));
-        this.client =
-                new SimulatedClient(
-                        new SimulatedClient.Surroundings(
-                                network,
-                                trace,
-                                names,
-                                name -> world.machine(name).flatMap(SimulatedMachine::office),
-                                faults::add));
+        this.client = new SimulatedClient(new SimulatedClient.Surroundings(
+                network, trace, names, name -> world.machine(name).flatMap(SimulatedMachine::office), faults::add));
         seed().cluster("covey");
         machines.values().forEach(m -> seed().node(m.name(), m.roles().toArray(NodeRole[]::new)));
     }
@@ -195,9 +187,7 @@ public final class ClusterSimulation {
     public void startNode(String name) {
         Resources resources = new Resources(store().view());
         Optional<String> active = world.group().leader();
-        Masters list =
-                MasterListBuilder.signed(
-                        MasterListBuilder.of(resources, active), SimulatedCertificates::sign);
+        Masters list = MasterListBuilder.signed(MasterListBuilder.of(resources, active), SimulatedCertificates::sign);
         machine(name).disk().shelf("masters").write(MastersList.text(list));
         machine(name).start();
     }
@@ -214,8 +204,7 @@ public final class ClusterSimulation {
 
     /** The machine with a name. */
     public SimulatedMachine machine(String name) {
-        return world.machine(name)
-                .orElseThrow(() -> new IllegalArgumentException("no machine '" + name + "'"));
+        return world.machine(name).orElseThrow(() -> new IllegalArgumentException("no machine '" + name + "'"));
     }
 
     /** The network. */
@@ -250,14 +239,12 @@ public final class ClusterSimulation {
 
     /** Asks for something; the words are those of {@link ScriptCommandParser}. */
     public void ask(String id, String via, ScriptLine line, Consumer<SimulatedClient.Result> then) {
-        client.ask(
-                new SimulatedClient.Request(id, via, line.line(), parser.of(line)),
-                result -> {
-                    if (result instanceof SimulatedClient.Result.Made(var commandResult)) {
-                        parser.done(line, commandResult);
-                    }
-                    then.accept(result);
-                });
+        client.ask(new SimulatedClient.Request(id, via, line.line(), parser.of(line)), result -> {
+            if (result instanceof SimulatedClient.Result.Made(var commandResult)) {
+                parser.done(line, commandResult);
+            }
+            then.accept(result);
+        });
     }
 
     /** What is done when masters are lost for good. */

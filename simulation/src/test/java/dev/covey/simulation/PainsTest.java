@@ -21,13 +21,13 @@ final class PainsTest {
 
     @Test
     void eachPainHasAStoryThatNamesIt() throws IOException {
-        List<MatchResult> rows =
-                ROW.matcher(Files.readString(DOCS.resolve("coming-from-proxmox.md")))
-                        .results()
-                        .toList();
+        List<MatchResult> rows = ROW.matcher(Files.readString(DOCS.resolve("coming-from-proxmox.md")))
+                .results()
+                .toList();
         assertThat(rows)
                 .extracting(row -> Integer.valueOf(row.group(1)))
-                .containsExactlyElementsOf(IntStream.rangeClosed(1, PAINS).boxed().toList());
+                .containsExactlyElementsOf(
+                        IntStream.rangeClosed(1, PAINS).boxed().toList());
         for (MatchResult row : rows) {
             Path story = DOCS.resolve(row.group(2));
             assertThat(story.resolve("script")).isRegularFile();

@@ -53,25 +53,11 @@ public final class SimulatedMachine {
         this.roles = Set.copyOf(roles);
         this.clock = new NodeClock(world.scheduler(), name);
         this.core = new SimulatedCore(name, world.trace(), world.names());
-        this.containers =
-                new SimulatedContainers(
-                        name,
-                        world.scheduler(),
-                        clock,
-                        world.trace(),
-                        world.names(),
-                        world.detector(),
-                        world.tracker());
+        this.containers = new SimulatedContainers(
+                name, world.scheduler(), clock, world.trace(), world.names(), world.detector(), world.tracker());
         this.balancers = new SimulatedBalancers(world.tracker());
-        this.body =
-                new SimulatedHardware(
-                        name,
-                        clock,
-                        new SeededIdGenerator(world.seed() ^ name.hashCode()),
-                        disk,
-                        core,
-                        containers,
-                        balancers);
+        this.body = new SimulatedHardware(
+                name, clock, new SeededIdGenerator(world.seed() ^ name.hashCode()), disk, core, containers, balancers);
     }
 
     /** Its name, which is its node's id as well. */
@@ -127,9 +113,7 @@ public final class SimulatedMachine {
     /** Its master with its process, where requests come in. */
     Optional<SimulatedClient.Office> office() {
         SimulatedProcess now = process;
-        return now == null || !now.isAlive()
-                ? Optional.empty()
-                : master().map(m -> new SimulatedClient.Office(now, m));
+        return now == null || !now.isAlive() ? Optional.empty() : master().map(m -> new SimulatedClient.Office(now, m));
     }
 
     /** Starts the process unless it runs. */
@@ -143,15 +127,12 @@ public final class SimulatedMachine {
             world.group().restarted(name);
             master = master(now);
         }
-        agent =
-                new SimulatedAgent(
-                        body, now, this::dial, world.trace(), roles, this::called, this::stop);
+        agent = new SimulatedAgent(body, now, this::dial, world.trace(), roles, this::called, this::stop);
         world.group().review();
     }
 
     private SimulatedMaster master(SimulatedProcess now) {
-        MasterStore store =
-                new MasterStore(name, world.group(), now, world.trace(), world.checker());
+        MasterStore store = new MasterStore(name, world.group(), now, world.trace(), world.checker());
         SimulatedQuorum door = new SimulatedQuorum(name, world.group());
         return new SimulatedMaster(body, store, door, world.jobs(), now);
     }
@@ -194,18 +175,16 @@ public final class SimulatedMachine {
         if (from == null) {
             throw new IllegalStateException(name + " does not run");
         }
-        SimulatedConnection connection =
-                new SimulatedConnection(
-                        world.network(),
-                        new AuthenticatedNode(name, ResourceSeeder.pin(name), name + ".example"),
-                        new SimulatedConnection.End(name, from),
-                        to,
-                        listener);
+        SimulatedConnection connection = new SimulatedConnection(
+                world.network(),
+                new AuthenticatedNode(name, ResourceSeeder.pin(name), name + ".example"),
+                new SimulatedConnection.End(name, from),
+                to,
+                listener);
         world.connections().removeIf(SimulatedConnection::isOver);
         world.connections().add(connection);
         boolean there = to.equals(name) || at.host().equals(world.network().host(to));
-        return connection.dial(
-                () -> world.machine(to).filter(_ -> there).flatMap(SimulatedMachine::door));
+        return connection.dial(() -> world.machine(to).filter(_ -> there).flatMap(SimulatedMachine::door));
     }
 
     /** Gives the machine another address. */
@@ -215,10 +194,8 @@ public final class SimulatedMachine {
     }
 
     private Optional<SimulatedConnection.Port.Open> door() {
-        return office().map(
-                        o ->
-                                new SimulatedConnection.Port.Open(
-                                        o.process(), o.master().reception()));
+        return office().map(o ->
+                new SimulatedConnection.Port.Open(o.process(), o.master().reception()));
     }
 
     /** Ends the process as {@code kill -9} does. The core goes on. */

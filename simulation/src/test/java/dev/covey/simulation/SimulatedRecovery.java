@@ -18,8 +18,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an administrator does when most masters are lost for good: has one go on alone with what it
- * has, or with a copy from before. For one thread.
+ * What an administrator does when most masters are lost for good: has one go on alone with what it has, or with a copy
+ * from before. For one thread.
  */
 public final class SimulatedRecovery {
 
@@ -62,13 +62,12 @@ public final class SimulatedRecovery {
     }
 
     private RecoveryRecord recovery(SimulatedMachine survivor, KeySpace old) {
-        List<RecoveryRecord.Lost> lost =
-                new Resources(new KeySpaceView(old))
-                        .list(Type.NODE).stream()
-                                .filter(node -> node.spec().mayVote())
-                                .filter(node -> !node.id().equals(survivor.name()))
-                                .map(SimulatedRecovery::lost)
-                                .toList();
+        List<RecoveryRecord.Lost> lost = new Resources(new KeySpaceView(old))
+                .list(Type.NODE).stream()
+                        .filter(node -> node.spec().mayVote())
+                        .filter(node -> !node.id().equals(survivor.name()))
+                        .map(SimulatedRecovery::lost)
+                        .toList();
         return new RecoveryRecord(
                 StoreIncarnation.choose(old, survivor.clock().instant(), ids),
                 survivor.clock().instant(),
@@ -86,24 +85,15 @@ public final class SimulatedRecovery {
     /** Tells what only a master has that was left outside. */
     public void tellDiverged(String master) {
         String active = world.group().leader().orElseThrow();
-        RecoveryRecord recovery =
-                RecoveryRecord.without(world.group().cluster().store(active).view(), master)
-                        .orElseThrow();
+        RecoveryRecord recovery = RecoveryRecord.without(
+                        world.group().cluster().store(active).view(), master)
+                .orElseThrow();
         List<LostChange> changes =
-                LostChange.of(
-                        state(master)
-                                .commitsAfter(recovery.had().committed(), KeyRange.all(), MOST));
-        changes.forEach(
-                change ->
-                        world.trace()
-                                .say(
-                                        "admin",
-                                        "finds that only %s has: %s %s %s by %s"
-                                                .formatted(
-                                                        master,
-                                                        change.kind(),
-                                                        change.name(),
-                                                        change.what(),
-                                                        change.by())));
+                LostChange.of(state(master).commitsAfter(recovery.had().committed(), KeyRange.all(), MOST));
+        changes.forEach(change -> world.trace()
+                .say(
+                        "admin",
+                        "finds that only %s has: %s %s %s by %s"
+                                .formatted(master, change.kind(), change.name(), change.what(), change.by())));
     }
 }

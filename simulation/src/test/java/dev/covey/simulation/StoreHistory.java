@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Follows every replica of the store: tells of each revision when the first replica has it, and
- * compares it with what the others have. For one thread.
+ * Follows every replica of the store: tells of each revision when the first replica has it, and compares it with what
+ * the others have. For one thread.
  */
 final class StoreHistory {
 
@@ -47,24 +47,21 @@ final class StoreHistory {
     private void follow(String member, MemoryStore store, long after) {
         followed.add(member);
         long[] last = {after};
-        store.watch(
-                after,
-                "",
-                batch -> {
-                    switch (batch) {
-                        case WatchBatch.Changes changes -> {
-                            if (changes.revision() <= last[0]) {
-                                breaches.add(member + " went back to " + changes.revision());
-                            }
-                            last[0] = changes.revision();
-                            seen(member, changes);
-                        }
-                        // A new incarnation has no history.
-                        case WatchBatch.Compacted(long floor) -> follow(member, store, floor);
-                        case WatchBatch.CutOff _ -> breaches.add(member + " cut off its watch");
-                        case WatchBatch.Bookmark _ -> {}
+        store.watch(after, "", batch -> {
+            switch (batch) {
+                case WatchBatch.Changes changes -> {
+                    if (changes.revision() <= last[0]) {
+                        breaches.add(member + " went back to " + changes.revision());
                     }
-                });
+                    last[0] = changes.revision();
+                    seen(member, changes);
+                }
+                // A new incarnation has no history.
+                case WatchBatch.Compacted(long floor) -> follow(member, store, floor);
+                case WatchBatch.CutOff _ -> breaches.add(member + " cut off its watch");
+                case WatchBatch.Bookmark _ -> {}
+            }
+        });
     }
 
     private void seen(String member, WatchBatch.Changes changes) {

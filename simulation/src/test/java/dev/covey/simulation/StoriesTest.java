@@ -15,15 +15,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Each story must end in the log that is kept beside it. {@code -Drewrite} writes the logs again:
- * only commit the changes if you understand them.
+ * Each story must end in the log that is kept beside it. {@code -Drewrite} writes the logs again: only commit the
+ * changes if you understand them.
  */
 final class StoriesTest {
 
     private static final Path STORIES =
-            Path.of(
-                    System.getProperty("covey.root", ".."),
-                    "simulation/src/test/resources/stories");
+            Path.of(System.getProperty("covey.root", ".."), "simulation/src/test/resources/stories");
 
     /** A month of a running worker takes longer than all other stories together. */
     private static final Path LONGEST = STORIES.resolve("all-masters-away-for-a-month");

@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices that the database's disk has stopped completing writes. etcd does not: a leader whose
- * apply loop is blocked keeps sending heartbeats, so nobody would replace it. One thread writes a
- * block again and again, and another one times it. Thread-safe.
+ * Notices that the database's disk has stopped completing writes. etcd does not: a leader whose apply loop is blocked
+ * keeps sending heartbeats, so nobody would replace it. One thread writes a block again and again, and another one
+ * times it. Thread-safe.
  */
 final class DiskWatchdog implements AutoCloseable {
 
@@ -51,11 +51,7 @@ final class DiskWatchdog implements AutoCloseable {
         writes.incrementAndGet();
         try {
             Files.write(
-                    file,
-                    new byte[512],
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.WRITE,
-                    StandardOpenOption.DSYNC);
+                    file, new byte[512], StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.DSYNC);
         } catch (IOException e) {
             LOG.debug("the disk refuses writes, but does not stall", e);
         } finally {
@@ -68,10 +64,7 @@ final class DiskWatchdog implements AutoCloseable {
     /** Counts checks and not time, so that a pause of this process does not look like a stall. */
     private Duration check() {
         long current = writes.get();
-        checks =
-                current % 2 == 1 && current == watched
-                        ? Math.min(checks + 1, CHECKS_PER_TIMEOUT)
-                        : 0;
+        checks = current % 2 == 1 && current == watched ? Math.min(checks + 1, CHECKS_PER_TIMEOUT) : 0;
         watched = current;
         boolean stalled = checks >= CHECKS_PER_TIMEOUT - 1;
         if (stalled != local.isDiskStalled()) {

@@ -61,13 +61,10 @@ final class EtcdQuorum implements QuorumMembership {
     public QuorumView view() {
         boolean busy = changing.get();
         MemberStatus own = local.status();
-        List<QuorumMember> members =
-                own.getMembersMap().keySet().stream()
-                        .map(node -> member(node, own))
-                        .sorted(
-                                Comparator.comparing(QuorumMember::seat)
-                                        .thenComparing(QuorumMember::node))
-                        .toList();
+        List<QuorumMember> members = own.getMembersMap().keySet().stream()
+                .map(node -> member(node, own))
+                .sorted(Comparator.comparing(QuorumMember::seat).thenComparing(QuorumMember::node))
+                .toList();
         return new QuorumView(
                 local.node(),
                 Optional.of(own.getLeader()).filter(node -> !node.isEmpty()),
@@ -86,26 +83,25 @@ final class EtcdQuorum implements QuorumMembership {
                 own.getMembersOrThrow(node).getLearner() ? VotingRole.LEARNER : VotingRole.VOTER,
                 node.equals(own.getLeader()),
                 OptionalLong.of(
-                        self ? 0 : Math.max(0, own.getCommitted() - peer.status().getApplied())),
+                        self
+                                ? 0
+                                : Math.max(0, own.getCommitted() - peer.status().getApplied())),
                 self ? Optional.of(Duration.ZERO) : peer.healthyAt().map(clock::since),
                 health(node, self ? own : peer.status()));
     }
 
     /** Followers repeat the leader's verdict, so that all members count the same votes. */
     private MemberHealth health(String node, MemberStatus reported) {
-        boolean reachable =
-                peers.leader()
-                        .filter(_ -> !local.leads())
-                        .map(leader -> leader.getMembersMap().get(node))
-                        .map(entry -> !entry.getUnreachable())
-                        .orElseGet(() -> peers.isReachable(node));
+        boolean reachable = peers.leader()
+                .filter(_ -> !local.leads())
+                .map(leader -> leader.getMembersMap().get(node))
+                .map(entry -> !entry.getUnreachable())
+                .orElseGet(() -> peers.isReachable(node));
         if (reachable) {
             return MemberHealth.REACHABLE;
         }
         boolean answers = node.equals(local.node()) || peers.state(node).isConnected();
-        return answers && reported.getDiskStalled()
-                ? MemberHealth.DISK_STALLED
-                : MemberHealth.UNREACHABLE;
+        return answers && reported.getDiskStalled() ? MemberHealth.DISK_STALLED : MemberHealth.UNREACHABLE;
     }
 
     @Override
@@ -120,56 +116,50 @@ final class EtcdQuorum implements QuorumMembership {
 
     @Override
     public CompletionStage<Void> addLearner(String node) {
-        return change(
-                () -> {
-                    if (local.members().containsKey(node)) {
-                        return;
-                    }
-                    if (local.members().size() >= MAX_MEMBERS) {
-                        throw conflict(
-                                "quorum_full",
-                                "Expected at most " + MAX_MEMBERS + " masters. Remove one first.");
-                    }
-                    local.client.addLearner(node).join();
-                });
+        return change(() -> {
+            if (local.members().containsKey(node)) {
+                return;
+            }
+            if (local.members().size() >= MAX_MEMBERS) {
+                throw conflict("quorum_full", "Expected at most " + MAX_MEMBERS + " masters. Remove one first.");
+            }
+            local.client.addLearner(node).join();
+        });
     }
 
     @Override
     public CompletionStage<Void> promote(List<String> nodes) {
-        return change(
-                () -> {
-                    nodes.forEach(this::requireCaughtUp);
-                    for (String node : nodes) {
-                        if (entry(node).getLearner()) {
-                            local.client.promote(entry(node).getId()).join();
-                        }
-                    }
-                });
+        return change(() -> {
+            nodes.forEach(this::requireCaughtUp);
+            for (String node : nodes) {
+                if (entry(node).getLearner()) {
+                    local.client.promote(entry(node).getId()).join();
+                }
+            }
+        });
     }
 
     @Override
     public CompletionStage<Void> remove(String node) {
-        return change(
-                () -> {
-                    if (node.equals(local.node())) {
-                        throw conflict(
-                                "quorum_unsafe",
-                                "Expected a member other than the leader. Transfer the leadership"
-                                        + " first.");
-                    }
-                    if (local.members().containsKey(node)) {
-                        requireQuorumWithout(node);
-                        local.client.remove(entry(node).getId()).join();
-                    }
-                });
+        return change(() -> {
+            if (node.equals(local.node())) {
+                throw conflict(
+                        "quorum_unsafe",
+                        "Expected a member other than the leader. Transfer the leadership" + " first.");
+            }
+            if (local.members().containsKey(node)) {
+                requireQuorumWithout(node);
+                local.client.remove(entry(node).getId()).join();
+            }
+        });
     }
 
     private void requireQuorumWithout(String node) {
-        List<String> rest = local.voters().stream().filter(voter -> !voter.equals(node)).toList();
-        long healthy =
-                rest.stream()
-                        .filter(voter -> voter.equals(local.node()) || peers.isOpen(voter))
-                        .count();
+        List<String> rest =
+                local.voters().stream().filter(voter -> !voter.equals(node)).toList();
+        long healthy = rest.stream()
+                .filter(voter -> voter.equals(local.node()) || peers.isOpen(voter))
+                .count();
         if (healthy <= rest.size() / 2) {
             throw conflict(
                     "quorum_unsafe",
@@ -180,12 +170,11 @@ final class EtcdQuorum implements QuorumMembership {
 
     @Override
     public CompletionStage<Void> transferLeadership(String node) {
-        return change(
-                () -> {
-                    if (!node.equals(local.node())) {
-                        handOver(node);
-                    }
-                });
+        return change(() -> {
+            if (!node.equals(local.node())) {
+                handOver(node);
+            }
+        });
     }
 
     /** Completes when no transfer is under way. Raft drops the writes that it gets during one. */
@@ -196,11 +185,9 @@ final class EtcdQuorum implements QuorumMembership {
     /** Returns a master that could lead at once. */
     Optional<String> successor() {
         return local.voters().stream()
-                .filter(
-                        node ->
-                                !node.equals(local.node())
-                                        && caughtUp(node)
-                                        && !peers.state(node).status().getWitness())
+                .filter(node -> !node.equals(local.node())
+                        && caughtUp(node)
+                        && !peers.state(node).status().getWitness())
                 .findFirst();
     }
 
@@ -212,18 +199,14 @@ final class EtcdQuorum implements QuorumMembership {
         transfer = new CompletableFuture<>();
         try {
             var _ = local.client.moveLeader(entry(node).getId());
-            if (!eventually(
-                    () -> {
-                        local.refresh();
-                        leadership.step();
-                        return leadership.leadershipState().leader().equals(Optional.of(node));
-                    })) {
-                throw new ProblemException(
-                        new Problem.Unavailable(
-                                "Expected '"
-                                        + node
-                                        + "' to take over, but it has not. See 'covey masters'.",
-                                Duration.ofSeconds(1)));
+            if (!eventually(() -> {
+                local.refresh();
+                leadership.step();
+                return leadership.leadershipState().leader().equals(Optional.of(node));
+            })) {
+                throw new ProblemException(new Problem.Unavailable(
+                        "Expected '" + node + "' to take over, but it has not. See 'covey masters'.",
+                        Duration.ofSeconds(1)));
             }
         } finally {
             transfer.complete(true);
@@ -235,10 +218,7 @@ final class EtcdQuorum implements QuorumMembership {
         MemberEntry _ = entry(node);
         if (!eventually(() -> caughtUp(node))) {
             throw conflict(
-                    "not_caught_up",
-                    "Expected '"
-                            + node
-                            + "' to have caught up, but it is lagging or not responding.");
+                    "not_caught_up", "Expected '" + node + "' to have caught up, but it is lagging or not responding.");
         }
     }
 
@@ -256,20 +236,13 @@ final class EtcdQuorum implements QuorumMembership {
 
     private MemberEntry entry(String node) {
         return Optional.ofNullable(local.members().get(node))
-                .orElseThrow(
-                        () ->
-                                conflict(
-                                        "unknown_member",
-                                        "Expected '" + node + "' to be a member."));
+                .orElseThrow(() -> conflict("unknown_member", "Expected '" + node + "' to be a member."));
     }
 
     private CompletionStage<Void> change(Runnable action) {
         if (!changing.compareAndSet(false, true)) {
-            return CompletableFuture.failedFuture(
-                    conflict(
-                            "quorum_changing",
-                            "Another change to the masters is in progress. Try again in a"
-                                    + " moment."));
+            return CompletableFuture.failedFuture(conflict(
+                    "quorum_changing", "Another change to the masters is in progress. Try again in a" + " moment."));
         }
         return CompletableFuture.completedFuture(action)
                 .thenAcceptAsync(this::runAsLeader, tasks::deliver)
@@ -280,16 +253,14 @@ final class EtcdQuorum implements QuorumMembership {
         try {
             local.refresh();
             if (!local.leads()) {
-                throw conflict(
-                        "not_leader", "Expected this master to be the leader, but it is not.");
+                throw conflict("not_leader", "Expected this master to be the leader, but it is not.");
             }
             action.run();
         } catch (CompletionException e) {
-            throw new ProblemException(
-                    new Problem.Unavailable(
-                            "Expected the database to confirm the change, but: "
-                                    + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
-                            Duration.ofSeconds(1)));
+            throw new ProblemException(new Problem.Unavailable(
+                    "Expected the database to confirm the change, but: "
+                            + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
+                    Duration.ofSeconds(1)));
         } finally {
             local.refresh();
         }

@@ -40,9 +40,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One member of the database. Reads come from a {@link EtcdMirror} of the local etcd; writes are
- * etcd transactions that the active master's claim fences. Thread-safe; results arrive on virtual
- * threads.
+ * One member of the database. Reads come from a {@link EtcdMirror} of the local etcd; writes are etcd transactions that
+ * the active master's claim fences. Thread-safe; results arrive on virtual threads.
  */
 public final class EtcdStore implements Store, AutoCloseable {
 
@@ -81,17 +80,10 @@ public final class EtcdStore implements Store, AutoCloseable {
         EtcdProcess process = new EtcdProcess(config.program(), files);
         sockets = new SocketDirectory(files.sockets());
         MemberRecord record =
-                new MemberRecord(
-                        files.root(),
-                        config.electionTimeout().apply(new KeySpaceView(KeySpace.EMPTY)));
-        EtcdClient client = new EtcdClient(sockets, () -> record.electionTimeout().multipliedBy(3));
-        local =
-                new LocalMember(
-                        config,
-                        ids.id(),
-                        record,
-                        client,
-                        new EtcdMirror(client, this::advancedFrom));
+                new MemberRecord(files.root(), config.electionTimeout().apply(new KeySpaceView(KeySpace.EMPTY)));
+        EtcdClient client =
+                new EtcdClient(sockets, () -> record.electionTimeout().multipliedBy(3));
+        local = new LocalMember(config, ids.id(), record, client, new EtcdMirror(client, this::advancedFrom));
         control = new StepLoop("store", this::control, clock);
         mirroring = new StepLoop("store-mirror", _ -> mirror(), clock);
         peers = new PeerNetwork(local, directory, sockets, control::wake, clock);
@@ -103,19 +95,18 @@ public final class EtcdStore implements Store, AutoCloseable {
         disk = new DiskWatchdog(local, leadership::step, clock);
         // It writes to the disk, and a virtual thread that waits for one blocks others.
         ReplicaChecker checker = new ReplicaChecker(local, peers, quorum, clock);
-        checking =
-                new StepLoop(
-                        "store-checker",
-                        _ -> {
-                            checker.check().ifPresent(ended::complete);
-                            return Duration.ofSeconds(1);
-                        },
-                        clock);
+        checking = new StepLoop(
+                "store-checker",
+                _ -> {
+                    checker.check().ifPresent(ended::complete);
+                    return Duration.ofSeconds(1);
+                },
+                clock);
     }
 
     /**
-     * Starts or adopts etcd, and blocks until its rows are readable or {@link #trouble} says why
-     * not. It does not wait for a quorum.
+     * Starts or adopts etcd, and blocks until its rows are readable or {@link #trouble} says why not. It does not wait
+     * for a quorum.
      *
      * @throws ProblemException if the port is taken, or the only copy of the database is damaged
      */
@@ -129,27 +120,22 @@ public final class EtcdStore implements Store, AutoCloseable {
                 && clock.since(since).compareTo(START_TIMEOUT) < 0) {
             TaskRunner.pause(UNSETTLED_POLL);
         }
-        String damage =
-                new StoreDirectory(local.config.directory()).hasData()
-                        ? local.status().getDamage()
-                        : "its files are missing";
-        if (!damage.isEmpty()
-                && !local.record.knowsPeers()
-                && local.config.mode() == StoreConfig.Mode.ONLY_MASTER) {
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "store_damaged",
-                            "Expected an intact database in %s, but: %s. This is its only copy. Restore the files, or see 'covey backup restore --help'."
-                                    .formatted(local.config.directory(), damage)));
+        String damage = new StoreDirectory(local.config.directory()).hasData()
+                ? local.status().getDamage()
+                : "its files are missing";
+        if (!damage.isEmpty() && !local.record.knowsPeers() && local.config.mode() == StoreConfig.Mode.ONLY_MASTER) {
+            throw new ProblemException(new Problem.Failed(
+                    "store_damaged",
+                    "Expected an intact database in %s, but: %s. This is its only copy. Restore the files, or see 'covey backup restore --help'."
+                            .formatted(local.config.directory(), damage)));
         }
         try {
             peers.listen(local.config.listen());
         } catch (IOException e) {
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "port_in_use",
-                            "Expected to listen on %s for the other masters, but: %s."
-                                    .formatted(local.config.listen(), e.getMessage())));
+            throw new ProblemException(new Problem.Failed(
+                    "port_in_use",
+                    "Expected to listen on %s for the other masters, but: %s."
+                            .formatted(local.config.listen(), e.getMessage())));
         }
         checking.start();
         disk.start();
@@ -178,9 +164,7 @@ public final class EtcdStore implements Store, AutoCloseable {
             return POLL;
         }
         mirroring.wake();
-        return now - settledAt < local.record.electionTimeout().multipliedBy(2).toNanos()
-                ? UNSETTLED_POLL
-                : POLL;
+        return now - settledAt < local.record.electionTimeout().multipliedBy(2).toNanos() ? UNSETTLED_POLL : POLL;
     }
 
     private Duration mirror() {
@@ -236,25 +220,20 @@ public final class EtcdStore implements Store, AutoCloseable {
         if (early.isPresent()) {
             return CompletableFuture.completedFuture(early.get());
         }
-        CommitOutcome unknown =
-                new CommitOutcome.Unknown(Optional.ofNullable(transaction.requestId()));
+        CommitOutcome unknown = new CommitOutcome.Unknown(Optional.ofNullable(transaction.requestId()));
         return local.client
                 .txn(prepared.txn())
                 .thenCompose(response -> outcome(prepared, response))
-                .handleAsync(
-                        (outcome, failure) -> failure == null ? outcome : unknown, tasks::deliver);
+                .handleAsync((outcome, failure) -> failure == null ? outcome : unknown, tasks::deliver);
     }
 
-    private CompletionStage<CommitOutcome> outcome(
-            PreparedTransaction prepared, Rpc.TxnResponse response) {
+    private CompletionStage<CommitOutcome> outcome(PreparedTransaction prepared, Rpc.TxnResponse response) {
         long revision = response.getHeader().getRevision();
         return local.mirror
                 .reach(revision)
-                .thenApply(
-                        keys ->
-                                response.getSucceeded()
-                                        ? new CommitOutcome.Done(revision, false)
-                                        : prepared.explainFailure(keys));
+                .thenApply(keys -> response.getSucceeded()
+                        ? new CommitOutcome.Done(revision, false)
+                        : prepared.explainFailure(keys));
     }
 
     @Override
@@ -272,9 +251,7 @@ public final class EtcdStore implements Store, AutoCloseable {
         return quorum;
     }
 
-    /**
-     * Returns whether a node is a member according to this one, or to one that is further ahead.
-     */
+    /** Returns whether a node is a member according to this one, or to one that is further ahead. */
     public boolean isMember(String node) {
         return peers.members().contains(node);
     }
@@ -309,9 +286,7 @@ public final class EtcdStore implements Store, AutoCloseable {
         }
     }
 
-    /**
-     * Leaves etcd running for the next start to adopt; it ends by itself after 30 s without one.
-     */
+    /** Leaves etcd running for the next start to adopt; it ends by itself after 30 s without one. */
     @Override
     public void close() {
         disk.close();

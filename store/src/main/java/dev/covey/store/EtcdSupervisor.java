@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the local etcd running: creates or joins the database, restarts after a crash, waits out a
- * full disk, and starts from scratch when the leader has readmitted this node. Not thread-safe.
+ * Keeps the local etcd running: creates or joins the database, restarts after a crash, waits out a full disk, and
+ * starts from scratch when the leader has readmitted this node. Not thread-safe.
  */
 final class EtcdSupervisor {
 
@@ -45,12 +45,7 @@ final class EtcdSupervisor {
     private boolean restartedWithoutLeader;
     private volatile String trouble = "";
 
-    EtcdSupervisor(
-            LocalMember local,
-            PeerNetwork peers,
-            EtcdProcess process,
-            Clock clock,
-            IdGenerator ids) {
+    EtcdSupervisor(LocalMember local, PeerNetwork peers, EtcdProcess process, Clock clock, IdGenerator ids) {
         this.local = local;
         this.peers = peers;
         this.process = process;
@@ -86,11 +81,10 @@ final class EtcdSupervisor {
                 stop();
             }
             local.markStopped();
-            report(
-                    "This copy of the database is unusable: "
-                            + damage
-                            + ". The other masters replace it if they have a quorum. If they have"
-                            + " none, run 'covey quorum recover' on one of them.");
+            report("This copy of the database is unusable: "
+                    + damage
+                    + ". The other masters replace it if they have a quorum. If they have"
+                    + " none, run 'covey quorum recover' on one of them.");
         } else if (process.isAlive()) {
             local.refresh();
             superviseRunning();
@@ -104,11 +98,9 @@ final class EtcdSupervisor {
     private void followAdmission(MemberStatus leader) {
         MemberEntry entry = leader.getMembersMap().get(local.node());
         MemberRecord.Membership own = local.record.membership();
-        boolean outdated =
-                leader.getApplied() < own.catchUpTo()
-                        || leader.getTerm() + leader.getApplied() < local.record.watermark();
-        boolean unidentified =
-                own.memberId() == 0 && directory.hasData() && crashes < CRASHES_UNTIL_DAMAGED;
+        boolean outdated = leader.getApplied() < own.catchUpTo()
+                || leader.getTerm() + leader.getApplied() < local.record.watermark();
+        boolean unidentified = own.memberId() == 0 && directory.hasData() && crashes < CRASHES_UNTIL_DAMAGED;
         if (entry == null || outdated || unidentified) {
             return;
         }
@@ -119,8 +111,7 @@ final class EtcdSupervisor {
             local.mirror.invalidate();
             forgetCrashes();
             local.record.setMembership(
-                    new MemberRecord.Membership(
-                            leader.getClusterId(), entry.getId(), leader.getApplied(), ""));
+                    new MemberRecord.Membership(leader.getClusterId(), entry.getId(), leader.getApplied(), ""));
         }
         if (entry.getStarted() && !directory.hasData()) {
             local.record.markDamaged("its files are missing");
@@ -130,9 +121,8 @@ final class EtcdSupervisor {
     private void start(Optional<MemberStatus> leader) {
         if (directory.root().toFile().getUsableSpace() < MIN_FREE_BYTES) {
             forgetCrashes();
-            report(
-                    "The disk of %s is full. The database starts again when %d MiB are free."
-                            .formatted(directory.root(), MIN_FREE_BYTES >> 20));
+            report("The disk of %s is full. The database starts again when %d MiB are free."
+                    .formatted(directory.root(), MIN_FREE_BYTES >> 20));
             return;
         }
         if (starts > 0 && clock.since(startedAt).compareTo(RESTART.after(starts - 1, ids)) < 0) {
@@ -146,7 +136,8 @@ final class EtcdSupervisor {
                 && local.record.membership().memberId() == 0) {
             flags.add("--token=" + ids.id());
         } else if (leader.filter(this::admits).isPresent()) {
-            flags.add("--join=" + String.join(",", leader.orElseThrow().getMembersMap().keySet()));
+            flags.add("--join="
+                    + String.join(",", leader.orElseThrow().getMembersMap().keySet()));
         } else {
             trouble = "This node has no copy of the database and is waiting for the active master.";
             return;
@@ -184,10 +175,9 @@ final class EtcdSupervisor {
 
     private void superviseRunning() {
         if (!local.status().getRunning()) {
-            Duration limit =
-                    answeredAt == startedAt
-                            ? START_TIMEOUT
-                            : local.record.electionTimeout().multipliedBy(10);
+            Duration limit = answeredAt == startedAt
+                    ? START_TIMEOUT
+                    : local.record.electionTimeout().multipliedBy(10);
             if (clock.since(answeredAt).compareTo(limit) > 0) {
                 LOG.warn("etcd has not responded for {} s; restarting it", limit.toSeconds());
                 stop();
@@ -206,34 +196,25 @@ final class EtcdSupervisor {
             applyElectionTimeout();
         } else if (local.voters().size() == 2
                 && !restartedWithoutLeader
-                && clock.since(ledAt).compareTo(local.record.electionTimeout().multipliedBy(3))
-                        > 0) {
+                && clock.since(ledAt).compareTo(local.record.electionTimeout().multipliedBy(3)) > 0) {
             // A start finishes an interrupted removal of the other voter: tools/etcd/raftlog.go.
             restartedWithoutLeader = true;
             stop();
         }
     }
 
-    /**
-     * etcd reads its timeouts at the start. Voters restart in the order of their ids, leader last.
-     */
+    /** etcd reads its timeouts at the start. Voters restart in the order of their ids, leader last. */
     private void applyElectionTimeout() {
-        Duration wanted =
-                local.config.electionTimeout().apply(new KeySpaceView(local.mirror.keys()));
+        Duration wanted = local.config.electionTimeout().apply(new KeySpaceView(local.mirror.keys()));
         if (!local.mirror.isLoaded() || wanted.equals(local.record.electionTimeout())) {
             return;
         }
-        boolean ownTurn =
-                local.voters().stream()
-                        .filter(node -> !local.leader().equals(Optional.of(node)))
-                        .filter(node -> local.leads() || node.compareTo(local.node()) < 0)
-                        .map(peers::state)
-                        .filter(PeerState::isConnected)
-                        .allMatch(
-                                peer ->
-                                        peer.caughtUp()
-                                                && peer.status().getElectionTimeoutMillis()
-                                                        == wanted.toMillis());
+        boolean ownTurn = local.voters().stream()
+                .filter(node -> !local.leader().equals(Optional.of(node)))
+                .filter(node -> local.leads() || node.compareTo(local.node()) < 0)
+                .map(peers::state)
+                .filter(PeerState::isConnected)
+                .allMatch(peer -> peer.caughtUp() && peer.status().getElectionTimeoutMillis() == wanted.toMillis());
         if (ownTurn) {
             LOG.info("restarting etcd with an election timeout of {} ms", wanted.toMillis());
             stop();

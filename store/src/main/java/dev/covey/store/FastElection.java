@@ -8,9 +8,8 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Starts a Raft election immediately when the leader's process is known to have exited, or its disk
- * has stalled. The election timeout then applies only to an unresponsive leader, so it can be long.
- * Not thread-safe.
+ * Starts a Raft election immediately when the leader's process is known to have exited, or its disk has stalled. The
+ * election timeout then applies only to an unresponsive leader, so it can be long. Not thread-safe.
  */
 final class FastElection {
 
@@ -58,14 +57,10 @@ final class FastElection {
             return false;
         }
         List<String> voters = local.voters();
-        List<String> candidates =
-                voters.stream()
-                        .filter(
-                                node ->
-                                        node.equals(local.node())
-                                                || (!node.equals(leader) && peers.isOpen(node)))
-                        .sorted(Comparator.comparing(this::isWitness))
-                        .toList();
+        List<String> candidates = voters.stream()
+                .filter(node -> node.equals(local.node()) || (!node.equals(leader) && peers.isOpen(node)))
+                .sorted(Comparator.comparing(this::isWitness))
+                .toList();
         int rank = candidates.indexOf(local.node());
         return candidates.size() > voters.size() / 2
                 && rank >= 0
@@ -73,7 +68,6 @@ final class FastElection {
     }
 
     private boolean isWitness(String node) {
-        return (node.equals(local.node()) ? local.status() : peers.state(node).status())
-                .getWitness();
+        return (node.equals(local.node()) ? local.status() : peers.state(node).status()).getWitness();
     }
 }

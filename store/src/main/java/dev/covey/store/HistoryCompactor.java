@@ -39,8 +39,7 @@ final class HistoryCompactor {
     private void pruneRequests() {
         while (local.mirror.keys().revision() - prunedAt >= PRUNE_BATCH) {
             KeySpace keys = local.mirror.keys();
-            Optional<KvTransaction> prune =
-                    RequestLog.prune(keys, REMEMBERED_REQUESTS, PRUNE_BATCH);
+            Optional<KvTransaction> prune = RequestLog.prune(keys, REMEMBERED_REQUESTS, PRUNE_BATCH);
             if (prune.isEmpty()) {
                 prunedAt = keys.revision();
             } else {

@@ -17,9 +17,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * Makes this master active when its etcd becomes the Raft leader, by writing the {@link
- * LeaderClaim}. A master that loses leadership, however briefly, never reuses that claim.
- * Thread-safe.
+ * Makes this master active when its etcd becomes the Raft leader, by writing the {@link LeaderClaim}. A master that
+ * loses leadership, however briefly, never reuses that claim. Thread-safe.
  */
 final class LeadershipTracker implements StoreLeadership {
 
@@ -32,8 +31,7 @@ final class LeadershipTracker implements StoreLeadership {
     private volatile LeadershipState leadershipState = LeadershipState.NONE;
     private CompletableFuture<?> claiming = CompletableFuture.completedFuture(true);
 
-    LeadershipTracker(
-            LocalMember local, PeerNetwork peers, LinearizableReader reader, TaskRunner tasks) {
+    LeadershipTracker(LocalMember local, PeerNetwork peers, LinearizableReader reader, TaskRunner tasks) {
         this.local = local;
         this.peers = peers;
         this.reader = reader;
@@ -55,12 +53,8 @@ final class LeadershipTracker implements StoreLeadership {
             held = Optional.empty();
         }
         // Callers are sent only to a leader that has claimed, so never to a witness.
-        Optional<String> active =
-                stored.map(LeaderClaim::node)
-                        .filter(
-                                node ->
-                                        local.leader().equals(Optional.of(node))
-                                                && (!leads || held.isPresent()));
+        Optional<String> active = stored.map(LeaderClaim::node)
+                .filter(node -> local.leader().equals(Optional.of(node)) && (!leads || held.isPresent()));
         if (local.leader().isEmpty()) {
             // A master whose own etcd is down or being replaced can still forward requests.
             active = peers.leader().filter(peer -> !peer.getWitness()).map(MemberStatus::getLeader);
@@ -83,14 +77,11 @@ final class LeadershipTracker implements StoreLeadership {
 
     private CompletionStage<Void> claimed(Rpc.TxnResponse response) {
         long revision = response.getHeader().getRevision();
-        return local.mirror
-                .reach(revision)
-                .thenAccept(
-                        keys -> {
-                            if (response.getSucceeded()) {
-                                adopt(keys, revision);
-                            }
-                        });
+        return local.mirror.reach(revision).thenAccept(keys -> {
+            if (response.getSucceeded()) {
+                adopt(keys, revision);
+            }
+        });
     }
 
     private synchronized void adopt(KeySpace keys, long revision) {
@@ -105,9 +96,7 @@ final class LeadershipTracker implements StoreLeadership {
         if (local.leads()) {
             return LeadershipState.Role.LEADER;
         }
-        return local.voters().contains(local.node())
-                ? LeadershipState.Role.FOLLOWER
-                : LeadershipState.Role.LEARNER;
+        return local.voters().contains(local.node()) ? LeadershipState.Role.FOLLOWER : LeadershipState.Role.LEARNER;
     }
 
     @Override
@@ -126,14 +115,11 @@ final class LeadershipTracker implements StoreLeadership {
         if (claim.isEmpty()) {
             return CompletableFuture.failedFuture(notActive());
         }
-        return reader.read()
-                .whenCompleteAsync((_, _) -> {}, tasks::deliver)
-                .thenAccept(
-                        keys -> {
-                            if (!LeaderClaim.of(keys).equals(claim)) {
-                                throw notActive();
-                            }
-                        });
+        return reader.read().whenCompleteAsync((_, _) -> {}, tasks::deliver).thenAccept(keys -> {
+            if (!LeaderClaim.of(keys).equals(claim)) {
+                throw notActive();
+            }
+        });
     }
 
     private static UnavailableException notActive() {

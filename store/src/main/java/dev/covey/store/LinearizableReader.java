@@ -9,16 +9,13 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Confirms with a quorum that the mirror is current. Callers that arrive during one round share the
- * next. Thread-safe.
+ * Confirms with a quorum that the mirror is current. Callers that arrive during one round share the next. Thread-safe.
  */
 final class LinearizableReader {
 
     private static final Duration RETRY = Duration.ofMillis(50);
 
-    /**
-     * Reads wait this long for an election. After that they fail at once until there is a leader.
-     */
+    /** Reads wait this long for an election. After that they fail at once until there is a leader. */
     private static final Duration ELECTION_GRACE = Duration.ofMillis(1500);
 
     private final LocalMember local;
@@ -62,18 +59,16 @@ final class LinearizableReader {
     }
 
     private void attempt(CompletableFuture<KeySpace> result) {
-        var _ =
-                local.client
-                        .linearizableRevision()
-                        .thenCompose(local.mirror::reach)
-                        .whenComplete(
-                                (keys, failure) -> {
-                                    if (failure == null) {
-                                        result.complete(keys);
-                                    } else if (!result.isDone()) {
-                                        tasks.after(RETRY, () -> attempt(result));
-                                    }
-                                });
+        var _ = local.client
+                .linearizableRevision()
+                .thenCompose(local.mirror::reach)
+                .whenComplete((keys, failure) -> {
+                    if (failure == null) {
+                        result.complete(keys);
+                    } else if (!result.isDone()) {
+                        tasks.after(RETRY, () -> attempt(result));
+                    }
+                });
     }
 
     /** Ends a round that cannot succeed. Call it regularly. */
@@ -84,7 +79,8 @@ final class LinearizableReader {
         if (running != null
                 && (isLeaderless()
                         || clock.since(running.startedAt())
-                                        .compareTo(local.record.electionTimeout().multipliedBy(3))
+                                        .compareTo(
+                                                local.record.electionTimeout().multipliedBy(3))
                                 > 0)) {
             running.result().completeExceptionally(noQuorum());
         }
@@ -99,8 +95,7 @@ final class LinearizableReader {
     }
 
     private boolean isLeaderless() {
-        return closed
-                || (local.leader().isEmpty() && clock.since(ledAt).compareTo(ELECTION_GRACE) > 0);
+        return closed || (local.leader().isEmpty() && clock.since(ledAt).compareTo(ELECTION_GRACE) > 0);
     }
 
     private static UnavailableException noQuorum() {

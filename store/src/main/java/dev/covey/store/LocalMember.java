@@ -23,21 +23,15 @@ final class LocalMember implements PeerNetwork.Owner {
     private volatile String crashLoop = "";
     private volatile boolean diskStalled;
 
-    LocalMember(
-            StoreConfig config,
-            String process,
-            MemberRecord record,
-            EtcdClient client,
-            EtcdMirror mirror) {
+    LocalMember(StoreConfig config, String process, MemberRecord record, EtcdClient client, EtcdMirror mirror) {
         this.config = config;
         this.record = record;
         this.client = client;
         this.mirror = mirror;
-        this.raft =
-                MemberStatus.newBuilder()
-                        .setProcess(process)
-                        .setWitness(config.mode() == StoreConfig.Mode.WITNESS)
-                        .build();
+        this.raft = MemberStatus.newBuilder()
+                .setProcess(process)
+                .setWitness(config.mode() == StoreConfig.Mode.WITNESS)
+                .build();
     }
 
     @Override
@@ -70,7 +64,11 @@ final class LocalMember implements PeerNetwork.Owner {
     private MemberStatus effective() {
         boolean withdrawn = diskStalled && !voters().equals(List.of(node()));
         return withdrawn
-                ? raft.toBuilder().setDiskStalled(true).setRunning(false).clearLeader().build()
+                ? raft.toBuilder()
+                        .setDiskStalled(true)
+                        .setRunning(false)
+                        .clearLeader()
+                        .build()
                 : raft;
     }
 
@@ -108,34 +106,30 @@ final class LocalMember implements PeerNetwork.Owner {
     synchronized void refresh() {
         try {
             Rpc.StatusResponse status = client.status().join();
-            boolean unchanged =
-                    raft.getRunning()
-                            && raft.getCommitted() == raft.getApplied()
-                            && raft.getApplied() == status.getRaftIndex();
-            Map<String, MemberEntry> members = unchanged ? members() : client.members().join();
-            String leader =
-                    members.entrySet().stream()
-                            .filter(each -> each.getValue().getId() == status.getLeader())
-                            .map(Map.Entry::getKey)
-                            .findFirst()
-                            .orElse("");
-            raft =
-                    raft.toBuilder()
-                            .setRunning(true)
-                            .setLeader(leader)
-                            .setTerm(status.getRaftTerm())
-                            .setCommitted(status.getRaftIndex())
-                            .setApplied(status.getRaftAppliedIndex())
-                            .clearMembers()
-                            .putAllMembers(members)
-                            .build();
+            boolean unchanged = raft.getRunning()
+                    && raft.getCommitted() == raft.getApplied()
+                    && raft.getApplied() == status.getRaftIndex();
+            Map<String, MemberEntry> members =
+                    unchanged ? members() : client.members().join();
+            String leader = members.entrySet().stream()
+                    .filter(each -> each.getValue().getId() == status.getLeader())
+                    .map(Map.Entry::getKey)
+                    .findFirst()
+                    .orElse("");
+            raft = raft.toBuilder()
+                    .setRunning(true)
+                    .setLeader(leader)
+                    .setTerm(status.getRaftTerm())
+                    .setCommitted(status.getRaftIndex())
+                    .setApplied(status.getRaftAppliedIndex())
+                    .clearMembers()
+                    .putAllMembers(members)
+                    .build();
             MemberRecord.Membership known = record.membership();
-            if (known.memberId() == 0
-                    || (known.catchUpTo() > 0 && raft.getApplied() >= known.catchUpTo())) {
+            if (known.memberId() == 0 || (known.catchUpTo() > 0 && raft.getApplied() >= known.catchUpTo())) {
                 Rpc.ResponseHeader ids = status.getHeader();
                 record.setMembership(
-                        new MemberRecord.Membership(
-                                ids.getClusterId(), ids.getMemberId(), 0, known.damage()));
+                        new MemberRecord.Membership(ids.getClusterId(), ids.getMemberId(), 0, known.damage()));
             }
         } catch (CompletionException e) {
             markStopped();

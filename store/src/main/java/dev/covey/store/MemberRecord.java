@@ -15,11 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a member keeps in {@code member.json} beside etcd's files. Thread-safe. Getters return only
- * what is on the disk; a failed write throws {@link ProblemException} and changes nothing.
+ * What a member keeps in {@code member.json} beside etcd's files. Thread-safe. Getters return only what is on the disk;
+ * a failed write throws {@link ProblemException} and changes nothing.
  *
- * <p>The watermarks expose a data directory that was rolled back to an earlier copy, which has
- * forgotten votes and acknowledged writes (decision 8).
+ * <p>The watermarks expose a data directory that was rolled back to an earlier copy, which has forgotten votes and
+ * acknowledged writes (decision 8).
  */
 final class MemberRecord {
 
@@ -37,11 +37,7 @@ final class MemberRecord {
     /** How far a member had come: its term plus its applied index. */
     record Watermark(String node, long memberId, long value) {}
 
-    record Content(
-            Membership membership,
-            long watermark,
-            long electionTimeoutMillis,
-            List<Watermark> peers) {}
+    record Content(Membership membership, long watermark, long electionTimeoutMillis, List<Watermark> peers) {}
 
     private final Path file;
     private final Map<String, Watermark> peers = new ConcurrentSkipListMap<>();
@@ -49,14 +45,7 @@ final class MemberRecord {
 
     MemberRecord(Path directory, Duration defaultTimeout) {
         file = directory.resolve("member.json");
-        saved =
-                read(file)
-                        .orElse(
-                                new Content(
-                                        new Membership(0, 0, 0, ""),
-                                        0,
-                                        defaultTimeout.toMillis(),
-                                        List.of()));
+        saved = read(file).orElse(new Content(new Membership(0, 0, 0, ""), 0, defaultTimeout.toMillis(), List.of()));
         saved.peers().forEach(peer -> peers.put(peer.node(), peer));
     }
 
@@ -114,15 +103,11 @@ final class MemberRecord {
     /** Records how far this member and its peers have come. An idle cluster writes nothing. */
     synchronized void checkpoint(MemberStatus own, Set<String> members) {
         peers.keySet().retainAll(members);
-        save(
-                membership(),
-                Math.max(watermark(), own.getTerm() + own.getApplied()),
-                electionTimeout());
+        save(membership(), Math.max(watermark(), own.getTerm() + own.getApplied()), electionTimeout());
     }
 
     private void save(Membership membership, long watermark, Duration timeout) {
-        Content next =
-                new Content(membership, watermark, timeout.toMillis(), List.copyOf(peers.values()));
+        Content next = new Content(membership, watermark, timeout.toMillis(), List.copyOf(peers.values()));
         if (!next.equals(saved)) {
             SecretFile.write(file, Json.bytes(next));
             saved = next;

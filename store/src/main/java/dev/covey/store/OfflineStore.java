@@ -37,9 +37,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads and creates a member's files while its node is stopped, for recovery and restore. It runs a
- * private etcd without peers. Methods block, and throw {@link ProblemException} if the files are
- * damaged or the disk fails.
+ * Reads and creates a member's files while its node is stopped, for recovery and restore. It runs a private etcd
+ * without peers. Methods block, and throw {@link ProblemException} if the files are damaged or the disk fails.
  *
  * @param program the executable that {@code tools/etcd} builds
  * @param node the id of the member
@@ -84,11 +83,10 @@ public record OfflineStore(Path program, String node) {
                 return new Contents(etcd.load(Math.min(historyAfter, last), last), last, Set.of());
             }
         } catch (UncheckedIOException | CompletionException | CorruptValueException e) {
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "store_damaged",
-                            "Expected to read the database in %s, but: %s. Use another master or a backup."
-                                    .formatted(directory, e.getMessage())));
+            throw new ProblemException(new Problem.Failed(
+                    "store_damaged",
+                    "Expected to read the database in %s, but: %s. Use another master or a backup."
+                            .formatted(directory, e.getMessage())));
         } finally {
             StoreDirectory.deleteTree(copy.root());
         }
@@ -104,28 +102,22 @@ public record OfflineStore(Path program, String node) {
             first.lead(token);
             first.process.stop();
             etcd.process.run(
-                    node,
-                    List.of(token, "--from=" + empty.data(), "--bump-revision=" + keys.revision()),
-                    "restore");
+                    node, List.of(token, "--from=" + empty.data(), "--bump-revision=" + keys.revision()), "restore");
             etcd.lead(token);
             etcd.fill(keys);
             etcd.process.stop();
             DurableFiles.syncTree(directory);
         } catch (IOException | UncheckedIOException | CompletionException e) {
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "store_unusable",
-                            "Expected to write a database to %s, but: %s. Check the disk, then try again."
-                                    .formatted(directory, e.getMessage())));
+            throw new ProblemException(new Problem.Failed(
+                    "store_unusable",
+                    "Expected to write a database to %s, but: %s. Check the disk, then try again."
+                            .formatted(directory, e.getMessage())));
         } finally {
             StoreDirectory.deleteTree(empty.root());
         }
     }
 
-    /**
-     * Returns the more complete data directory: the previous one while a readmitted member catches
-     * up.
-     */
+    /** Returns the more complete data directory: the previous one while a readmitted member catches up. */
     private static Path completeCopy(StoreDirectory directory) {
         boolean catchingUp =
                 new MemberRecord(directory.root(), TIMEOUT).membership().catchUpTo() > 0;
@@ -161,7 +153,9 @@ public record OfflineStore(Path program, String node) {
         }
 
         private Optional<Rpc.StatusResponse> status() {
-            return client.status().handle((status, _) -> Optional.ofNullable(status)).join();
+            return client.status()
+                    .handle((status, _) -> Optional.ofNullable(status))
+                    .join();
         }
 
         Contents readWithLog(long historyAfter) {
@@ -170,10 +164,7 @@ public record OfflineStore(Path program, String node) {
             members.values().removeIf(MemberEntry::getLearner);
             process.stop();
             long last = replay("commit-log");
-            return new Contents(
-                    load(Math.min(historyAfter, last), last),
-                    committed,
-                    Set.copyOf(members.keySet()));
+            return new Contents(load(Math.min(historyAfter, last), last), committed, Set.copyOf(members.keySet()));
         }
 
         /** Applies the log up to the index that a command prints, and returns the revision. */
@@ -183,10 +174,7 @@ public record OfflineStore(Path program, String node) {
         }
 
         void lead(String token) {
-            long _ =
-                    start(
-                            List.of(token, "--election-timeout=200"),
-                            status -> status.getLeader() != 0);
+            long _ = start(List.of(token, "--election-timeout=200"), status -> status.getLeader() != 0);
         }
 
         private long start(List<String> flags, Predicate<Rpc.StatusResponse> ready) {
@@ -222,8 +210,7 @@ public record OfflineStore(Path program, String node) {
             long bytes = 0;
             for (KeyValue kv : keys.list(KeyRange.all())) {
                 long size = (long) kv.key().length() + kv.value().length();
-                if (batch.size() == StoreTransaction.MAX_CHANGES
-                        || bytes + size > StoreTransaction.MAX_BYTES) {
+                if (batch.size() == StoreTransaction.MAX_CHANGES || bytes + size > StoreTransaction.MAX_BYTES) {
                     client.txn(new KvTransaction(List.of(), batch)).join();
                     batch.clear();
                     bytes = 0;

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds copies of the database that must not vote: rolled back, duplicated or corrupt. The leader
- * removes such a member, and the quorum controller admits it again as a learner. For one thread.
+ * Finds copies of the database that must not vote: rolled back, duplicated or corrupt. The leader removes such a
+ * member, and the quorum controller admits it again as a learner. For one thread.
  */
 final class ReplicaChecker {
 
@@ -50,13 +50,12 @@ final class ReplicaChecker {
     Optional<Problem> check() {
         MemberStatus own = local.status();
         Map<String, MemberStatus> others = peers.connected();
-        List<PeerObservation> seen = others.values().stream().flatMap(this::observation).toList();
+        List<PeerObservation> seen =
+                others.values().stream().flatMap(this::observation).toList();
         if (seen.stream()
-                .anyMatch(
-                        as ->
-                                as.getRolledBack()
-                                        && as.getProcess().equals(own.getProcess())
-                                        && as.getMemberId() == own.getMemberId())) {
+                .anyMatch(as -> as.getRolledBack()
+                        && as.getProcess().equals(own.getProcess())
+                        && as.getMemberId() == own.getMemberId())) {
             local.record.markDamaged("it is an outdated copy of the data directory");
         } else if (isOutvoted(own, others)) {
             local.record.markDamaged("its content differs from that of the majority");
@@ -69,19 +68,16 @@ final class ReplicaChecker {
         }
         // A peer remembers this node's previous process for up to five election timeouts.
         duplicateSightings =
-                seen.stream().allMatch(as -> as.getProcess().equals(own.getProcess()))
-                        ? 0
-                        : duplicateSightings + 1;
+                seen.stream().allMatch(as -> as.getProcess().equals(own.getProcess())) ? 0 : duplicateSightings + 1;
         return duplicateSightings
                         > (OwnClusterSpec.SLOW_NODE_FACTOR + 1)
                                         * local.record.electionTimeout().toSeconds()
                                 + 2
-                ? Optional.of(
-                        new Problem.Conflict(
-                                "duplicate_member",
-                                "Expected this master to run once, but the original still responds"
-                                        + " at its address. To make this copy a separate node, run"
-                                        + " 'covey uninstall --yes' here and join again."))
+                ? Optional.of(new Problem.Conflict(
+                        "duplicate_member",
+                        "Expected this master to run once, but the original still responds"
+                                + " at its address. To make this copy a separate node, run"
+                                + " 'covey uninstall --yes' here and join again."))
                 : Optional.empty();
     }
 
@@ -94,33 +90,24 @@ final class ReplicaChecker {
         idleChecks = own.getRunning() && own.getApplied() == applied ? idleChecks + 1 : 0;
         applied = own.getApplied();
         List<String> voters = local.voters();
-        Map<Long, Long> votes =
-                voters.stream()
-                        .flatMap(node -> Stream.ofNullable(others.get(node)))
-                        .filter(peer -> differs(own, peer))
-                        .collect(
-                                Collectors.groupingBy(
-                                        MemberStatus::getHash, Collectors.counting()));
+        Map<Long, Long> votes = voters.stream()
+                .flatMap(node -> Stream.ofNullable(others.get(node)))
+                .filter(peer -> differs(own, peer))
+                .collect(Collectors.groupingBy(MemberStatus::getHash, Collectors.counting()));
         boolean outvoted = votes.values().stream().anyMatch(count -> count > voters.size() / 2);
         mismatches = outvoted ? mismatches + 1 : 0;
         return mismatches >= CHECKS_TO_BE_SURE;
     }
 
     /**
-     * The same log index must give the same revision. It does not if the only voter was rolled back
-     * and has written other entries in the same term, which Raft cannot notice. A report's index
-     * and revision are read at different times, so this counts only while nothing is written.
+     * The same log index must give the same revision. It does not if the only voter was rolled back and has written
+     * other entries in the same term, which Raft cannot notice. A report's index and revision are read at different
+     * times, so this counts only while nothing is written.
      */
     private boolean differs(MemberStatus own, MemberStatus peer) {
-        boolean comparable =
-                peer.getRevision() == own.getRevision()
-                        || (idleChecks > 0
-                                && peer.getRunning()
-                                && peer.getApplied() == own.getApplied());
-        return comparable
-                && own.getRevision() > 0
-                && peer.getRevision() > 0
-                && peer.getHash() != own.getHash();
+        boolean comparable = peer.getRevision() == own.getRevision()
+                || (idleChecks > 0 && peer.getRunning() && peer.getApplied() == own.getApplied());
+        return comparable && own.getRevision() > 0 && peer.getRevision() > 0 && peer.getHash() != own.getHash();
     }
 
     /** Reads the file again, so that damage shows while the other members can still repair it. */
@@ -140,14 +127,8 @@ final class ReplicaChecker {
         if (entry != null
                 && entry.getId() == status.getMemberId()
                 && !status.getDamage().isEmpty()) {
-            var _ =
-                    quorum.remove(node)
-                            .thenRun(
-                                    () ->
-                                            LOG.warn(
-                                                    "member {} gets a new copy of the database: {}",
-                                                    node,
-                                                    status.getDamage()));
+            var _ = quorum.remove(node)
+                    .thenRun(() -> LOG.warn("member {} gets a new copy of the database: {}", node, status.getDamage()));
         }
     }
 }

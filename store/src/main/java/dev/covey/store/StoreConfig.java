@@ -13,8 +13,7 @@ import java.util.function.Function;
  * @param listen the address to bind for other members
  * @param directory absolute; holds this member's files and nothing else
  * @param program the executable that {@code tools/etcd} builds
- * @param electionTimeout reads the wanted timeout from the rows; members restart one by one to
- *     apply a change
+ * @param electionTimeout reads the wanted timeout from the rows; members restart one by one to apply a change
  */
 public record StoreConfig(
         String node,
@@ -28,10 +27,7 @@ public record StoreConfig(
     public enum Mode {
         /** A master that creates the database if its directory is empty. */
         FOUNDER,
-        /**
-         * The only master, which has no peer to copy from and so refuses to start with damaged
-         * data.
-         */
+        /** The only master, which has no peer to copy from and so refuses to start with damaged data. */
         ONLY_MASTER,
         /** A master that waits to be admitted if its directory is empty. */
         MASTER,

@@ -24,18 +24,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Data directories that are copied, rolled back or corrupt, and what can be read from survivors.
- */
+/** Data directories that are copied, rolled back or corrupt, and what can be read from survivors. */
 class DamageTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
     private static final String FLIP = "LC_ALL=C sed -i s/precious/precioux/g etcd/member/snap/db";
 
-    @TempDir Path root;
+    @TempDir
+    Path root;
 
     private static void inDirectory(TestMember member, String command) {
-        assertThat(TestCluster.shell("cd " + member.directory.root() + " && " + command)).isTrue();
+        assertThat(TestCluster.shell("cd " + member.directory.root() + " && " + command))
+                .isTrue();
     }
 
     @ParameterizedTest
@@ -77,12 +77,8 @@ class DamageTest {
             Path notes = cluster.member("b").directory.root().resolve("member.json");
             until(
                     "b has noted the progress of c",
-                    () ->
-                            Json.read(Files.readAllBytes(notes), MemberRecord.Content.class)
-                                    .peers()
-                                    .stream()
-                                    .anyMatch(
-                                            peer -> peer.node().equals("c") && peer.value() > old));
+                    () -> Json.read(Files.readAllBytes(notes), MemberRecord.Content.class).peers().stream()
+                            .anyMatch(peer -> peer.node().equals("c") && peer.value() > old));
             cluster.member("b").stop();
             cluster.write("k", "only on a and c");
             cluster.member("a").stop();
@@ -125,8 +121,7 @@ class DamageTest {
             a.stop();
             a.mode = StoreConfig.Mode.ONLY_MASTER;
             inDirectory(a, FLIP);
-            assertThatThrownBy(a::start)
-                    .hasMessageContainingAll("'k'", "checksum", "backup restore");
+            assertThatThrownBy(a::start).hasMessageContainingAll("'k'", "checksum", "backup restore");
 
             a.stop();
             inDirectory(a, "rm -r ./*");
@@ -136,8 +131,7 @@ class DamageTest {
 
     @Test
     void everyKindOfSurvivorCanBeReadWithAllThatItAcknowledged() {
-        try (TestCluster cluster =
-                new TestCluster(root, Duration.ofSeconds(5)).withMasters("b", "removed")) {
+        try (TestCluster cluster = new TestCluster(root, Duration.ofSeconds(5)).withMasters("b", "removed")) {
             cluster.add("learner", StoreConfig.Mode.MASTER).start();
             cluster.write("k", "1");
             cluster.admit("learner");
@@ -153,18 +147,13 @@ class DamageTest {
 
             inDirectory(cluster.member("learner"), "truncate -s 10 etcd/member/wal/*.wal");
 
-            Map.of("a", "2", "b", "2", "learner", "1", "removed", "1")
-                    .forEach(
-                            (node, value) -> {
-                                KeySpace keys =
-                                        new OfflineStore(TestMember.PROGRAM, node)
-                                                .read(cluster.member(node).directory.root(), before)
-                                                .keys();
-                                assertThat(text(new KeySpaceView(keys), "k"))
-                                        .as(node)
-                                        .isEqualTo(value);
-                                assertThat(keys.floor()).isEqualTo(before);
-                            });
+            Map.of("a", "2", "b", "2", "learner", "1", "removed", "1").forEach((node, value) -> {
+                KeySpace keys = new OfflineStore(TestMember.PROGRAM, node)
+                        .read(cluster.member(node).directory.root(), before)
+                        .keys();
+                assertThat(text(new KeySpaceView(keys), "k")).as(node).isEqualTo(value);
+                assertThat(keys.floor()).isEqualTo(before);
+            });
         }
     }
 
@@ -175,8 +164,7 @@ class DamageTest {
             cluster.write("k", "1");
             KeySpace next = StoreIncarnation.next(a.store().view().keys(), 2);
             a.stop();
-            new OfflineStore(TestMember.PROGRAM, "a")
-                    .create(a.directory.root(), next, IdGenerator.secure());
+            new OfflineStore(TestMember.PROGRAM, "a").create(a.directory.root(), next, IdGenerator.secure());
             a.start();
             StoreView view = cluster.withMasters("b").confirmed("b");
             assertThat(view.incarnation()).isEqualTo(2);
@@ -201,22 +189,17 @@ class DamageTest {
             inDirectory(a, "rm -r ./* && cp -a ../old/. .");
             a.start();
             long seen = new MemberRecord(b.directory.root(), TIMEOUT).watermark();
-            until(
-                    "a has passed its old watermark",
-                    () -> {
-                        cluster.write("after", "1");
-                        return new MemberRecord(a.directory.root(), TIMEOUT).watermark()
-                                > seen + 30;
-                    });
+            until("a has passed its old watermark", () -> {
+                cluster.write("after", "1");
+                return new MemberRecord(a.directory.root(), TIMEOUT).watermark() > seen + 30;
+            });
 
             b.start();
 
-            until(
-                    "b has what a has",
-                    () -> {
-                        cluster.change(quorum -> quorum.addLearner("b"));
-                        return b.store().view().list("").equals(a.store().view().list(""));
-                    });
+            until("b has what a has", () -> {
+                cluster.change(quorum -> quorum.addLearner("b"));
+                return b.store().view().list("").equals(a.store().view().list(""));
+            });
         }
     }
 }

@@ -39,14 +39,13 @@ class EtcdConformanceTest {
         cluster.active().view().list("").stream()
                 .map(row -> StoreTestDsl.delete(row.key()))
                 .gather(Gatherers.windowFixed(1000))
-                .forEach(
-                        rows ->
-                                StoreTestDsl.done(
-                                        cluster.active(), rows.toArray(RowMutation[]::new)));
+                .forEach(rows -> StoreTestDsl.done(cluster.active(), rows.toArray(RowMutation[]::new)));
     }
 
     private static List<Store> standbys() {
-        return Stream.of("b", "c", "d").<Store>map(node -> cluster.member(node).store()).toList();
+        return Stream.of("b", "c", "d")
+                .<Store>map(node -> cluster.member(node).store())
+                .toList();
     }
 
     @Nested

@@ -25,7 +25,8 @@ class FrozenDiskTest {
     private static final List<String> NODES = List.of("a", "b", "c");
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    @TempDir Path root;
+    @TempDir
+    Path root;
 
     private final Clock clock = Clock.system();
     private volatile boolean writing = true;
@@ -35,9 +36,7 @@ class FrozenDiskTest {
         run(2, _ -> Duration.ZERO);
     }
 
-    /**
-     * Every fifth freeze outlasts the limits for an etcd that hangs or hears nothing from Covey.
-     */
+    /** Every fifth freeze outlasts the limits for an etcd that hangs or hears nothing from Covey. */
     @Test
     @Tag("long")
     void twentyTimes() {
@@ -48,9 +47,7 @@ class FrozenDiskTest {
         try {
             for (String node : NODES) {
                 Assumptions.assumeTrue(
-                        onDisk(
-                                node,
-                                "mkdir $d && mkfs.ext4 -q $d.img 256M && mount -o loop $d.img $d"),
+                        onDisk(node, "mkdir $d && mkfs.ext4 -q $d.img 256M && mount -o loop $d.img $d"),
                         "needs root and loop devices");
             }
             try (TestCluster cluster = new TestCluster(root, TIMEOUT).withMasters("b", "c")) {
@@ -80,15 +77,14 @@ class FrozenDiskTest {
         try {
             until(
                     "another member writes",
-                    () ->
-                            cluster.claimants().stream()
-                                    .filter(store -> !store.equals(frozen.store()))
-                                    .anyMatch(store -> commits(store, "round", value)));
+                    () -> cluster.claimants().stream()
+                            .filter(store -> !store.equals(frozen.store()))
+                            .anyMatch(store -> commits(store, "round", value)));
             outage = clock.since(since);
             until("the disk is named", () -> health(cluster, node) == MemberHealth.DISK_STALLED);
             assertThat(frozen.store().trouble().orElseThrow()).contains("does not complete writes");
-            TaskRunner.pause(
-                    Duration.ofNanos(Math.max(0, frozenFor.minus(clock.since(since)).toNanos())));
+            TaskRunner.pause(Duration.ofNanos(
+                    Math.max(0, frozenFor.minus(clock.since(since)).toNanos())));
         } finally {
             onDisk(node, "fsfreeze --unfreeze $d");
         }
@@ -98,8 +94,7 @@ class FrozenDiskTest {
         StoreView _ = cluster.confirmed(node);
         assertThat(frozen.etcd()).as("etcd is not restarted").isEqualTo(etcd);
         System.out.printf(
-                "round %d: others wrote after %d ms, %s served reads %d ms after the thaw, term"
-                        + " %d%n",
+                "round %d: others wrote after %d ms, %s served reads %d ms after the thaw, term" + " %d%n",
                 round,
                 outage.toMillis(),
                 node,
@@ -112,13 +107,8 @@ class FrozenDiskTest {
         for (int i = 0; writing; i++) {
             for (EtcdStore store : cluster.claimants()) {
                 String key = "load/" + i % 100;
-                var _ =
-                        store.confirmedView()
-                                .thenCompose(
-                                        _ ->
-                                                store.commit(
-                                                        StoreTestDsl.change(
-                                                                StoreTestDsl.put(key, "x"))));
+                var _ = store.confirmedView()
+                        .thenCompose(_ -> store.commit(StoreTestDsl.change(StoreTestDsl.put(key, "x"))));
             }
             TaskRunner.pause(Duration.ofMillis(20));
         }

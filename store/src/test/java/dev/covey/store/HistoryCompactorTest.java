@@ -29,28 +29,21 @@ class HistoryCompactorTest {
             long first = store.view().revision();
             IntStream.range(0, 70_000)
                     .mapToObj(i -> new RequestId("test", "" + i, 0, store.view().revision()))
-                    .map(
-                            id ->
-                                    store.commit(
-                                            StoreTestDsl.change(
-                                                            StoreTestDsl.put("k", "x".repeat(400)))
-                                                    .withId(id)))
+                    .map(id -> store.commit(StoreTestDsl.change(StoreTestDsl.put("k", "x".repeat(400)))
+                            .withId(id)))
                     .gather(Gatherers.windowFixed(200))
                     .forEach(batch -> batch.forEach(StoreTestDsl::get));
 
             TestCluster.until(
                     "the first request is forgotten",
-                    () ->
-                            store.view()
-                                            .outcomeOf(new RequestId("test", "0", 0, first))
-                                            .orElseThrow()
-                                    instanceof CommitOutcome.Unknown);
+                    () -> store.view()
+                                    .outcomeOf(new RequestId("test", "0", 0, first))
+                                    .orElseThrow()
+                            instanceof CommitOutcome.Unknown);
             Awaitility.await()
                     .atMost(Duration.ofMinutes(1))
-                    .untilAsserted(
-                            () ->
-                                    assertThatThrownBy(() -> etcd.scan(first, _ -> {}))
-                                            .hasMessageContaining("compacted"));
+                    .untilAsserted(() ->
+                            assertThatThrownBy(() -> etcd.scan(first, _ -> {})).hasMessageContaining("compacted"));
         }
     }
 }

@@ -24,14 +24,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Takes the database from 1 to 3 to 5 to 3 to 1 voters, with a random fault in each step, while a
- * writer increments a counter. {@code -Dcovey.seed=N} repeats the choice of faults.
+ * Takes the database from 1 to 3 to 5 to 3 to 1 voters, with a random fault in each step, while a writer increments a
+ * counter. {@code -Dcovey.seed=N} repeats the choice of faults.
  */
 class MembershipFaultsTest {
 
     private static final Duration OUTAGE = Duration.ofSeconds(3);
 
-    @TempDir Path root;
+    @TempDir
+    Path root;
 
     @Test
     void aDozenRoundsLoseNothing() {
@@ -52,9 +53,7 @@ class MembershipFaultsTest {
             CompletableFuture<?>[] trials = new CompletableFuture<?>[clusters];
             for (int i = 0; i < clusters; i++) {
                 Random random = new Random(seed + i);
-                trials[i] =
-                        CompletableFuture.runAsync(
-                                () -> trial(random, rounds, tasks), tasks::executeHeavy);
+                trials[i] = CompletableFuture.runAsync(() -> trial(random, rounds, tasks), tasks::executeHeavy);
             }
             CompletableFuture.allOf(trials).join();
         }
@@ -104,21 +103,12 @@ class MembershipFaultsTest {
         private void write() {
             while (!over) {
                 String next = Long.toString(acknowledged.get() + 1);
-                StoreTransaction increment =
-                        StoreTestDsl.change(StoreTestDsl.put("counter", next))
-                                .withId(new RequestId("writer", next, 0, 0));
-                var attempts =
-                        cluster.claimants().stream()
-                                .flatMap(
-                                        store ->
-                                                Stream.of(
-                                                        store.commit(increment),
-                                                        store.commit(increment)))
-                                .toList();
-                if (attempts.stream()
-                        .anyMatch(
-                                attempt ->
-                                        StoreTestDsl.get(attempt) instanceof CommitOutcome.Done)) {
+                StoreTransaction increment = StoreTestDsl.change(StoreTestDsl.put("counter", next))
+                        .withId(new RequestId("writer", next, 0, 0));
+                var attempts = cluster.claimants().stream()
+                        .flatMap(store -> Stream.of(store.commit(increment), store.commit(increment)))
+                        .toList();
+                if (attempts.stream().anyMatch(attempt -> StoreTestDsl.get(attempt) instanceof CommitOutcome.Done)) {
                     acknowledged.incrementAndGet();
                 }
                 TaskRunner.pause(Duration.ofMillis(100));
@@ -148,10 +138,7 @@ class MembershipFaultsTest {
         }
 
         private void remove(String node) {
-            cluster.change(
-                    quorum ->
-                            quorum.transferLeadership(nodes.getLast())
-                                    .thenCompose(_ -> quorum.remove(node)));
+            cluster.change(quorum -> quorum.transferLeadership(nodes.getLast()).thenCompose(_ -> quorum.remove(node)));
         }
 
         private void withFault(int withinMillis, Runnable step) {

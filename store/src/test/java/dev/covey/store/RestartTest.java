@@ -29,7 +29,8 @@ class RestartTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-    @TempDir Path root;
+    @TempDir
+    Path root;
 
     @Test
     void etcdSurvivesJavaAndJavaSurvivesEtcd() {
@@ -41,10 +42,9 @@ class RestartTest {
 
             a.stopJava();
             a.start();
-            assertThat(
-                            StoreTestDsl.refused(
-                                    cluster.active(),
-                                    StoreTestDsl.change(StoreTestDsl.put("k", "late")).under(old)))
+            assertThat(StoreTestDsl.refused(
+                            cluster.active(),
+                            StoreTestDsl.change(StoreTestDsl.put("k", "late")).under(old)))
                     .isInstanceOf(StoreRefusal.StaleEpoch.class);
             assertThat(a.etcd()).contains(etcd);
 
@@ -61,9 +61,7 @@ class RestartTest {
         Duration timeout = Duration.ofSeconds(30);
         try (TestCluster cluster = new TestCluster(root, timeout).withMasters("b", "c")) {
             cluster.write("k", "1");
-            until(
-                    "the standbys know each other",
-                    () -> hearsAll(cluster.member("b")) && hearsAll(cluster.member("c")));
+            until("the standbys know each other", () -> hearsAll(cluster.member("b")) && hearsAll(cluster.member("c")));
             long since = Clock.system().nanos();
             cluster.member("a").stopJava();
             cluster.write("k", "2");
@@ -81,11 +79,8 @@ class RestartTest {
             EtcdStore alone = cluster.member("c").start().store();
 
             assertThat(text(alone.view(), "k")).isEqualTo("1");
-            assertThatThrownBy(() -> StoreTestDsl.get(alone.confirmedView()))
-                    .isInstanceOf(UnavailableException.class);
-            assertThat(
-                            StoreTestDsl.get(
-                                    alone.commit(StoreTestDsl.change(StoreTestDsl.put("k", "2")))))
+            assertThatThrownBy(() -> StoreTestDsl.get(alone.confirmedView())).isInstanceOf(UnavailableException.class);
+            assertThat(StoreTestDsl.get(alone.commit(StoreTestDsl.change(StoreTestDsl.put("k", "2")))))
                     .isInstanceOf(CommitOutcome.NotLeader.class);
         }
     }
@@ -133,15 +128,12 @@ class RestartTest {
 
     @Test
     void aChangeThatWouldLoseTheQuorumIsRefused() {
-        try (TestCluster cluster =
-                new TestCluster(root, Duration.ofSeconds(2)).withMasters("b", "c")) {
+        try (TestCluster cluster = new TestCluster(root, Duration.ofSeconds(2)).withMasters("b", "c")) {
             QuorumMembership quorum = cluster.active().quorum();
             cluster.member("c").stop();
             until("c is missed", () -> !quorum.caughtUp("c"));
-            assertThatThrownBy(() -> StoreTestDsl.get(quorum.remove("b")))
-                    .hasMessageContaining("only 1 of 2");
-            assertThatThrownBy(() -> StoreTestDsl.get(quorum.remove("a")))
-                    .hasMessageContaining("Transfer");
+            assertThatThrownBy(() -> StoreTestDsl.get(quorum.remove("b"))).hasMessageContaining("only 1 of 2");
+            assertThatThrownBy(() -> StoreTestDsl.get(quorum.remove("a"))).hasMessageContaining("Transfer");
             assertThatThrownBy(() -> StoreTestDsl.get(quorum.transferLeadership("c")))
                     .hasMessageContaining("caught up");
         }
@@ -154,12 +146,11 @@ class RestartTest {
             for (String node : List.of("a", "b", "c")) {
                 until(
                         node + " has restarted",
-                        () ->
-                                cluster.member(node)
-                                        .etcd()
-                                        .flatMap(etcd -> etcd.info().commandLine())
-                                        .orElse("")
-                                        .contains("timeout=1500"));
+                        () -> cluster.member(node)
+                                .etcd()
+                                .flatMap(etcd -> etcd.info().commandLine())
+                                .orElse("")
+                                .contains("timeout=1500"));
             }
             cluster.write("k", "1");
         }
@@ -171,8 +162,7 @@ class RestartTest {
             TestMember b = cluster.add("b", StoreConfig.Mode.MASTER);
             Path disk = Files.createDirectories(b.directory.root());
             Assumptions.assumeTrue(
-                    TestCluster.shell("mount -t tmpfs -o size=160m covey " + disk),
-                    "needs the right to mount");
+                    TestCluster.shell("mount -t tmpfs -o size=160m covey " + disk), "needs the right to mount");
             try {
                 b.start();
                 cluster.withMasters("c").promote("b");

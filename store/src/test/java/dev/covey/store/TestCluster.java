@@ -62,9 +62,7 @@ final class TestCluster implements AutoCloseable {
     SSLContext tls(String node) {
         P256Key key = P256Key.generate();
         var order = CertificateTemplate.node(id, node, key.publicKey(), Set.of(), Set.of());
-        var credentials =
-                new TlsCredentials(
-                        key.privateKey(), authority.issue(order, Instant.now(), ids::secret));
+        var credentials = new TlsCredentials(key.privateKey(), authority.issue(order, Instant.now(), ids::secret));
         return TlsContexts.context(
                 new ReloadingKeyManager(new ReloadableCredentials(credentials)),
                 new MemberTrustManager(
@@ -78,13 +76,10 @@ final class TestCluster implements AutoCloseable {
     /** Prepares a member. The process id in its address keeps it apart from other test runs. */
     TestMember add(String node, StoreConfig.Mode mode) {
         long pid = ProcessHandle.current().pid();
-        HostPort address =
-                new HostPort(
-                        "127.%d.%d.%d".formatted(1 + (pid >> 16), (pid >> 8) & 255, pid & 255),
-                        PORTS.incrementAndGet());
+        HostPort address = new HostPort(
+                "127.%d.%d.%d".formatted(1 + (pid >> 16), (pid >> 8) & 255, pid & 255), PORTS.incrementAndGet());
         // Longer than the address of a Unix socket may be.
-        Path directory =
-                root.resolve(node).resolve("deep".repeat(30)).resolve(node + address.port());
+        Path directory = root.resolve(node).resolve("deep".repeat(30)).resolve(node + address.port());
         members.add(new TestMember(this, node, mode, directory, address));
         return members.getLast();
     }
@@ -115,12 +110,10 @@ final class TestCluster implements AutoCloseable {
 
     /** Repeats a change on the active member until it succeeds. */
     void change(Function<QuorumMembership, CompletionStage<Void>> change) {
-        until(
-                "the change succeeds",
-                () -> {
-                    StoreTestDsl.get(change.apply(active().quorum()));
-                    return true;
-                });
+        until("the change succeeds", () -> {
+            StoreTestDsl.get(change.apply(active().quorum()));
+            return true;
+        });
     }
 
     void awaitRemoval(String node) {
@@ -128,7 +121,9 @@ final class TestCluster implements AutoCloseable {
     }
 
     List<String> voters() {
-        return active().quorum().view().voters().stream().map(QuorumMember::node).toList();
+        return active().quorum().view().voters().stream()
+                .map(QuorumMember::node)
+                .toList();
     }
 
     /** Returns all members that take themselves for active, deposed ones included. */
@@ -148,12 +143,8 @@ final class TestCluster implements AutoCloseable {
     void write(String key, String value) {
         until(
                 key + " is written",
-                () ->
-                        StoreTestDsl.get(
-                                        active().commit(
-                                                        StoreTestDsl.change(
-                                                                StoreTestDsl.put(key, value))))
-                                instanceof CommitOutcome.Done);
+                () -> StoreTestDsl.get(active().commit(StoreTestDsl.change(StoreTestDsl.put(key, value))))
+                        instanceof CommitOutcome.Done);
     }
 
     StoreView confirmed(String node) {
@@ -171,8 +162,7 @@ final class TestCluster implements AutoCloseable {
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(25))
                 .pollInSameThread()
-                .ignoreExceptionsMatching(
-                        e -> e instanceof ProblemException || e instanceof UnavailableException);
+                .ignoreExceptionsMatching(e -> e instanceof ProblemException || e instanceof UnavailableException);
     }
 
     static boolean shell(String command) {

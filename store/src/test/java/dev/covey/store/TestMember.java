@@ -31,12 +31,7 @@ final class TestMember implements PeerDirectory {
     private final SSLContext tls;
     private volatile @Nullable EtcdStore store;
 
-    TestMember(
-            TestCluster cluster,
-            String node,
-            StoreConfig.Mode mode,
-            Path directory,
-            HostPort address) {
+    TestMember(TestCluster cluster, String node, StoreConfig.Mode mode, Path directory, HostPort address) {
         this.cluster = cluster;
         this.node = node;
         this.mode = mode;
@@ -46,8 +41,7 @@ final class TestMember implements PeerDirectory {
     }
 
     TestMember start() {
-        StoreConfig config =
-                new StoreConfig(node, mode, address, directory.root(), PROGRAM, this::timeout);
+        StoreConfig config = new StoreConfig(node, mode, address, directory.root(), PROGRAM, this::timeout);
         EtcdStore started = new EtcdStore(config, this, Clock.system(), IdGenerator.secure());
         store = started;
         started.start();
@@ -56,9 +50,7 @@ final class TestMember implements PeerDirectory {
 
     private Duration timeout(StoreView view) {
         String millis = StoreTestDsl.text(view, TIMEOUT_ROW);
-        return millis.isEmpty()
-                ? cluster.electionTimeout
-                : Duration.ofMillis(Long.parseLong(millis));
+        return millis.isEmpty() ? cluster.electionTimeout : Duration.ofMillis(Long.parseLong(millis));
     }
 
     EtcdStore store() {
@@ -84,17 +76,14 @@ final class TestMember implements PeerDirectory {
     Optional<ProcessHandle> etcd() {
         return ProcessHandle.current()
                 .children()
-                .filter(
-                        child ->
-                                child.info()
-                                        .commandLine()
-                                        .orElse("")
-                                        .contains("=" + directory.data() + " "))
+                .filter(child -> child.info().commandLine().orElse("").contains("=" + directory.data() + " "))
                 .findFirst();
     }
 
     void printState() {
-        running().ifPresent(up -> System.out.println(up.trouble() + " " + up.quorum().view()));
+        running()
+                .ifPresent(up ->
+                        System.out.println(up.trouble() + " " + up.quorum().view()));
         TestCluster.shell("tail -n 8 " + directory.log());
     }
 

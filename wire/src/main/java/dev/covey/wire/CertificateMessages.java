@@ -12,13 +12,11 @@ public final class CertificateMessages {
     private CertificateMessages() {}
 
     /**
-     * Builds the response to a renewal. Certificates are DER, with the node's and the issuing CA's
-     * first.
+     * Builds the response to a renewal. Certificates are DER, with the node's and the issuing CA's first.
      *
      * @param masterKeys encrypted to the node's key, if it receives them
      */
-    public static Renewed renewed(
-            List<byte[]> chain, List<byte[]> authorities, Optional<byte[]> masterKeys) {
+    public static Renewed renewed(List<byte[]> chain, List<byte[]> authorities, Optional<byte[]> masterKeys) {
         Renewed.Builder renewed = Renewed.newBuilder();
         chain.forEach(c -> renewed.addChain(ByteString.copyFrom(c)));
         authorities.forEach(c -> renewed.addAuthorities(ByteString.copyFrom(c)));

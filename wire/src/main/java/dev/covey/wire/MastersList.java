@@ -39,19 +39,10 @@ public final class MastersList {
     /** Returns the link of a master that has a host among its addresses. */
     public static NodeLink link(Master master, String host) {
         return master.getAlternativesList().stream()
-                .filter(
-                        other ->
-                                List.of(other.getHost(), other.getLocal(), other.getIpv6())
-                                        .contains(host))
+                .filter(other -> List.of(other.getHost(), other.getLocal(), other.getIpv6())
+                        .contains(host))
                 .findFirst()
-                .map(
-                        other ->
-                                new NodeLink(
-                                        0,
-                                        other.getHost(),
-                                        0,
-                                        given(other.getLocal()),
-                                        given(other.getIpv6())))
+                .map(other -> new NodeLink(0, other.getHost(), 0, given(other.getLocal()), given(other.getIpv6())))
                 .orElseGet(() -> new NodeLink(0, host, 0));
     }
 
@@ -63,13 +54,11 @@ public final class MastersList {
     public static List<LinkAlternatives> alternatives(List<NodeLink> links) {
         return links.stream()
                 .filter(link -> link.hosts().size() > 1)
-                .map(
-                        link ->
-                                LinkAlternatives.newBuilder()
-                                        .setHost(link.address())
-                                        .setLocal(link.local().orElse(""))
-                                        .setIpv6(link.ipv6().orElse(""))
-                                        .build())
+                .map(link -> LinkAlternatives.newBuilder()
+                        .setHost(link.address())
+                        .setLocal(link.local().orElse(""))
+                        .setIpv6(link.ipv6().orElse(""))
+                        .build())
                 .toList();
     }
 
@@ -113,11 +102,7 @@ public final class MastersList {
     }
 
     private record Entry(
-            String id,
-            List<String> addresses,
-            boolean active,
-            String https,
-            Optional<List<NodeLink>> links) {
+            String id, List<String> addresses, boolean active, String https, Optional<List<NodeLink>> links) {
 
         static Entry of(Master master) {
             return new Entry(
@@ -125,10 +110,9 @@ public final class MastersList {
                     master.getAddressesList(),
                     master.getActive(),
                     master.getHttps(),
-                    Optional.of(
-                            master.getAlternativesList().stream()
-                                    .map(other -> link(master, other.getHost()))
-                                    .toList()));
+                    Optional.of(master.getAlternativesList().stream()
+                            .map(other -> link(master, other.getHost()))
+                            .toList()));
         }
 
         Master master() {

@@ -12,9 +12,7 @@ public final class RefusalCodes {
     /** The node was removed: it must stop its work and erase its secrets. */
     public static final String REMOVED = "removed";
 
-    /**
-     * A recovery or restore went on without the node, which may hold the only copy of some data.
-     */
+    /** A recovery or restore went on without the node, which may hold the only copy of some data. */
     public static final String LEFT_OUTSIDE = "left_outside";
 
     private RefusalCodes() {}

@@ -10,9 +10,9 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * An order-independent hash with which masters and agents compare sets of assignments. It is the
- * XOR of the SHA-256 of each item's canonical bytes, so adding or removing an item takes constant
- * time and hashes of disjoint sets combine. It detects accidental differences, not tampering.
+ * An order-independent hash with which masters and agents compare sets of assignments. It is the XOR of the SHA-256 of
+ * each item's canonical bytes, so adding or removing an item takes constant time and hashes of disjoint sets combine.
+ * It detects accidental differences, not tampering.
  */
 public record SetHash(long a, long b, long c, long d) {
     /** The hash of the empty set. */
@@ -50,6 +50,7 @@ public record SetHash(long a, long b, long c, long d) {
     /** Returns the hash as 32 bytes. */
     public ByteString bytes() {
         ByteBuffer out = ByteBuffer.allocate(4 * Long.BYTES);
-        return ByteString.copyFrom(out.putLong(a).putLong(b).putLong(c).putLong(d).flip());
+        return ByteString.copyFrom(
+                out.putLong(a).putLong(b).putLong(c).putLong(d).flip());
     }
 }

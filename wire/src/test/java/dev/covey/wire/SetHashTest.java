@@ -20,7 +20,8 @@ class SetHashTest {
         SetHash one = SetHash.of(user(1));
         SetHash two = SetHash.of(user(2));
 
-        assertThat(SetHash.EMPTY.xor(one).xor(two)).isEqualTo(SetHash.EMPTY.xor(two).xor(one));
+        assertThat(SetHash.EMPTY.xor(one).xor(two))
+                .isEqualTo(SetHash.EMPTY.xor(two).xor(one));
         assertThat(one).isNotEqualTo(two);
     }
 

@@ -21,9 +21,9 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.zip.ZipEncodingHelper;
 
 /**
- * The archive of an instance is a tar file with, in this order, its manifest, a raw disk for each
- * volume, followed by the UEFI variables if a virtual machine boots from it, and for a container
- * its image's configuration and its own files.
+ * The archive of an instance is a tar file with, in this order, its manifest, a raw disk for each volume, followed by
+ * the UEFI variables if a virtual machine boots from it, and for a container its image's configuration and its own
+ * files.
  */
 final class ArchiveFormat {
     static final String MANIFEST = "manifest.json";
@@ -52,13 +52,10 @@ final class ArchiveFormat {
             entry.setSize(DiskFiles.size(each.getValue()));
             entry.setMode(0600);
             byte[] header = new byte[RECORD_BYTES];
-            entry.writeEntryHeader(
-                    header, ZipEncodingHelper.getZipEncoding(StandardCharsets.UTF_8), true);
+            entry.writeEntryHeader(header, ZipEncodingHelper.getZipEncoding(StandardCharsets.UTF_8), true);
             parts.add(new ByteArrayInputStream(header));
             parts.add(Files.newInputStream(each.getValue()));
-            parts.add(
-                    new ByteArrayInputStream(
-                            new byte[(int) (-entry.getSize() & (RECORD_BYTES - 1))]));
+            parts.add(new ByteArrayInputStream(new byte[(int) (-entry.getSize() & (RECORD_BYTES - 1))]));
         }
         parts.add(new ByteArrayInputStream(new byte[2 * RECORD_BYTES]));
         return new SequenceInputStream(Collections.enumeration(parts));
@@ -89,13 +86,9 @@ final class ArchiveFormat {
                     count > 0;
                     count = tar.readNBytes(block, 0, BLOCK_BYTES)) {
                 ByteBuffer data =
-                        ByteBuffer.wrap(
-                                block,
-                                0,
-                                Arrays.equals(block, 0, count, zeros, 0, count) ? 0 : count);
+                        ByteBuffer.wrap(block, 0, Arrays.equals(block, 0, count, zeros, 0, count) ? 0 : count);
                 if (data.hasRemaining() && offset + count > size) {
-                    throw new IOException(
-                            "A disk in the archive is larger than its manifest says.");
+                    throw new IOException("A disk in the archive is larger than its manifest says.");
                 }
                 while (data.hasRemaining()) {
                     target.write(data, offset + data.position());

@@ -28,20 +28,16 @@ final class ArchiveProgram implements Closeable {
      * @param scratch holds its error messages
      * @param abandon says when nobody waits for the result any longer
      */
-    ArchiveProgram(ProcessBuilder builder, Path scratch, TaskRunner tasks, BooleanSupplier abandon)
-            throws IOException {
+    ArchiveProgram(ProcessBuilder builder, Path scratch, TaskRunner tasks, BooleanSupplier abandon) throws IOException {
         errors = Files.createTempFile(scratch, "errors", "");
         Process started = builder.redirectError(errors.toFile()).start();
         process = started;
-        watch =
-                tasks.every(
-                        CHECK_INTERVAL,
-                        () -> {
-                            if (abandon.getAsBoolean()) {
-                                abandoned = true;
-                                started.toHandle().destroyForcibly();
-                            }
-                        });
+        watch = tasks.every(CHECK_INTERVAL, () -> {
+            if (abandon.getAsBoolean()) {
+                abandoned = true;
+                started.toHandle().destroyForcibly();
+            }
+        });
     }
 
     OutputStream input() {
@@ -83,10 +79,9 @@ final class ArchiveProgram implements Closeable {
         if (said.contains("wrong password")) {
             throw new IOException("The passphrase is wrong for this repository.");
         }
-        throw new IOException(
-                ((abandoned ? "There was no answer in time. " : "") + said.replace("Fatal: ", ""))
-                        .replaceAll("\\s+", " ")
-                        .strip());
+        throw new IOException(((abandoned ? "There was no answer in time. " : "") + said.replace("Fatal: ", ""))
+                .replaceAll("\\s+", " ")
+                .strip());
     }
 
     @Override

@@ -73,18 +73,13 @@ public record ArchiveTasks(
         } catch (IOException e) {
             LOG.warn("cannot delete the temporary files of backups: {}", e.toString());
         }
-        return Map.of(
-                NodeRequest.TaskCase.ARCHIVE,
-                this::copy,
-                NodeRequest.TaskCase.REPOSITORY,
-                this::maintain);
+        return Map.of(NodeRequest.TaskCase.ARCHIVE, this::copy, NodeRequest.TaskCase.REPOSITORY, this::maintain);
     }
 
     private ArchiveWorkspace workspace(BooleanSupplier abandon) throws IOException {
         SecretFile.ensurePrivateDirectory(directory);
         Path parent = Files.createDirectories(directory.resolve("work"));
-        return new ArchiveWorkspace(
-                Files.createTempDirectory(parent, ""), programs, tasks, abandon);
+        return new ArchiveWorkspace(Files.createTempDirectory(parent, ""), programs, tasks, abandon);
     }
 
     private ResticRepository repository(RepositoryAccess access, ArchiveWorkspace work) {
@@ -98,36 +93,27 @@ public record ArchiveTasks(
         if (!brief) {
             reply.begun();
         }
-        try (ArchiveWorkspace work =
-                workspace(
-                        () ->
-                                reply.isDisconnected()
-                                        || (brief
-                                                && clock.since(start).compareTo(ANSWER_TIMEOUT)
-                                                        > 0))) {
+        try (ArchiveWorkspace work = workspace(
+                () -> reply.isDisconnected() || (brief && clock.since(start).compareTo(ANSWER_TIMEOUT) > 0))) {
             ResticRepository repository = repository(what.getRepository(), work);
             switch (what.getActionCase()) {
                 case OPEN -> repository.open();
                 case UNLOCK -> repository.unlock();
-                case LIST ->
-                        send(reply, ArchiveReply.newBuilder().addAllBackups(repository.list()));
+                case LIST -> send(reply, ArchiveReply.newBuilder().addAllBackups(repository.list()));
                 case VERIFY -> repository.verify();
                 case DELETE -> repository.delete(what.getDelete());
                 case RETAIN -> repository.retain(what.getRetain());
-                case ACTION_NOT_SET ->
-                        throw new IOException("The worker runs an older version of Covey.");
+                case ACTION_NOT_SET -> throw new IOException("The worker runs an older version of Covey.");
             }
         }
         return 0;
     }
 
-    private static void send(NodeReplyStream reply, ArchiveReply.Builder message)
-            throws IOException {
+    private static void send(NodeReplyStream reply, ArchiveReply.Builder message) throws IOException {
         reply.send(NodeReply.newBuilder().setArchive(message));
     }
 
-    private int copy(NodeRequest request, NodeReplyStream reply)
-            throws IOException, InstanceException {
+    private int copy(NodeRequest request, NodeReplyStream reply) throws IOException, InstanceException {
         ArchiveRequest what = request.getArchive();
         reply.begun();
         try (ArchiveWorkspace work = workspace(reply::isDisconnected);
@@ -135,14 +121,11 @@ public record ArchiveTasks(
             InputStream archive = new CheckedInput(source, _ -> work.check(), () -> {});
             switch (what.getSinkCase()) {
                 case SAVE ->
-                        send(
-                                reply,
-                                ArchiveReply.newBuilder()
-                                        .setAddedBytes(
-                                                repository(what.getSave().getRepository(), work)
-                                                        .save(
-                                                                what.getSave().getBackup(),
-                                                                archive)));
+                    send(
+                            reply,
+                            ArchiveReply.newBuilder()
+                                    .setAddedBytes(repository(what.getSave().getRepository(), work)
+                                            .save(what.getSave().getBackup(), archive)));
                 case FILL -> fill(what.getFill().getVolumesList(), archive, work, reply);
                 case FILE -> {
                     OutputStream to = output(reply);
@@ -159,12 +142,11 @@ public record ArchiveTasks(
 
     /** Only a complete archive gets the trailer, by which its reader knows that it is complete. */
     private static void compress(InputStream archive, OutputStream to) throws IOException {
-        GZIPOutputStream gzip =
-                new GZIPOutputStream(to, ArchiveFormat.BLOCK_BYTES) {
-                    {
-                        def.setLevel(Deflater.BEST_SPEED);
-                    }
-                };
+        GZIPOutputStream gzip = new GZIPOutputStream(to, ArchiveFormat.BLOCK_BYTES) {
+            {
+                def.setLevel(Deflater.BEST_SPEED);
+            }
+        };
         archive.transferTo(gzip);
         gzip.close();
     }
@@ -190,15 +172,13 @@ public record ArchiveTasks(
         return switch (what.getSourceCase()) {
             case INSTANCE -> read(what.getInstance(), work.directory());
             case BACKUP ->
-                    repository(what.getBackup().getRepository(), work)
-                            .read(what.getBackup().getId());
-            case SOURCE_NOT_SET ->
-                    new GZIPInputStream(reply.input(_ -> {}), ArchiveFormat.BLOCK_BYTES);
+                repository(what.getBackup().getRepository(), work)
+                        .read(what.getBackup().getId());
+            case SOURCE_NOT_SET -> new GZIPInputStream(reply.input(_ -> {}), ArchiveFormat.BLOCK_BYTES);
         };
     }
 
-    private InputStream read(ArchiveRequest.InstanceSource source, Path scratch)
-            throws IOException, InstanceException {
+    private InputStream read(ArchiveRequest.InstanceSource source, Path scratch) throws IOException, InstanceException {
         InstanceItem instance = assigned(source);
         Map<String, Path> entries = new LinkedHashMap<>();
         entries.put(
@@ -210,8 +190,7 @@ public record ArchiveTasks(
             containers.roots().export(instance.getId(), root);
             Files.write(configuration, containers.roots().configuration(instance.getId()));
         }
-        VolumeStore.TemporarySnapshot snapshot =
-                volumes.temporarySnapshot(instance.getVolumesList());
+        VolumeStore.TemporarySnapshot snapshot = volumes.temporarySnapshot(instance.getVolumesList());
         try {
             List<VolumeItem> disks = assigned(source).getVolumesList();
             for (int index = 0; index < disks.size(); index++) {
@@ -237,34 +216,24 @@ public record ArchiveTasks(
     private InstanceItem assigned(ArchiveRequest.InstanceSource source) throws IOException {
         return desired.get(InstanceReconciler.PREFIX + source.getId())
                 .map(Item::getInstance)
-                .filter(
-                        item ->
-                                item.getVolumesList().stream()
-                                        .map(VolumeItem::getId)
-                                        .toList()
-                                        .equals(source.getVolumesList()))
-                .filter(
-                        item ->
-                                item.getVolumesList().stream()
-                                        .map(VolumeItem::getSize)
-                                        .toList()
-                                        .equals(source.getSizesList()))
+                .filter(item -> item.getVolumesList().stream()
+                        .map(VolumeItem::getId)
+                        .toList()
+                        .equals(source.getVolumesList()))
+                .filter(item -> item.getVolumesList().stream()
+                        .map(VolumeItem::getSize)
+                        .toList()
+                        .equals(source.getSizesList()))
                 .orElseThrow(
-                        () ->
-                                new IOException(
-                                        "The instance has moved, or its volumes have changed. Try"
-                                                + " again."));
+                        () -> new IOException("The instance has moved, or its volumes have changed. Try" + " again."));
     }
 
-    private void fill(
-            List<String> ids, InputStream archive, ArchiveWorkspace work, NodeReplyStream reply)
+    private void fill(List<String> ids, InputStream archive, ArchiveWorkspace work, NodeReplyStream reply)
             throws IOException, InstanceException {
         TarArchiveInputStream tar = new TarArchiveInputStream(archive);
         send(
                 reply,
-                ArchiveReply.newBuilder()
-                        .setManifest(
-                                new String(ArchiveFormat.manifest(tar), StandardCharsets.UTF_8)));
+                ArchiveReply.newBuilder().setManifest(new String(ArchiveFormat.manifest(tar), StandardCharsets.UTF_8)));
         int filled = 0;
         String name = ArchiveFormat.next(tar);
         while (filled < ids.size() && name.equals(ArchiveFormat.disk(filled))) {
@@ -273,18 +242,14 @@ public record ArchiveTasks(
                 ArchiveFormat.write(tar, volumes.path(volume));
                 name = ArchiveFormat.next(tar);
                 if (name.equals(ArchiveFormat.firmwareVariables(filled))) {
-                    volumes.saveFirmwareVariables(
-                            volume, tar.readNBytes(VolumeStore.MAX_FIRMWARE_BYTES + 1));
+                    volumes.saveFirmwareVariables(volume, tar.readNBytes(VolumeStore.MAX_FIRMWARE_BYTES + 1));
                     name = ArchiveFormat.next(tar);
                 }
             }
             filled++;
         }
         byte[] configuration =
-                tar.readNBytes(
-                        name.equals(ArchiveFormat.CONFIGURATION)
-                                ? ArchiveFormat.MAX_JSON_BYTES
-                                : 0);
+                tar.readNBytes(name.equals(ArchiveFormat.CONFIGURATION) ? ArchiveFormat.MAX_JSON_BYTES : 0);
         Path root = work.directory().resolve(ArchiveFormat.ROOT);
         if (configuration.length > 0 && ArchiveFormat.next(tar).equals(ArchiveFormat.ROOT)) {
             ArchiveFormat.extract(tar, root);
@@ -309,7 +274,8 @@ public record ArchiveTasks(
             if (failure.isPresent()) {
                 throw new IOException(failure.get());
             }
-            if (volume.filter(item -> !item.getCreate() && volumes.isReady(item)).isPresent()) {
+            if (volume.filter(item -> !item.getCreate() && volumes.isReady(item))
+                    .isPresent()) {
                 return volume.get();
             }
             TaskRunner.pause(Duration.ofMillis(100));

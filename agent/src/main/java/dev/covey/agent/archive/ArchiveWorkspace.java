@@ -18,8 +18,7 @@ import java.util.stream.Stream;
  * @param directory private to the request
  * @param abandon says when nobody waits for the result any longer
  */
-record ArchiveWorkspace(
-        Path directory, HostPrograms programs, TaskRunner tasks, BooleanSupplier abandon)
+record ArchiveWorkspace(Path directory, HostPrograms programs, TaskRunner tasks, BooleanSupplier abandon)
         implements Closeable {
 
     /** Prepares a program, which inherits no variable but the path and proxy settings. */
@@ -27,9 +26,7 @@ record ArchiveWorkspace(
         List<String> all = new ArrayList<>(words);
         all.set(0, require(debianPackage, words.getFirst()));
         ProcessBuilder builder = new ProcessBuilder(all);
-        builder.environment()
-                .keySet()
-                .removeIf(name -> !name.matches("(?i)PATH|SSL_CERT_.*|.*_proxy"));
+        builder.environment().keySet().removeIf(name -> !name.matches("(?i)PATH|SSL_CERT_.*|.*_proxy"));
         builder.environment().put("TMPDIR", directory.toString());
         return builder;
     }
@@ -38,11 +35,8 @@ record ArchiveWorkspace(
     String require(String debianPackage, String program) throws IOException {
         return programs.find(program)
                 .map(Path::toString)
-                .orElseThrow(
-                        () ->
-                                new IOException(
-                                        "The worker lacks %s. Run 'apt install %s' there."
-                                                .formatted(program, debianPackage)));
+                .orElseThrow(() -> new IOException(
+                        "The worker lacks %s. Run 'apt install %s' there.".formatted(program, debianPackage)));
     }
 
     ArchiveProgram start(ProcessBuilder builder) throws IOException {

@@ -18,8 +18,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Reads one file, or the names in one directory, from an archive. A guest's file system is never
- * mounted: GRUB's drivers read it, in a process without privileges.
+ * Reads one file, or the names in one directory, from an archive. A guest's file system is never mounted: GRUB's
+ * drivers read it, in a process without privileges.
  */
 record ArchivedFiles(ArchiveRequest.FileSink wanted, ArchiveWorkspace work) {
     private static final Pattern DEVICE = Pattern.compile("\\((loop0|lvm/)[^)\\s]*\\)");
@@ -31,15 +31,14 @@ record ArchivedFiles(ArchiveRequest.FileSink wanted, ArchiveWorkspace work) {
     /** Finds the file in an archive and writes it. */
     void copy(InputStream archive, OutputStream to) throws IOException {
         TarArchiveInputStream tar = new TarArchiveInputStream(archive);
-        List<JsonNode> disks =
-                Json.readTree(ArchiveFormat.manifest(tar)).path("disks").valueStream().toList();
+        List<JsonNode> disks = Json.readTree(ArchiveFormat.manifest(tar))
+                .path("disks")
+                .valueStream()
+                .toList();
         Optional<JsonNode> disk = choose(disks);
         String entry =
-                disk.map(found -> ArchiveFormat.disk(disks.indexOf(found)))
-                        .orElse(ArchiveFormat.ROOT);
-        for (String name = ArchiveFormat.next(tar);
-                !name.equals(entry);
-                name = ArchiveFormat.next(tar)) {
+                disk.map(found -> ArchiveFormat.disk(disks.indexOf(found))).orElse(ArchiveFormat.ROOT);
+        for (String name = ArchiveFormat.next(tar); !name.equals(entry); name = ArchiveFormat.next(tar)) {
             if (name.isEmpty()) {
                 throw missing();
             }
@@ -63,11 +62,11 @@ record ArchivedFiles(ArchiveRequest.FileSink wanted, ArchiveWorkspace work) {
                     .filter(disk -> wanted.getPath().startsWith(mountOf(disk)))
                     .max(Comparator.comparingInt(disk -> mountOf(disk).length()));
         }
-        List<String> names = disks.stream().map(disk -> disk.path("name").asString("")).toList();
+        List<String> names =
+                disks.stream().map(disk -> disk.path("name").asString("")).toList();
         if (!names.contains(wanted.getVolume())) {
             throw new IOException(
-                    "Expected one of the backup's volumes %s, but found '%s'."
-                            .formatted(names, wanted.getVolume()));
+                    "Expected one of the backup's volumes %s, but found '%s'.".formatted(names, wanted.getVolume()));
         }
         return Optional.of(disks.get(names.indexOf(wanted.getVolume())));
     }
@@ -80,15 +79,12 @@ record ArchivedFiles(ArchiveRequest.FileSink wanted, ArchiveWorkspace work) {
     private void copyFromRoot(TarArchiveInputStream root, OutputStream to) throws IOException {
         String path = wanted.getPath();
         boolean found = path.equals("/");
-        for (String entry = ArchiveFormat.next(root);
-                !entry.isEmpty();
-                entry = ArchiveFormat.next(root)) {
+        for (String entry = ArchiveFormat.next(root); !entry.isEmpty(); entry = ArchiveFormat.next(root)) {
             String name = "/" + entry.replaceFirst("^\\.?/", "");
             if (name.equals(path) && !path.endsWith("/")) {
                 String link = root.getCurrentEntry().getLinkName();
                 if (!link.isEmpty()) {
-                    throw new IOException(
-                            "%s is a link to %s. Ask for that file.".formatted(path, link));
+                    throw new IOException("%s is a link to %s. Ask for that file.".formatted(path, link));
                 }
                 root.transferTo(to);
                 return;
@@ -105,18 +101,14 @@ record ArchivedFiles(ArchiveRequest.FileSink wanted, ArchiveWorkspace work) {
     }
 
     private void copyFromDisk(Path disk, String path, OutputStream to) throws IOException {
-        String partition =
-                wanted.getPartition() == 0
-                        ? ".*"
-                        : ".*,[a-z]+%d\\)".formatted(wanted.getPartition());
-        List<String> devices =
-                DEVICE.matcher(ask(disk, "ls"))
-                        .results()
-                        .map(found -> found.group())
-                        .filter(device -> device.matches(partition))
-                        .sorted()
-                        .limit(MAX_DEVICES)
-                        .toList();
+        String partition = wanted.getPartition() == 0 ? ".*" : ".*,[a-z]+%d\\)".formatted(wanted.getPartition());
+        List<String> devices = DEVICE.matcher(ask(disk, "ls"))
+                .results()
+                .map(found -> found.group())
+                .filter(device -> device.matches(partition))
+                .sorted()
+                .limit(MAX_DEVICES)
+                .toList();
         for (String device : devices) {
             if (path.endsWith("/")) {
                 String names = ask(disk, "--", "ls", "-l", device + path).strip();
@@ -153,27 +145,25 @@ record ArchivedFiles(ArchiveRequest.FileSink wanted, ArchiveWorkspace work) {
     /** The user nobody cannot enter the data directory, so the disk appears in a private /tmp. */
     private ArchiveProgram start(Path disk, String... arguments) throws IOException {
         String reader = work.require("grub-common", "grub-fstest");
-        List<String> words =
-                new ArrayList<>(
-                        System.getProperty("user.name", "").equals("root")
-                                ? List.of(
-                                        "unshare",
-                                        "--mount",
-                                        "--net",
-                                        "sh",
-                                        "-c",
-                                        CONFINE,
-                                        disk.resolveSibling(".").toString(),
-                                        reader,
-                                        "/tmp/disk")
-                                : List.of("setpriv", "--no-new-privs", reader, disk.toString()));
+        List<String> words = new ArrayList<>(
+                System.getProperty("user.name", "").equals("root")
+                        ? List.of(
+                                "unshare",
+                                "--mount",
+                                "--net",
+                                "sh",
+                                "-c",
+                                CONFINE,
+                                disk.resolveSibling(".").toString(),
+                                reader,
+                                "/tmp/disk")
+                        : List.of("setpriv", "--no-new-privs", reader, disk.toString()));
         words.addAll(List.of(arguments));
         return work.start(work.command("util-linux", words));
     }
 
     private IOException missing() {
-        return new IOException(
-                "The backup has no %s that Covey can read. A directory needs a final slash."
-                        .formatted(wanted.getPath()));
+        return new IOException("The backup has no %s that Covey can read. A directory needs a final slash."
+                .formatted(wanted.getPath()));
     }
 }

@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Keeps archives in a restic repository. A backup is one snapshot with one file; its host is the
- * instance's id, and its tags describe it.
+ * Keeps archives in a restic repository. A backup is one snapshot with one file; its host is the instance's id, and its
+ * tags describe it.
  *
  * @param cache restic's copy of the repository's indexes
  */
@@ -36,8 +36,7 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
     private static final String COMPLETE = "complete";
 
     /** What a new file system has, and what an interrupted {@code restic init} leaves. */
-    private static final Set<String> HARMLESS =
-            Set.of("lost+found", "data", "index", "keys", "locks", "snapshots");
+    private static final Set<String> HARMLESS = Set.of("lost+found", "data", "index", "keys", "locks", "snapshots");
 
     /** Checks the passphrase, or creates the repository where there is none. */
     void open() throws IOException {
@@ -45,14 +44,12 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
             Path directory = Path.of(access.getLocation());
             if (Files.exists(directory.resolve("config"))) {
                 run("cat", "config", "--no-lock");
-            } else if (Stream.of(
-                            Objects.requireNonNullElse(directory.toFile().list(), new String[0]))
+            } else if (Stream.of(Objects.requireNonNullElse(directory.toFile().list(), new String[0]))
                     .allMatch(HARMLESS::contains)) {
                 run("init");
             } else {
                 throw new IOException(
-                        "Expected %s to be empty or a repository, but it has other files."
-                                .formatted(directory));
+                        "Expected %s to be empty or a repository, but it has other files.".formatted(directory));
             }
             return;
         }
@@ -72,26 +69,20 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
 
     /** Saves an archive, and returns how many of its bytes were new to the repository. */
     long save(StoredBackup backup, InputStream archive) throws IOException {
-        String tags =
-                "covey,id=%s,name=%s,machine=%s,bytes=%d"
-                        .formatted(
-                                backup.getId(),
-                                backup.getName(),
-                                backup.getMachine(),
-                                backup.getDiskBytes());
+        String tags = "covey,id=%s,name=%s,machine=%s,bytes=%d"
+                .formatted(backup.getId(), backup.getName(), backup.getMachine(), backup.getDiskBytes());
         byte[] summary;
-        try (ArchiveProgram restic =
-                start(
-                        "backup",
-                        "--json",
-                        "--quiet",
-                        "--stdin",
-                        "--stdin-filename",
-                        FILE,
-                        "--host",
-                        backup.getInstance(),
-                        "--tag",
-                        tags)) {
+        try (ArchiveProgram restic = start(
+                "backup",
+                "--json",
+                "--quiet",
+                "--stdin",
+                "--stdin-filename",
+                FILE,
+                "--host",
+                backup.getInstance(),
+                "--tag",
+                tags)) {
             byte[] buffer = new byte[ArchiveFormat.BLOCK_BYTES];
             for (int count = archive.read(buffer); count >= 0; count = archive.read(buffer)) {
                 feed(restic, buffer, count);
@@ -103,11 +94,9 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
         return new String(summary, StandardCharsets.UTF_8)
                 .lines()
                 .filter(line -> line.contains("\"data_added\""))
-                .mapToLong(
-                        line ->
-                                Json.readTree(Json.utf8(line.substring(line.indexOf('{'))))
-                                        .path("data_added")
-                                        .asLong(0))
+                .mapToLong(line -> Json.readTree(Json.utf8(line.substring(line.indexOf('{'))))
+                        .path("data_added")
+                        .asLong(0))
                 .sum();
     }
 
@@ -122,14 +111,7 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
 
     /** Opens the archive of a backup. */
     InputStream read(String id) throws IOException {
-        return start(
-                        "dump",
-                        "--no-lock",
-                        "--quiet",
-                        "--tag",
-                        COMPLETE + ",id=" + id,
-                        "latest",
-                        "/" + FILE)
+        return start("dump", "--no-lock", "--quiet", "--tag", COMPLETE + ",id=" + id, "latest", "/" + FILE)
                 .output();
     }
 
@@ -137,25 +119,16 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
     List<StoredBackup> list() throws IOException {
         return snapshots()
                 .filter(ResticRepository::isComplete)
-                .map(
-                        snapshot ->
-                                StoredBackup.newBuilder()
-                                        .setId(tag(snapshot, "id="))
-                                        .setInstance(snapshot.path("hostname").asString(""))
-                                        .setName(tag(snapshot, "name="))
-                                        .setMachine(tag(snapshot, "machine=").equals("true"))
-                                        .setDiskBytes(
-                                                tag(snapshot, "bytes=")
-                                                        .transform(
-                                                                text ->
-                                                                        text.matches("[0-9]{1,18}")
-                                                                                ? Long.parseLong(
-                                                                                        text)
-                                                                                : 0))
-                                        .setSavedMillis(
-                                                Instant.parse(snapshot.path("time").asString(""))
-                                                        .toEpochMilli())
-                                        .build())
+                .map(snapshot -> StoredBackup.newBuilder()
+                        .setId(tag(snapshot, "id="))
+                        .setInstance(snapshot.path("hostname").asString(""))
+                        .setName(tag(snapshot, "name="))
+                        .setMachine(tag(snapshot, "machine=").equals("true"))
+                        .setDiskBytes(tag(snapshot, "bytes=")
+                                .transform(text -> text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0))
+                        .setSavedMillis(Instant.parse(snapshot.path("time").asString(""))
+                                .toEpochMilli())
+                        .build())
                 .sorted(Comparator.comparingLong(StoredBackup::getSavedMillis).reversed())
                 .limit(MAX_LISTED)
                 .toList();
@@ -182,38 +155,31 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
 
     /** Deletes the backups of some instances that no rule keeps, and their interrupted ones. */
     void retain(RepositoryRequest.Retention rules) throws IOException {
-        forget(
-                snapshot ->
-                        !isComplete(snapshot)
-                                && rules.getInstancesList()
-                                        .contains(snapshot.path("hostname").asString("")));
-        List<String> words =
-                new ArrayList<>(
-                        List.of(
-                                "forget",
-                                "--quiet",
-                                "--prune",
-                                "--group-by=host",
-                                "--tag=covey," + COMPLETE,
-                                "--keep-last=" + rules.getLast(),
-                                "--keep-hourly=" + rules.getHourly(),
-                                "--keep-daily=" + rules.getDaily(),
-                                "--keep-weekly=" + rules.getWeekly(),
-                                "--keep-monthly=" + rules.getMonthly()));
+        forget(snapshot -> !isComplete(snapshot)
+                && rules.getInstancesList().contains(snapshot.path("hostname").asString("")));
+        List<String> words = new ArrayList<>(List.of(
+                "forget",
+                "--quiet",
+                "--prune",
+                "--group-by=host",
+                "--tag=covey," + COMPLETE,
+                "--keep-last=" + rules.getLast(),
+                "--keep-hourly=" + rules.getHourly(),
+                "--keep-daily=" + rules.getDaily(),
+                "--keep-weekly=" + rules.getWeekly(),
+                "--keep-monthly=" + rules.getMonthly()));
         rules.getInstancesList().forEach(instance -> words.add("--host=" + instance));
         run(words.toArray(String[]::new));
     }
 
     private void forget(Predicate<JsonNode> unwanted) throws IOException {
-        List<String> ids =
-                snapshots()
-                        .filter(unwanted)
-                        .map(snapshot -> snapshot.path("id").asString(""))
-                        .toList();
+        List<String> ids = snapshots()
+                .filter(unwanted)
+                .map(snapshot -> snapshot.path("id").asString(""))
+                .toList();
         if (!ids.isEmpty()) {
-            run(
-                    Stream.concat(Stream.of("forget", "--quiet", "--prune"), ids.stream())
-                            .toArray(String[]::new));
+            run(Stream.concat(Stream.of("forget", "--quiet", "--prune"), ids.stream())
+                    .toArray(String[]::new));
         }
     }
 
@@ -246,19 +212,17 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
     }
 
     private ArchiveProgram start(String... arguments) throws IOException {
-        ProcessBuilder builder =
-                work.command(
-                        "restic",
-                        Stream.concat(Stream.of("restic"), Stream.of(arguments)).toList());
+        ProcessBuilder builder = work.command(
+                "restic",
+                Stream.concat(Stream.of("restic"), Stream.of(arguments)).toList());
         builder.environment()
-                .putAll(
-                        Map.of(
-                                "RESTIC_REPOSITORY", access.getLocation(),
-                                "RESTIC_PASSWORD", access.getPassphrase(),
-                                "RESTIC_CACHE_DIR", cache.toString(),
-                                "AWS_DEFAULT_REGION", access.getRegion(),
-                                "AWS_ACCESS_KEY_ID", access.getAccessKey(),
-                                "AWS_SECRET_ACCESS_KEY", access.getSecretKey()));
+                .putAll(Map.of(
+                        "RESTIC_REPOSITORY", access.getLocation(),
+                        "RESTIC_PASSWORD", access.getPassphrase(),
+                        "RESTIC_CACHE_DIR", cache.toString(),
+                        "AWS_DEFAULT_REGION", access.getRegion(),
+                        "AWS_ACCESS_KEY_ID", access.getAccessKey(),
+                        "AWS_SECRET_ACCESS_KEY", access.getSecretKey()));
         return work.start(builder);
     }
 

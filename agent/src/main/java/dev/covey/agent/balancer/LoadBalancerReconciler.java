@@ -12,10 +12,7 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Reconciles this worker's load balancers with the desired state and reports their status. Not
- * thread-safe.
- */
+/** Reconciles this worker's load balancers with the desired state and reports their status. Not thread-safe. */
 public final class LoadBalancerReconciler implements StepLoop.Step {
 
     private static final Logger LOG = LoggerFactory.getLogger(LoadBalancerReconciler.class);
@@ -28,8 +25,7 @@ public final class LoadBalancerReconciler implements StepLoop.Step {
     private final StatusReporter report;
 
     /** Creates a reconciler that applies the desired load balancers through a driver. */
-    public LoadBalancerReconciler(
-            DesiredState desired, LoadBalancerDriver driver, StatusReporter report) {
+    public LoadBalancerReconciler(DesiredState desired, LoadBalancerDriver driver, StatusReporter report) {
         this.desired = desired;
         this.driver = driver;
         this.report = report;
@@ -54,18 +50,20 @@ public final class LoadBalancerReconciler implements StepLoop.Step {
 
     private ItemStatus serve(BalancerItem balancer) {
         ItemStatus.Builder status =
-                ItemStatus.newBuilder()
-                        .setKey(PREFIX + balancer.getId())
-                        .setGeneration(balancer.getGeneration());
+                ItemStatus.newBuilder().setKey(PREFIX + balancer.getId()).setGeneration(balancer.getGeneration());
         try {
             if (balancer.getClosing()) {
                 return status.setState(driver.drain(balancer.getId()) ? "stopped" : "draining")
                         .build();
             }
-            return status.setState("active").addAllMembers(driver.serve(balancer)).build();
+            return status.setState("active")
+                    .addAllMembers(driver.serve(balancer))
+                    .build();
         } catch (LoadBalancerException e) {
             LOG.debug("the load balancer on port {} is not serving", balancer.getPort(), e);
-            return status.setState("failed").setWhy(String.valueOf(e.getMessage())).build();
+            return status.setState("failed")
+                    .setWhy(String.valueOf(e.getMessage()))
+                    .build();
         }
     }
 }

@@ -1,7 +1,4 @@
-/**
- * Load-balances connections from this worker to the instances of elastic clusters, wherever they
- * run.
- */
+/** Load-balances connections from this worker to the instances of elastic clusters, wherever they run. */
 @NullMarked
 package dev.covey.agent.balancer;
 

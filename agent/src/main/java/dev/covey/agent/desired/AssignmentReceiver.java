@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Applies the assignment messages of one session to the desired state. It reassembles chunked full
- * sets and detects gaps between deltas. Not thread-safe.
+ * Applies the assignment messages of one session to the desired state. It reassembles chunked full sets and detects
+ * gaps between deltas. Not thread-safe.
  */
 public final class AssignmentReceiver {
 
@@ -62,12 +62,11 @@ public final class AssignmentReceiver {
         if (desired.size() + message.getSetCount() > MAX_ITEMS) {
             return Result.TOO_LARGE;
         }
-        boolean fits =
-                desired.change(
-                        message.getSetList(),
-                        message.getRemoveList(),
-                        SetHash.from(message.getAppliesTo()),
-                        SetHash.from(message.getResultsIn()));
+        boolean fits = desired.change(
+                message.getSetList(),
+                message.getRemoveList(),
+                SetHash.from(message.getAppliesTo()),
+                SetHash.from(message.getResultsIn()));
         return fits ? Result.APPLIED : Result.GAP;
     }
 }

@@ -17,8 +17,8 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /**
- * Holds the items that the masters have assigned to this node. The session updates it and the
- * reconcilers apply it. Thread-safe.
+ * Holds the items that the masters have assigned to this node. The session updates it and the reconcilers apply it.
+ * Thread-safe.
  */
 public final class DesiredState {
 
@@ -43,9 +43,7 @@ public final class DesiredState {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile LongConsumer configListener = _ -> {};
 
-    /**
-     * Sets the listener for the revision of the configuration files, which are fetched separately.
-     */
+    /** Sets the listener for the revision of the configuration files, which are fetched separately. */
     public void onConfigRevision(LongConsumer listener) {
         configListener = listener;
     }
@@ -78,16 +76,14 @@ public final class DesiredState {
     /**
      * A subset of the items, by key.
      *
-     * @param said the cluster incarnation that last sent assignments, which may be older than the
-     *     accepted epoch; 0 if none has since this process started
+     * @param said the cluster incarnation that last sent assignments, which may be older than the accepted epoch; 0 if
+     *     none has since this process started
      */
     public record Section(Map<String, Item> items, long said) {}
 
     /** Returns the items whose keys start with a prefix. */
     public synchronized Section withPrefix(String prefix) {
-        return new Section(
-                new TreeMap<>(items.subMap(prefix, prefix + Character.MAX_VALUE)),
-                sourceIncarnation);
+        return new Section(new TreeMap<>(items.subMap(prefix, prefix + Character.MAX_VALUE)), sourceIncarnation);
     }
 
     /** Returns the items whose keys start with any of several prefixes, as of one moment. */
@@ -123,8 +119,7 @@ public final class DesiredState {
     }
 
     /**
-     * Applies a delta if it starts from the current hash and produces the stated one. Returns
-     * whether it was applied.
+     * Applies a delta if it starts from the current hash and produces the stated one. Returns whether it was applied.
      */
     public boolean change(Iterable<Item> set, Iterable<String> remove, SetHash from, SetHash to) {
         synchronized (this) {
@@ -156,12 +151,11 @@ public final class DesiredState {
                     delta.put(key, Optional.empty());
                 }
             }
-            all.forEach(
-                    (key, item) -> {
-                        if (!item.equals(items.get(key))) {
-                            delta.put(key, Optional.of(item));
-                        }
-                    });
+            all.forEach((key, item) -> {
+                if (!item.equals(items.get(key))) {
+                    delta.put(key, Optional.of(item));
+                }
+            });
             put(delta, expected);
         }
         listeners.forEach(Runnable::run);
@@ -199,9 +193,7 @@ public final class DesiredState {
     }
 
     private void put(Map<String, Optional<Item>> delta, SetHash result) {
-        delta.forEach(
-                (key, item) ->
-                        item.ifPresentOrElse(i -> items.put(key, i), () -> items.remove(key)));
+        delta.forEach((key, item) -> item.ifPresentOrElse(i -> items.put(key, i), () -> items.remove(key)));
         changed.addAll(delta.keySet());
         hash = result;
         sourceIncarnation = epoch.incarnation();

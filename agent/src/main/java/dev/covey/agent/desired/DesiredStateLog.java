@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Persists an agent's desired state in an append-only log. Each batch of changes ends with a commit
- * record that holds the resulting hash; replay restores the last valid commit. Not thread-safe.
+ * Persists an agent's desired state in an append-only log. Each batch of changes ends with a commit record that holds
+ * the resulting hash; replay restores the last valid commit. Not thread-safe.
  */
 public final class DesiredStateLog implements DesiredStateStore, AutoCloseable {
 
@@ -47,13 +47,12 @@ public final class DesiredStateLog implements DesiredStateStore, AutoCloseable {
         private static final int HASH_BYTES = 4 * Long.BYTES;
 
         ByteString body() {
-            ByteBuffer body =
-                    ByteBuffer.allocate(HASH_BYTES + 4 * Long.BYTES)
-                            .put(hash.bytes().asReadOnlyByteBuffer())
-                            .putLong(epoch.incarnation())
-                            .putLong(epoch.term())
-                            .putLong(time.clusterMillis())
-                            .putLong(time.wallMillis());
+            ByteBuffer body = ByteBuffer.allocate(HASH_BYTES + 4 * Long.BYTES)
+                    .put(hash.bytes().asReadOnlyByteBuffer())
+                    .putLong(epoch.incarnation())
+                    .putLong(epoch.term())
+                    .putLong(time.clusterMillis())
+                    .putLong(time.wallMillis());
             return ByteString.copyFrom(body.flip());
         }
 
@@ -98,8 +97,7 @@ public final class DesiredStateLog implements DesiredStateStore, AutoCloseable {
     }
 
     @Override
-    public void save(DesiredState.Changes changes, ClusterTimeEstimate.Mark now)
-            throws IOException {
+    public void save(DesiredState.Changes changes, ClusterTimeEstimate.Mark now) throws IOException {
         if (unfinished) {
             rewrite(now);
             return;
@@ -108,7 +106,9 @@ public final class DesiredStateLog implements DesiredStateStore, AutoCloseable {
         for (Map.Entry<String, Optional<Item>> change : changes.items().entrySet()) {
             Optional<Item> item = change.getValue();
             ByteString key = ByteString.copyFromUtf8(change.getKey());
-            log.append(item.isPresent() ? SET : REMOVE, item.map(Item::toByteString).orElse(key));
+            log.append(
+                    item.isPresent() ? SET : REMOVE,
+                    item.map(Item::toByteString).orElse(key));
             itemRecords++;
         }
         commit(new Commit(changes.hash(), changes.epoch(), now));
@@ -155,8 +155,7 @@ public final class DesiredStateLog implements DesiredStateStore, AutoCloseable {
         rewrite(now, UnaryOperator.identity());
     }
 
-    private void rewrite(ClusterTimeEstimate.Mark now, UnaryOperator<Epoch> epoch)
-            throws IOException {
+    private void rewrite(ClusterTimeEstimate.Mark now, UnaryOperator<Epoch> epoch) throws IOException {
         DesiredState.FullSet set = desired.fullSet();
         last = new Commit(set.hash(), epoch.apply(set.epoch()), now);
         List<AppendOnlyLog.Entry> entries = new ArrayList<>(set.items().size() + 1);

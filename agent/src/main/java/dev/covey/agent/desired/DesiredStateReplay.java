@@ -11,17 +11,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Rebuilds the desired state from its log. It ignores everything from the first commit whose hash
- * does not match.
- */
+/** Rebuilds the desired state from its log. It ignores everything from the first commit whose hash does not match. */
 final class DesiredStateReplay {
 
     private final Map<String, Item> items = new HashMap<>();
     private final Map<String, Optional<Item>> open = new HashMap<>();
     private DesiredStateLog.Commit last =
-            new DesiredStateLog.Commit(
-                    SetHash.EMPTY, Epoch.NONE, new ClusterTimeEstimate.Mark(0, 0));
+            new DesiredStateLog.Commit(SetHash.EMPTY, Epoch.NONE, new ClusterTimeEstimate.Mark(0, 0));
     private boolean broken;
     private long itemRecords;
 
@@ -78,9 +74,7 @@ final class DesiredStateReplay {
             broken = true;
             return;
         }
-        open.forEach(
-                (key, item) ->
-                        item.ifPresentOrElse(i -> items.put(key, i), () -> items.remove(key)));
+        open.forEach((key, item) -> item.ifPresentOrElse(i -> items.put(key, i), () -> items.remove(key)));
         open.clear();
         last = commit;
     }

@@ -7,9 +7,7 @@ import java.util.Optional;
 /** Persists the desired state across restarts of the agent. Not thread-safe. */
 public interface DesiredStateStore {
 
-    /**
-     * Returns whether the store was damaged. The loaded state is then valid but may be outdated.
-     */
+    /** Returns whether the store was damaged. The loaded state is then valid but may be outdated. */
     boolean damaged();
 
     /** Returns the last cluster time that was saved before the store was opened. */
@@ -18,10 +16,7 @@ public interface DesiredStateStore {
     /** Saves changes and returns once they are durable. */
     void save(DesiredState.Changes changes, ClusterTimeEstimate.Mark now) throws IOException;
 
-    /**
-     * Returns whether items that were removed or replaced, and their secrets, are still on the
-     * disk.
-     */
+    /** Returns whether items that were removed or replaced, and their secrets, are still on the disk. */
     boolean holdsOutdatedItems();
 
     /** Writes the current state anew, without outdated items. */

@@ -15,10 +15,9 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /**
- * An append-only file of checksummed records, in which the agent persists its state. Each record is
- * {@code length, CRC-32C of the length, CRC-32C of kind and body, kind, body}. The length has its
- * own checksum because a corrupt one would look like a torn write. The file has mode 0600. For one
- * thread at a time, and one process.
+ * An append-only file of checksummed records, in which the agent persists its state. Each record is {@code length,
+ * CRC-32C of the length, CRC-32C of kind and body, kind, body}. The length has its own checksum because a corrupt one
+ * would look like a torn write. The file has mode 0600. For one thread at a time, and one process.
  */
 public final class RecordLog implements AppendOnlyLog {
 
@@ -42,22 +41,15 @@ public final class RecordLog implements AppendOnlyLog {
     }
 
     /**
-     * Opens the log, creating it if necessary, and replays its records. A corrupt log is replayed
-     * up to the damage, and one copy of the original is kept with the suffix {@code .damaged} until
-     * the next rewrite.
+     * Opens the log, creating it if necessary, and replays its records. A corrupt log is replayed up to the damage, and
+     * one copy of the original is kept with the suffix {@code .damaged} until the next rewrite.
      */
     public static RecordLog open(Path file, Consumer<Entry> replay) throws IOException {
         SecretFile.ensurePrivateDirectory(parent(file));
         DurableFiles.discardUnfinished(file);
 
-        FileChannel channel =
-                FileChannel.open(
-                        file,
-                        Set.of(
-                                StandardOpenOption.CREATE,
-                                StandardOpenOption.READ,
-                                StandardOpenOption.WRITE),
-                        MODE_0600);
+        FileChannel channel = FileChannel.open(
+                file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE), MODE_0600);
         try {
             RecordLogReader reader = new RecordLogReader(channel, MAGIC);
             reader.replay(replay);
@@ -106,14 +98,12 @@ public final class RecordLog implements AppendOnlyLog {
 
     @Override
     public RecordLog rewrite(Iterable<Entry> entries) throws IOException {
-        DurableFiles.write(
-                file,
-                out -> {
-                    out.write(MAGIC);
-                    for (Entry entry : entries) {
-                        out.write(frame(entry.kind(), entry.body()).array());
-                    }
-                });
+        DurableFiles.write(file, out -> {
+            out.write(MAGIC);
+            for (Entry entry : entries) {
+                out.write(frame(entry.kind(), entry.body()).array());
+            }
+        });
         DurableFiles.delete(damagedCopy(file)); // it has the records that were just dropped
         channel.close();
         return open(file, _ -> {});

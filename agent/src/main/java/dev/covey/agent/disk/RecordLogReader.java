@@ -7,10 +7,7 @@ import java.nio.channels.FileChannel;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
-/**
- * Reads a {@link RecordLog} up to its first invalid record, and distinguishes a torn final write
- * from corruption.
- */
+/** Reads a {@link RecordLog} up to its first invalid record, and distinguishes a torn final write from corruption. */
 final class RecordLogReader {
 
     private static final int CHUNK = 1 << 16;

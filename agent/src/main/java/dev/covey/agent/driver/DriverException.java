@@ -2,12 +2,11 @@ package dev.covey.agent.driver;
 
 import java.io.Serial;
 
-/**
- * Thrown when a VPN driver operation fails. The message is shown to users and contains no secrets.
- */
+/** Thrown when a VPN driver operation fails. The message is shown to users and contains no secrets. */
 public final class DriverException extends Exception {
 
-    @Serial private static final long serialVersionUID = 1;
+    @Serial
+    private static final long serialVersionUID = 1;
 
     /** Creates an exception with a message for users. */
     public DriverException(String message) {

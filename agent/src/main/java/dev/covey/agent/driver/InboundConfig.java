@@ -33,14 +33,10 @@ public record InboundConfig(
         FieldChecks.id("inbound", id);
         FieldChecks.port("port", port);
         FieldChecks.that(
-                privateKey.matches("[A-Za-z0-9_-]{43}"),
-                "privateKey",
-                "32 bytes in base64url",
-                "something else");
+                privateKey.matches("[A-Za-z0-9_-]{43}"), "privateKey", "32 bytes in base64url", "something else");
         FieldChecks.range("shortIds", shortIds.size(), 1, 64);
         for (String each : shortIds) {
-            FieldChecks.that(
-                    each.matches("([0-9a-f]{2}){1,8}"), "shortIds", "2-16 hex digits", each);
+            FieldChecks.that(each.matches("([0-9a-f]{2}){1,8}"), "shortIds", "2-16 hex digits", each);
         }
     }
 
@@ -59,15 +55,14 @@ public record InboundConfig(
 
     /** Returns a short hash of all settings of the core's listener. */
     public String fingerprint() {
-        String all =
-                String.join(
-                        " ",
-                        protocol,
-                        Integer.toString(port),
-                        masquerade.toString(),
-                        Boolean.toString(blockTorrents),
-                        privateKey,
-                        String.join(",", shortIds));
+        String all = String.join(
+                " ",
+                protocol,
+                Integer.toString(port),
+                masquerade.toString(),
+                Boolean.toString(blockTorrents),
+                privateKey,
+                String.join(",", shortIds));
         return Sha256Digests.hex(all).substring(0, FINGERPRINT_LENGTH);
     }
 

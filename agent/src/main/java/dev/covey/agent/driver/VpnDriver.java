@@ -7,9 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Controls a VPN core for the agent: its process, inbounds, users and counters. Every call is
- * idempotent. Another thread may call {@link #read} at any time; the other methods are for one
- * thread at a time.
+ * Controls a VPN core for the agent: its process, inbounds, users and counters. Every call is idempotent. Another
+ * thread may call {@link #read} at any time; the other methods are for one thread at a time.
  */
 public interface VpnDriver {
 
@@ -43,10 +42,7 @@ public interface VpnDriver {
     /** Returns the open inbounds by id. */
     Map<String, Served> served() throws DriverException;
 
-    /**
-     * Sets where the users of each inbound may connect. Call it with all inbounds, before opening
-     * them.
-     */
+    /** Sets where the users of each inbound may connect. Call it with all inbounds, before opening them. */
     default void route(Collection<InboundConfig> inbounds) throws DriverException {}
 
     /** Opens or replaces an inbound. Existing connections stay open. */

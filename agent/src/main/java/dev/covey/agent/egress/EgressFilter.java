@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Installs the nftables table that confines the users of one VPN core. The table stays while the
- * agent is down. Methods block and are thread-safe.
+ * Installs the nftables table that confines the users of one VPN core. The table stays while the agent is down. Methods
+ * block and are thread-safe.
  */
 public final class EgressFilter {
     private static final Logger LOG = LoggerFactory.getLogger(EgressFilter.class);
@@ -49,9 +49,7 @@ public final class EgressFilter {
         this.classes = new TrafficClasses(stateFile);
     }
 
-    /**
-     * Enforces the policies of all inbounds, by inbound id. A failure shows in {@link #warnings}.
-     */
+    /** Enforces the policies of all inbounds, by inbound id. A failure shows in {@link #warnings}. */
     public synchronized void enforce(Map<String, EgressPolicy> wanted) {
         policies = new TreeMap<>(wanted);
         assigned = classes.assign(policies);
@@ -68,20 +66,15 @@ public final class EgressFilter {
         return assigned.getOrDefault(inbound, TrafficClasses.INTERNET);
     }
 
-    /**
-     * Returns the public TCP ports of the cluster's nodes by address, as far as names are resolved.
-     */
+    /** Returns the public TCP ports of the cluster's nodes by address, as far as names are resolved. */
     public Map<InetAddress, Set<Integer>> nodes() {
         Map<InetAddress, Set<Integer>> nodes = new LinkedHashMap<>();
         for (NodeAddress node : nodeAddresses()) {
-            List<InetAddress> addresses =
-                    IpAddress.is(node.getHost())
-                            ? List.of(InetAddress.ofLiteral(node.getHost()))
-                            : resolved.getOrDefault(node.getHost(), List.of());
-            addresses.forEach(
-                    address ->
-                            nodes.computeIfAbsent(address, _ -> new TreeSet<>())
-                                    .addAll(node.getPublicPortsList()));
+            List<InetAddress> addresses = IpAddress.is(node.getHost())
+                    ? List.of(InetAddress.ofLiteral(node.getHost()))
+                    : resolved.getOrDefault(node.getHost(), List.of());
+            addresses.forEach(address ->
+                    nodes.computeIfAbsent(address, _ -> new TreeSet<>()).addAll(node.getPublicPortsList()));
         }
         return nodes;
     }
@@ -95,11 +88,10 @@ public final class EgressFilter {
 
     /** Looks up the nodes that have DNS names, for the next {@link #repair}. It can be slow. */
     public void resolveNames() {
-        List<String> names =
-                nodeAddresses().stream()
-                        .map(NodeAddress::getHost)
-                        .filter(host -> !IpAddress.is(host))
-                        .toList();
+        List<String> names = nodeAddresses().stream()
+                .map(NodeAddress::getHost)
+                .filter(host -> !IpAddress.is(host))
+                .toList();
         resolved.keySet().retainAll(names);
         for (String name : names) {
             try {
@@ -117,13 +109,7 @@ public final class EgressFilter {
     /** Installs the table again if it is missing, for example after {@code nft flush ruleset}. */
     public synchronized void repair() {
         if (installed != null
-                && !PROGRAMS.tryRun(
-                        "nft",
-                        "list",
-                        "chain",
-                        "inet",
-                        EgressRuleset.tableName(installed.uid()),
-                        "pass")) {
+                && !PROGRAMS.tryRun("nft", "list", "chain", "inet", EgressRuleset.tableName(installed.uid()), "pass")) {
             LOG.warn("another program removed the VPN egress filter; installing it again");
             installed = null;
         }
@@ -137,20 +123,16 @@ public final class EgressFilter {
         policies.forEach((inbound, policy) -> allowed.put(classOf(inbound), policy.allowed()));
         allowed.remove(TrafficClasses.INTERNET);
         try {
-            int uid =
-                    core.ownUser()
-                            .orElseThrow(
-                                    () -> new IOException("the VPN core has no user of its own"));
+            int uid = core.ownUser().orElseThrow(() -> new IOException("the VPN core has no user of its own"));
             EgressRuleset wanted = new EgressRuleset(uid, allowed, nodes());
             if (!wanted.equals(installed)) {
                 PROGRAMS.runOrThrow(wanted.text(), "nft", "-f", "-");
                 installed = wanted;
             }
         } catch (IOException | TunnelException e) {
-            failure =
-                    PROGRAMS.find("nft").isPresent()
-                            ? String.valueOf(e.getMessage()).lines().findFirst().orElse("")
-                            : "nft is missing";
+            failure = PROGRAMS.find("nft").isPresent()
+                    ? String.valueOf(e.getMessage()).lines().findFirst().orElse("")
+                    : "nft is missing";
             installed = null;
         }
     }
@@ -158,23 +140,17 @@ public final class EgressFilter {
     /** Returns warnings for the node's administrator. */
     public synchronized List<String> warnings() {
         if (installed == null && !policies.isEmpty()) {
-            return List.of(
-                    "The kernel does not filter VPN traffic, so users can reach nodes' public"
-                            + " addresses by name on any port. Run Covey as root with nftables"
-                            + " installed ("
-                            + failure
-                            + ").");
+            return List.of("The kernel does not filter VPN traffic, so users can reach nodes' public"
+                    + " addresses by name on any port. Run Covey as root with nftables"
+                    + " installed ("
+                    + failure
+                    + ").");
         }
-        boolean tooMany =
-                policies.entrySet().stream()
-                        .anyMatch(
-                                each ->
-                                        !each.getValue().allowed().isEmpty()
-                                                && !assigned.containsKey(each.getKey()));
+        boolean tooMany = policies.entrySet().stream()
+                .anyMatch(each -> !each.getValue().allowed().isEmpty() && !assigned.containsKey(each.getKey()));
         return tooMany
                 ? List.of(
-                        "More than 64 inbounds on this node have an allow list; the additional"
-                                + " lists are ignored.")
+                        "More than 64 inbounds on this node have an allow list; the additional" + " lists are ignored.")
                 : List.of();
     }
 
@@ -189,14 +165,7 @@ public final class EgressFilter {
     public static void removeTable(ManagedDaemon core) {
         try {
             core.ownUser()
-                    .ifPresent(
-                            uid ->
-                                    PROGRAMS.tryRun(
-                                            "nft",
-                                            "delete",
-                                            "table",
-                                            "inet",
-                                            EgressRuleset.tableName(uid)));
+                    .ifPresent(uid -> PROGRAMS.tryRun("nft", "delete", "table", "inet", EgressRuleset.tableName(uid)));
         } catch (IOException e) {
             LOG.debug("the core never ran", e);
         }

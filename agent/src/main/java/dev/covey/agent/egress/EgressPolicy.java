@@ -17,14 +17,12 @@ public record EgressPolicy(List<CidrBlock> allowed, List<NodeAddress> nodes) {
     public EgressPolicy {
         allowed = List.copyOf(allowed);
         nodes = List.copyOf(nodes);
-        nodes.forEach(
-                node -> node.getPublicPortsList().forEach(port -> FieldChecks.port("port", port)));
+        nodes.forEach(node -> node.getPublicPortsList().forEach(port -> FieldChecks.port("port", port)));
     }
 
     /** Reads the policy that a master sent; refuses a malformed one with a problem. */
     public static EgressPolicy of(EgressItem item) {
         return new EgressPolicy(
-                item.getAllowedNetworksList().stream().map(CidrBlock::parse).toList(),
-                item.getNodesList());
+                item.getAllowedNetworksList().stream().map(CidrBlock::parse).toList(), item.getNodesList());
     }
 }

@@ -11,21 +11,18 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Writes the nftables table for one core. It uses no connection tracking, whose table a busy VPN
- * server would overflow.
+ * Writes the nftables table for one core. It uses no connection tracking, whose table a busy VPN server would overflow.
  *
  * @param uid the user that the core runs as
  * @param allowed allow lists by {@linkplain TrafficClasses class}
  * @param nodes public TCP ports by address of the cluster's nodes
  */
-record EgressRuleset(
-        int uid, Map<Integer, List<CidrBlock>> allowed, Map<InetAddress, Set<Integer>> nodes) {
+record EgressRuleset(int uid, Map<Integer, List<CidrBlock>> allowed, Map<InetAddress, Set<Integer>> nodes) {
 
     // The output hook runs before destination NAT, so it sees the address that the user asked for.
     // Dropping a UDP packet fails the core's sendto(), which ends the user's whole UDP session;
     // WebRTC tries private addresses all the time. So such packets go to a port that nobody has.
-    private static final String CHAINS =
-            """
+    private static final String CHAINS = """
             chain refuse {
               meta l4proto tcp reject with tcp reset
               udp dport set 0 ip daddr set 127.0.0.1 accept
@@ -43,8 +40,7 @@ record EgressRuleset(
             """;
 
     // A user needs only the site's first answer. A stranger needs to reply to it, and cannot.
-    private static final String HANDSHAKE_RULES =
-            """
+    private static final String HANDSHAKE_RULES = """
             tcp flags syn update @unchecked_$ip { $ip daddr . tcp sport }
             tcp flags syn delete @answered_$ip { $ip daddr . tcp sport }
             $ip daddr . tcp sport != @unchecked_$ip goto refuse
@@ -52,10 +48,8 @@ record EgressRuleset(
             $ip daddr . tcp sport @answered_$ip meta length > 120 goto refuse
             """;
     private static final String ANSWER_RULE =
-            "tcp flags psh $ip saddr . tcp dport @unchecked_$ip update @answered_$ip { $ip saddr ."
-                    + " tcp dport }\n";
-    private static final String HANDSHAKE_SETS =
-            """
+            "tcp flags psh $ip saddr . tcp dport @unchecked_$ip update @answered_$ip { $ip saddr ." + " tcp dport }\n";
+    private static final String HANDSHAKE_SETS = """
             set unchecked_$ip { type $type . inet_service; flags dynamic; size 65535; timeout 1m; }
             set answered_$ip { type $type . inet_service; flags dynamic; size 131070; timeout 1m; }
             """;
@@ -66,48 +60,31 @@ record EgressRuleset(
 
     /** Returns input for {@code nft -f} that replaces the table in one transaction. */
     String text() {
-        StringBuilder text =
-                new StringBuilder(
-                        "table inet %1$s\ndelete table inet %1$s\ntable inet %1$s {\n"
-                                .formatted(tableName(uid)));
-        text.append(bothFamilies(HANDSHAKE_SETS))
-                .append(CHAINS.replace("$uid", Integer.toString(uid)));
-        text.append(
-                chain("input", "type filter hook input priority 0;\n" + bothFamilies(ANSWER_RULE)));
+        StringBuilder text = new StringBuilder(
+                "table inet %1$s\ndelete table inet %1$s\ntable inet %1$s {\n".formatted(tableName(uid)));
+        text.append(bothFamilies(HANDSHAKE_SETS)).append(CHAINS.replace("$uid", Integer.toString(uid)));
+        text.append(chain("input", "type filter hook input priority 0;\n" + bothFamilies(ANSWER_RULE)));
         text.append(chain("handshake", bothFamilies(HANDSHAKE_RULES) + "goto pass\n"));
         text.append(chain("nodes", nodeRules()));
-        text.append(
-                chain(
-                        "internet",
-                        "jump nodes\n"
-                                + match(SpecialNetworks.ALL, "goto refuse")
-                                + "goto pass\n"));
-        allowed.forEach(
-                (number, networks) -> text.append(chain("allow_" + number, allowRules(networks))));
+        text.append(chain("internet", "jump nodes\n" + match(SpecialNetworks.ALL, "goto refuse") + "goto pass\n"));
+        allowed.forEach((number, networks) -> text.append(chain("allow_" + number, allowRules(networks))));
         return text.append(chain("classify", classRules())).append("}\n").toString();
     }
 
     /** The core's own traffic has no class. Multicast has a TTL of 1, whatever its class. */
     private String classRules() {
-        String users =
-                TrafficClasses.forUsers().stream()
-                        .map(
-                                each ->
-                                        each
-                                                + " : goto "
-                                                + (allowed.containsKey(each)
-                                                        ? "allow_" + each
-                                                        : "internet"))
-                        .collect(Collectors.joining(", "));
+        String users = TrafficClasses.forUsers().stream()
+                .map(each -> each + " : goto " + (allowed.containsKey(each) ? "allow_" + each : "internet"))
+                .collect(Collectors.joining(", "));
         String map =
-                "vmap { 1 : goto refuse, %d : goto handshake, %s }\n"
-                        .formatted(TrafficClasses.HANDSHAKE_ONLY, users);
+                "vmap { 1 : goto refuse, %d : goto handshake, %s }\n".formatted(TrafficClasses.HANDSHAKE_ONLY, users);
         return "ip ttl " + map + "ip6 hoplimit " + map;
     }
 
     /** A range does not open the nodes in it; a single address does. */
     private static String allowRules(List<CidrBlock> networks) {
-        List<CidrBlock> single = networks.stream().filter(CidrBlock::isSingleAddress).toList();
+        List<CidrBlock> single =
+                networks.stream().filter(CidrBlock::isSingleAddress).toList();
         return match(SpecialNetworks.METADATA, "goto refuse")
                 + match(single, "goto pass")
                 + "jump nodes\n"
@@ -118,11 +95,8 @@ record EgressRuleset(
     private String nodeRules() {
         Map<String, Set<String>> open = new TreeMap<>();
         nodes.forEach(
-                (address, ports) ->
-                        ports.forEach(
-                                port ->
-                                        open.computeIfAbsent(family(address), _ -> new TreeSet<>())
-                                                .add(address.getHostAddress() + " . " + port)));
+                (address, ports) -> ports.forEach(port -> open.computeIfAbsent(family(address), _ -> new TreeSet<>())
+                        .add(address.getHostAddress() + " . " + port)));
         return rules(open, "daddr . tcp dport", "return")
                 + match(nodes.keySet().stream().map(EgressRuleset::single).toList(), "goto refuse")
                 // Every address of this machine, whether the masters know it or not.
@@ -132,24 +106,15 @@ record EgressRuleset(
 
     private static String match(List<CidrBlock> networks, String verdict) {
         Map<String, Set<String>> elements = new TreeMap<>();
-        networks.forEach(
-                each ->
-                        elements.computeIfAbsent(family(each.address()), _ -> new TreeSet<>())
-                                .add(each.toString()));
+        networks.forEach(each -> elements.computeIfAbsent(family(each.address()), _ -> new TreeSet<>())
+                .add(each.toString()));
         return rules(elements, "daddr", verdict);
     }
 
     private static String rules(Map<String, Set<String>> byFamily, String key, String verdict) {
         StringBuilder rules = new StringBuilder();
-        byFamily.forEach(
-                (family, elements) ->
-                        rules.append(
-                                "%s %s { %s } %s\n"
-                                        .formatted(
-                                                family,
-                                                key,
-                                                String.join(", ", elements),
-                                                verdict)));
+        byFamily.forEach((family, elements) ->
+                rules.append("%s %s { %s } %s\n".formatted(family, key, String.join(", ", elements), verdict)));
         return rules.toString();
     }
 

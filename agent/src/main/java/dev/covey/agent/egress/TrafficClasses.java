@@ -15,11 +15,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Tells the kernel which policy applies to a socket of the core.
  *
- * <p>A class is the TTL (hop limit) that the core sets on the socket; the filter resets it to 64. A
- * firewall mark would be the usual way, but setting one needs {@code CAP_NET_RAW}.
+ * <p>A class is the TTL (hop limit) that the core sets on the socket; the filter resets it to 64. A firewall mark would
+ * be the usual way, but setting one needs {@code CAP_NET_RAW}.
  *
- * <p>Each inbound with an allow list has its own class. It keeps the class until it is deleted,
- * also across restarts of the agent, because open sockets carry it. For one thread at a time.
+ * <p>Each inbound with an allow list has its own class. It keeps the class until it is deleted, also across restarts of
+ * the agent, because open sockets carry it. For one thread at a time.
  */
 public final class TrafficClasses {
     /** Connections to a masquerade site whose server name the core could not check. */
@@ -40,10 +40,9 @@ public final class TrafficClasses {
     TrafficClasses(Path file) {
         this.file = file;
         try {
-            byInbound =
-                    SecretFile.read(file, MAX_FILE_BYTES)
-                            .map(json -> Json.read(json, Saved.class).byInbound())
-                            .orElse(Map.of());
+            byInbound = SecretFile.read(file, MAX_FILE_BYTES)
+                    .map(json -> Json.read(json, Saved.class).byInbound())
+                    .orElse(Map.of());
         } catch (ProblemException e) {
             LOG.warn("cannot read {}; assigning traffic classes again", file, e);
         }
@@ -58,18 +57,14 @@ public final class TrafficClasses {
     Map<String, Integer> assign(Map<String, EgressPolicy> policies) {
         Map<String, Integer> next = new TreeMap<>(byInbound);
         next.keySet().retainAll(policies.keySet());
-        Iterator<Integer> free =
-                forUsers().stream()
-                        .filter(each -> each != INTERNET && !byInbound.containsValue(each))
-                        .iterator();
-        policies.forEach(
-                (inbound, policy) -> {
-                    if (!policy.allowed().isEmpty()
-                            && !next.containsKey(inbound)
-                            && free.hasNext()) {
-                        next.put(inbound, free.next());
-                    }
-                });
+        Iterator<Integer> free = forUsers().stream()
+                .filter(each -> each != INTERNET && !byInbound.containsValue(each))
+                .iterator();
+        policies.forEach((inbound, policy) -> {
+            if (!policy.allowed().isEmpty() && !next.containsKey(inbound) && free.hasNext()) {
+                next.put(inbound, free.next());
+            }
+        });
         if (!next.equals(byInbound)) {
             byInbound = next;
             try {

@@ -23,9 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the rules' on-change commands and reports their results. It compares states rather than
- * following events, so a node that was off runs each command once when it returns. Blocks; for one
- * thread at a time.
+ * Runs the rules' on-change commands and reports their results. It compares states rather than following events, so a
+ * node that was off runs each command once when it returns. Blocks; for one thread at a time.
  */
 public final class ConfigHookRunner {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigHookRunner.class);
@@ -64,11 +63,9 @@ public final class ConfigHookRunner {
         this.clock = clock;
         try {
             SecretFile.read(file, MAX_FILE_BYTES)
-                    .ifPresent(
-                            json ->
-                                    Json.read(json, ConfigProtocol.Report.class)
-                                            .results()
-                                            .forEach(result -> results.put(result.path(), result)));
+                    .ifPresent(json -> Json.read(json, ConfigProtocol.Report.class)
+                            .results()
+                            .forEach(result -> results.put(result.path(), result)));
         } catch (ProblemException e) {
             LOG.warn("On-change commands will run again: {}", e.getMessage());
         }
@@ -81,8 +78,7 @@ public final class ConfigHookRunner {
         if ((snapshot.hooks().isEmpty() && results.isEmpty()) || state.equals(settled)) {
             return;
         }
-        Set<String> paths =
-                snapshot.hooks().stream().map(ConfigCommand::path).collect(Collectors.toSet());
+        Set<String> paths = snapshot.hooks().stream().map(ConfigCommand::path).collect(Collectors.toSet());
         results.keySet().retainAll(paths);
         waiting.keySet().retainAll(paths);
         try {
@@ -93,10 +89,8 @@ public final class ConfigHookRunner {
                     "config-hooks",
                     results.values().stream()
                             .filter(result -> result.exitCode() != 0)
-                            .map(
-                                    result ->
-                                            "The on-change command for '/%s' failed. See 'covey config results'."
-                                                    .formatted(result.path()))
+                            .map(result -> "The on-change command for '/%s' failed. See 'covey config results'."
+                                    .formatted(result.path()))
                             .toList());
             master.post(ConfigProtocol.REPORT, currentResults());
             settled = waiting.isEmpty() ? state : List.of();
@@ -107,8 +101,7 @@ public final class ConfigHookRunner {
         }
     }
 
-    private void runIfDue(ConfigCommand hook, Collection<ConfigEntry> entries)
-            throws InterruptedException {
+    private void runIfDue(ConfigCommand hook, Collection<ConfigEntry> entries) throws InterruptedException {
         String fingerprint = hook.fingerprint(entries);
         HookResult last = results.get(hook.path());
         Waiting seen = Objects.requireNonNullElse(waiting.remove(hook.path()), new Waiting("", 0));
@@ -131,12 +124,7 @@ public final class ConfigHookRunner {
     private void save(ConfigCommand hook, String fingerprint, ShellCommand.Result result) {
         results.put(
                 hook.path(),
-                new HookResult(
-                        hook.path(),
-                        fingerprint,
-                        result.exitCode(),
-                        result.output(),
-                        clock.instant()));
+                new HookResult(hook.path(), fingerprint, result.exitCode(), result.output(), clock.instant()));
         SecretFile.write(file, Json.bytes(currentResults()));
     }
 

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running {@code covey-fs} process. It unmounts when its standard input closes, so the mount ends
- * with this process even after SIGKILL. Thread-safe.
+ * A running {@code covey-fs} process. It unmounts when its standard input closes, so the mount ends with this process
+ * even after SIGKILL. Thread-safe.
  */
 public final class ConfigMount implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigMount.class);

@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's copy of the configuration files: an index, and one file for each content. The index is
- * replaced only after its contents are on disk, so a crash leaves a state that the cluster once
- * had. Thread-safe; readers never wait for a master.
+ * A node's copy of the configuration files: an index, and one file for each content. The index is replaced only after
+ * its contents are on disk, so a crash leaves a state that the cluster once had. Thread-safe; readers never wait for a
+ * master.
  */
 public final class ConfigReplica {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigReplica.class);
@@ -39,9 +39,7 @@ public final class ConfigReplica {
 
     /** One state of the copy. Nobody modifies its collections. */
     record Snapshot(
-            ConfigProtocol.Position position,
-            NavigableMap<String, ConfigEntry> entries,
-            List<ConfigCommand> hooks) {}
+            ConfigProtocol.Position position, NavigableMap<String, ConfigEntry> entries, List<ConfigCommand> hooks) {}
 
     private final Path index;
     private final Path contents;
@@ -57,12 +55,9 @@ public final class ConfigReplica {
         this.contents = directory.resolve("contents");
         this.master = master;
         try {
-            SecretFile.read(index, MAX_INDEX_BYTES)
-                    .ifPresent(json -> snapshot = Json.read(json, Snapshot.class));
+            SecretFile.read(index, MAX_INDEX_BYTES).ifPresent(json -> snapshot = Json.read(json, Snapshot.class));
         } catch (ProblemException e) {
-            LOG.warn(
-                    "The copy of the configuration files is damaged and will be fetched again: {}",
-                    e.getMessage());
+            LOG.warn("The copy of the configuration files is damaged and will be fetched again: {}", e.getMessage());
         }
     }
 
@@ -78,12 +73,11 @@ public final class ConfigReplica {
     byte[] read(ConfigEntry file) {
         return SecretFile.read(contents.resolve(file.digest()), ConfigEntry.MAX_FILE_BYTES)
                 .filter(content -> Sha256Digests.hex(content).equals(file.digest()))
-                .orElseGet(
-                        () -> {
-                            try (var _ = lock(syncing)) {
-                                return download(file);
-                            }
-                        });
+                .orElseGet(() -> {
+                    try (var _ = lock(syncing)) {
+                        return download(file);
+                    }
+                });
     }
 
     /** Catches up with the active master, and throws unless the node may write the given path. */
@@ -93,16 +87,14 @@ public final class ConfigReplica {
 
     private void sync(Optional<String> writePath, byte[] knownContent) {
         try (var _ = lock(syncing)) {
-            byte[] reply =
-                    master.post(
-                            ConfigProtocol.SYNC,
-                            new ConfigProtocol.Sync(snapshot.position(), writePath));
-            Iterator<byte[]> lines =
-                    new String(reply, StandardCharsets.UTF_8).lines().map(Json::utf8).iterator();
+            byte[] reply = master.post(ConfigProtocol.SYNC, new ConfigProtocol.Sync(snapshot.position(), writePath));
+            Iterator<byte[]> lines = new String(reply, StandardCharsets.UTF_8)
+                    .lines()
+                    .map(Json::utf8)
+                    .iterator();
             var update = next(lines, ConfigProtocol.Update.class);
             capacityBytes = update.capacityBytes();
-            if (update.position().equals(snapshot.position())
-                    && update.hooks().equals(snapshot.hooks())) {
+            if (update.position().equals(snapshot.position()) && update.hooks().equals(snapshot.hooks())) {
                 return;
             }
             NavigableMap<String, ConfigEntry> entries =
@@ -110,13 +102,10 @@ public final class ConfigReplica {
             SecretFile.ensurePrivateDirectory(contents);
             for (int i = 0; i < update.changeCount(); i++) {
                 var change = next(lines, ConfigProtocol.Change.class);
-                change.entry()
-                        .filter(ConfigEntry::hasContent)
-                        .ifPresent(file -> store(file, knownContent));
+                change.entry().filter(ConfigEntry::hasContent).ifPresent(file -> store(file, knownContent));
                 change.entry()
                         .ifPresentOrElse(
-                                entry -> entries.put(change.path(), entry),
-                                () -> entries.remove(change.path()));
+                                entry -> entries.put(change.path(), entry), () -> entries.remove(change.path()));
             }
             Snapshot next = new Snapshot(update.position(), entries, update.hooks());
             SecretFile.write(index, Json.bytes(next));
@@ -161,9 +150,7 @@ public final class ConfigReplica {
     }
 
     private byte[] download(ConfigEntry file) {
-        byte[] content =
-                master.post(
-                        ConfigProtocol.READ, new ConfigProtocol.Read(file.path(), file.version()));
+        byte[] content = master.post(ConfigProtocol.READ, new ConfigProtocol.Read(file.path(), file.version()));
         if (!Sha256Digests.hex(content).equals(file.digest())) {
             throw incomplete();
         }
@@ -173,13 +160,10 @@ public final class ConfigReplica {
 
     private void deleteUnusedContents() {
         Set<String> used =
-                snapshot.entries().values().stream()
-                        .map(ConfigEntry::digest)
-                        .collect(Collectors.toSet());
+                snapshot.entries().values().stream().map(ConfigEntry::digest).collect(Collectors.toSet());
         try (Stream<Path> files = Files.list(contents)) {
-            for (Path file :
-                    files.filter(each -> !used.contains(String.valueOf(each.getFileName())))
-                            .toList()) {
+            for (Path file : files.filter(each -> !used.contains(String.valueOf(each.getFileName())))
+                    .toList()) {
                 DurableFiles.delete(file);
             }
         } catch (IOException e) {
@@ -188,8 +172,7 @@ public final class ConfigReplica {
     }
 
     private static ProblemException incomplete() {
-        return new ProblemException(
-                new Problem.Failed("incomplete", "The master's response was incomplete."));
+        return new ProblemException(new Problem.Failed("incomplete", "The master's response was incomplete."));
     }
 
     private interface Held extends AutoCloseable {
@@ -205,7 +188,6 @@ public final class ConfigReplica {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        throw new ProblemException(
-                new Problem.LimitReached("busy", "This node is still transferring other files."));
+        throw new ProblemException(new Problem.LimitReached("busy", "This node is still transferring other files."));
     }
 }

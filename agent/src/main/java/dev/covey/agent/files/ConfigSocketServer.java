@@ -36,9 +36,9 @@ import org.slf4j.LoggerFactory;
  * Serves the replica to mounts on a Unix socket that only the node's user can reach. The client is
  * {@code tools/fs/client.go}.
  *
- * <p>A frame is a 32-bit length and that many bytes. A request is one JSON frame. A reply is one
- * JSON frame and one frame of file content. Until it is ready, the server sends an empty frame
- * every second, so the client can tell a slow write from a frozen agent.
+ * <p>A frame is a 32-bit length and that many bytes. A request is one JSON frame. A reply is one JSON frame and one
+ * frame of file content. Until it is ready, the server sends an empty frame every second, so the client can tell a slow
+ * write from a frozen agent.
  */
 public final class ConfigSocketServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigSocketServer.class);
@@ -63,24 +63,21 @@ public final class ConfigSocketServer implements AutoCloseable {
         }
     }
 
-    private final ServerSocketChannel server =
-            ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+    private final ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     private final Path socket;
     private final ConfigReplica replica;
     private final ConfigSynchronizer synchronizer;
     private final TaskRunner tasks;
 
     /** Starts to serve. Open connections end when {@code tasks} is closed. */
-    public ConfigSocketServer(
-            Path socket, ConfigReplica replica, ConfigSynchronizer synchronizer, TaskRunner tasks)
+    public ConfigSocketServer(Path socket, ConfigReplica replica, ConfigSynchronizer synchronizer, TaskRunner tasks)
             throws IOException {
         this.socket = socket;
         this.replica = replica;
         this.synchronizer = synchronizer;
         this.tasks = tasks;
         Files.deleteIfExists(socket);
-        try (SocketDirectory directory =
-                new SocketDirectory(Objects.requireNonNull(socket.getParent()))) {
+        try (SocketDirectory directory = new SocketDirectory(Objects.requireNonNull(socket.getParent()))) {
             server.bind(directory.address(String.valueOf(socket.getFileName())));
         }
         tasks.execute(this::accept);
@@ -100,12 +97,8 @@ public final class ConfigSocketServer implements AutoCloseable {
     private void serve(SocketChannel client) {
         try (client) {
             var in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(client)));
-            var out =
-                    new DataOutputStream(
-                            new BufferedOutputStream(Channels.newOutputStream(client)));
-            for (int length = in.readInt();
-                    length > 0 && length <= MAX_REQUEST_BYTES;
-                    length = in.readInt()) {
+            var out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(client)));
+            for (int length = in.readInt(); length > 0 && length <= MAX_REQUEST_BYTES; length = in.readInt()) {
                 Reply reply = answer(in.readNBytes(length), out);
                 send(out, Json.bytes(reply.fields()), reply.content());
             }
@@ -114,8 +107,7 @@ public final class ConfigSocketServer implements AutoCloseable {
         }
     }
 
-    private Reply answer(byte[] json, DataOutputStream out)
-            throws IOException, InterruptedException {
+    private Reply answer(byte[] json, DataOutputStream out) throws IOException, InterruptedException {
         try {
             Request request = Json.read(json, Request.class);
             String path = request.path();
@@ -124,14 +116,13 @@ public final class ConfigSocketServer implements AutoCloseable {
                 case LIST -> new Reply(Map.of("entries", children(path)));
                 case READ -> read(entry(path));
                 case USAGE ->
-                        new Reply(
-                                Map.of(
-                                        "capacityBytes",
-                                        replica.capacityBytes(),
-                                        "usedBytes",
-                                        replica.snapshot().entries().values().stream()
-                                                .mapToLong(ConfigEntry::sizeBytes)
-                                                .sum()));
+                    new Reply(Map.of(
+                            "capacityBytes",
+                            replica.capacityBytes(),
+                            "usedBytes",
+                            replica.snapshot().entries().values().stream()
+                                    .mapToLong(ConfigEntry::sizeBytes)
+                                    .sum()));
                 case OPEN -> await(path, () -> replica.sync(Optional.of(path)), out);
                 case WRITE -> await(path, () -> replica.write(request.write().orElseThrow()), out);
             };
@@ -148,8 +139,7 @@ public final class ConfigSocketServer implements AutoCloseable {
     private ConfigEntry entry(String path) throws InterruptedException {
         ConfigEntry entry = entries().get(path);
         if (entry == null) {
-            throw new ProblemException(
-                    new Problem.Conflict("no_such_path", "There is no such file."));
+            throw new ProblemException(new Problem.Conflict("no_such_path", "There is no such file."));
         }
         return entry;
     }
@@ -167,11 +157,8 @@ public final class ConfigSocketServer implements AutoCloseable {
                 : new Reply(Map.of("error", "is_directory"));
     }
 
-    /**
-     * Runs work that needs the master. It logs failures, because an errno cannot carry a reason.
-     */
-    private Reply await(String path, Runnable work, DataOutputStream out)
-            throws IOException, InterruptedException {
+    /** Runs work that needs the master. It logs failures, because an errno cannot carry a reason. */
+    private Reply await(String path, Runnable work, DataOutputStream out) throws IOException, InterruptedException {
         FutureTask<Reply> task = new FutureTask<>(work, new Reply(Map.of()));
         tasks.deliver(task);
         while (true) {
@@ -180,13 +167,11 @@ public final class ConfigSocketServer implements AutoCloseable {
             } catch (TimeoutException e) {
                 send(out, new byte[0]);
             } catch (ExecutionException e) {
-                Problem problem =
-                        e.getCause() instanceof ProblemException refusal
-                                ? refusal.problem()
-                                : new Problem.Failed("internal", e.toString());
+                Problem problem = e.getCause() instanceof ProblemException refusal
+                        ? refusal.problem()
+                        : new Problem.Failed("internal", e.toString());
                 if (problem.code().equals(ConfigProtocol.HAS_RULE)) {
-                    throw new ProblemException(
-                            problem); // the mount saves the file when it is closed
+                    throw new ProblemException(problem); // the mount saves the file when it is closed
                 }
                 // A validator's output may quote the file.
                 LOG.warn(

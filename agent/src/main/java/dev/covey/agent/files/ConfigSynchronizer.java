@@ -10,8 +10,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps a replica current: when a heartbeat announces a change, and before reads. It runs at most
- * one background synchronization at a time, and none while the files are unused. Thread-safe.
+ * Keeps a replica current: when a heartbeat announces a change, and before reads. It runs at most one background
+ * synchronization at a time, and none while the files are unused. Thread-safe.
  */
 public final class ConfigSynchronizer {
     /** A read does not ask the master if a synchronization ended this recently. */
@@ -35,8 +35,7 @@ public final class ConfigSynchronizer {
     private long synced;
 
     /** Creates a synchronizer that reports lasting failures as warnings of the node. */
-    public ConfigSynchronizer(
-            ConfigReplica replica, StatusReporter report, Executor executor, Clock clock) {
+    public ConfigSynchronizer(ConfigReplica replica, StatusReporter report, Executor executor, Clock clock) {
         this.replica = replica;
         this.report = report;
         this.executor = executor;
@@ -70,8 +69,7 @@ public final class ConfigSynchronizer {
     }
 
     private void start() {
-        if (running.getCount() == 0
-                && clock.since(endedAt).compareTo(failures == 0 ? FRESH : RETRY) > 0) {
+        if (running.getCount() == 0 && clock.since(endedAt).compareTo(failures == 0 ? FRESH : RETRY) > 0) {
             running = new CountDownLatch(1);
             startedAt = clock.nanos();
             long revision = announced;
@@ -92,8 +90,7 @@ public final class ConfigSynchronizer {
             endedAt = clock.nanos();
             running.countDown();
             report.warnings(
-                    "config-sync",
-                    failures >= FAILURES_BEFORE_WARNING && announced != 0 ? warnings : List.of());
+                    "config-sync", failures >= FAILURES_BEFORE_WARNING && announced != 0 ? warnings : List.of());
         }
     }
 }

@@ -34,8 +34,7 @@ record FirewallBootUnit(String name, Consumer<String[]> runner) {
 
         [Install]
         WantedBy=sysinit.target
-        """
-                .formatted(escaped(nft), escaped(rules), escaped(stopMarker));
+        """.formatted(escaped(nft), escaped(rules), escaped(stopMarker));
     }
 
     static boolean hasSystemd() {
@@ -49,7 +48,10 @@ record FirewallBootUnit(String name, Consumer<String[]> runner) {
             unconfined("install", "-m", "644", draft.toString(), UNITS.toString());
             unconfined("sync", UNITS.resolve(name).toString());
             unconfined("systemctl", "enable", name);
-            unconfined("sync", UNITS.toString(), UNITS.resolve("sysinit.target.wants").toString());
+            unconfined(
+                    "sync",
+                    UNITS.toString(),
+                    UNITS.resolve("sysinit.target.wants").toString());
             SecretFile.delete(draft);
         }
     }
@@ -64,15 +66,9 @@ record FirewallBootUnit(String name, Consumer<String[]> runner) {
 
     /** Runs a command outside the node's own unit, in which /etc is read-only. */
     private void unconfined(String... command) {
-        runner.accept(
-                Stream.concat(
-                                Stream.of(
-                                        "systemd-run",
-                                        "--quiet",
-                                        "--collect",
-                                        "--service-type=oneshot"),
-                                Stream.of(command))
-                        .toArray(String[]::new));
+        runner.accept(Stream.concat(
+                        Stream.of("systemd-run", "--quiet", "--collect", "--service-type=oneshot"), Stream.of(command))
+                .toArray(String[]::new));
     }
 
     private static String escaped(Path path) {

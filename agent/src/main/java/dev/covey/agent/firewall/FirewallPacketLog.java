@@ -46,9 +46,7 @@ final class FirewallPacketLog {
     /** Collects what these rules log. */
     synchronized void follow(FirewallRuleset ruleset) {
         rules.clear();
-        ruleset.getRulesList().stream()
-                .filter(FirewallRule::getLog)
-                .forEach(rule -> rules.put(rule.getId(), rule));
+        ruleset.getRulesList().stream().filter(FirewallRule::getLog).forEach(rule -> rules.put(rule.getId(), rule));
         if (!reading && !rules.isEmpty()) {
             reading = true;
             tasks.execute(this::read);
@@ -116,11 +114,10 @@ final class FirewallPacketLog {
                 int port = PROTOCOLS_WITH_PORTS.contains(protocol) ? packet.getChar(portOffset) : 0;
                 ends.add(port == 0 ? host : new HostPort(host, port).toString());
             }
-            return Optional.of(
-                    LoggedPacket.newBuilder()
-                            .setProtocol(protocol)
-                            .setSource(ends.getFirst())
-                            .setDestination(ends.getLast()));
+            return Optional.of(LoggedPacket.newBuilder()
+                    .setProtocol(protocol)
+                    .setSource(ends.getFirst())
+                    .setDestination(ends.getLast()));
         } catch (UnknownHostException | RuntimeException e) {
             return Optional.empty();
         }

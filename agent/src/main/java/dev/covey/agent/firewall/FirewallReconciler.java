@@ -83,9 +83,7 @@ public final class FirewallReconciler implements StepLoop.Step, AutoCloseable {
             } else {
                 report(
                         FirewallReport.State.UNSUPPORTED,
-                        List.of(
-                                "The firewall is not enforced. Run Covey as root with nftables"
-                                        + " installed."));
+                        List.of("The firewall is not enforced. Run Covey as root with nftables" + " installed."));
             }
         }
         return state == FirewallReport.State.DISABLED ? IDLE : CHECK_INTERVAL;
@@ -97,14 +95,9 @@ public final class FirewallReconciler implements StepLoop.Step, AutoCloseable {
         return section.items().values().stream()
                 .findFirst()
                 .map(Item::getFirewall)
-                .orElseGet(
-                        () ->
-                                FirewallItem.newBuilder()
-                                        .setError(
-                                                section.said() == 0 && host.hasSavedRules()
-                                                        ? "no master has sent rules yet."
-                                                        : "")
-                                        .build());
+                .orElseGet(() -> FirewallItem.newBuilder()
+                        .setError(section.said() == 0 && host.hasSavedRules() ? "no master has sent rules yet." : "")
+                        .build());
     }
 
     private void reconcile(FirewallItem item) {
@@ -114,7 +107,8 @@ public final class FirewallReconciler implements StepLoop.Step, AutoCloseable {
             }
             throw new ProblemException(new Problem.Failed("firewall_failed", item.getError()));
         }
-        FirewallItem wanted = isTrialRunning(item) ? item : item.toBuilder().clearTrial().build();
+        FirewallItem wanted =
+                isTrialRunning(item) ? item : item.toBuilder().clearTrial().build();
         if (!wanted.hasTrial() && wanted.getConfirmed().getRulesCount() == 0) {
             unload();
             save(wanted.getConfirmed());
@@ -129,9 +123,7 @@ public final class FirewallReconciler implements StepLoop.Step, AutoCloseable {
             load(wanted);
             save(wanted.getConfirmed());
             host.enableAtBoot();
-            report(
-                    FirewallReport.State.ACTIVE,
-                    KernelFilterChecks.warnings(Path.of("/proc/sys/net"), inForce(wanted)));
+            report(FirewallReport.State.ACTIVE, KernelFilterChecks.warnings(Path.of("/proc/sys/net"), inForce(wanted)));
         }
     }
 
@@ -139,13 +131,9 @@ public final class FirewallReconciler implements StepLoop.Step, AutoCloseable {
     private boolean isTrialRunning(FirewallItem item) {
         FirewallTrial trial = item.getTrial();
         if (item.hasTrial() && !trial.getId().equals(trialId)) {
-            long remaining =
-                    host.claimTrial(trial.getId())
-                            ? Math.clamp(
-                                    trial.getExpiresAtMillis() - clusterMillis.getAsLong(),
-                                    0,
-                                    MAX_TRIAL.toMillis())
-                            : 0;
+            long remaining = host.claimTrial(trial.getId())
+                    ? Math.clamp(trial.getExpiresAtMillis() - clusterMillis.getAsLong(), 0, MAX_TRIAL.toMillis())
+                    : 0;
             trialId = trial.getId();
             trialDeadline = clock.nanos() + Duration.ofMillis(remaining).toNanos();
         }
@@ -165,14 +153,10 @@ public final class FirewallReconciler implements StepLoop.Step, AutoCloseable {
             return;
         }
         NftablesScript script =
-                host.newScript(host.packets())
-                        .closing(closingPorts.update(inForce(wanted), clock.nanos()));
+                host.newScript(host.packets()).closing(closingPorts.update(inForce(wanted), clock.nanos()));
         host.load(
                 wanted.hasTrial()
-                        ? script.render(
-                                wanted.getConfirmed(),
-                                wanted.getTrial().getRuleset(),
-                                trialRemaining())
+                        ? script.render(wanted.getConfirmed(), wanted.getTrial().getRuleset(), trialRemaining())
                         : script.render(wanted.getConfirmed()));
         if (loaded == null || !loaded.getTrial().getId().equals(trialId)) {
             trialLoadedAt = clock.nanos();

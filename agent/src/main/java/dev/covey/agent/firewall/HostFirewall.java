@@ -15,13 +15,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * One node's firewall on its machine: the nftables table, the saved rules and the boot unit. The
- * agent and local commands both use it. Methods block, and throw {@link ProblemException} if a
- * program or the disk fails.
+ * One node's firewall on its machine: the nftables table, the saved rules and the boot unit. The agent and local
+ * commands both use it. Methods block, and throw {@link ProblemException} if a program or the disk fails.
  */
 public final class HostFirewall {
-    private static final Pattern COUNTER =
-            Pattern.compile("counter rule_(\\w+) \\{\\s+packets (\\d+)");
+    private static final Pattern COUNTER = Pattern.compile("counter rule_(\\w+) \\{\\s+packets (\\d+)");
 
     private final HostPrograms programs;
     private final Path directory;
@@ -114,9 +112,7 @@ public final class HostFirewall {
     Map<String, Long> packets() {
         return COUNTER.matcher(list("nft", "list", "counters", "table", "inet", table()))
                 .results()
-                .collect(
-                        Collectors.toMap(
-                                found -> found.group(1), found -> Long.parseLong(found.group(2))));
+                .collect(Collectors.toMap(found -> found.group(1), found -> Long.parseLong(found.group(2))));
     }
 
     /** Saves the rules to load at boot. */
@@ -153,8 +149,7 @@ public final class HostFirewall {
     }
 
     private FirewallBootUnit bootUnit() {
-        return new FirewallBootUnit(
-                "covey-firewall-" + id + ".service", command -> run("", command));
+        return new FirewallBootUnit("covey-firewall-" + id + ".service", command -> run("", command));
     }
 
     private String table() {
@@ -173,10 +168,9 @@ public final class HostFirewall {
         try {
             programs.runOrThrow(input, command);
         } catch (TunnelException e) {
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "firewall_failed",
-                            String.valueOf(e.getMessage()).lines().findFirst().orElse("")));
+            throw new ProblemException(new Problem.Failed(
+                    "firewall_failed",
+                    String.valueOf(e.getMessage()).lines().findFirst().orElse("")));
         }
     }
 }

@@ -17,15 +17,14 @@ final class KernelFilterChecks {
         List<String> warnings = new ArrayList<>();
         if (read(settings.resolve("netfilter/nf_conntrack_count"))
                 > 0.8 * read(settings.resolve("netfilter/nf_conntrack_max"))) {
-            warnings.add(
-                    "The connection tracking table is over 80% full. Raise the sysctl"
-                            + " net.netfilter.nf_conntrack_max.");
+            warnings.add("The connection tracking table is over 80% full. Raise the sysctl"
+                    + " net.netfilter.nf_conntrack_max.");
         }
-        if (ruleset.getRulesList().stream().anyMatch(rule -> !rule.getInstanceAddress().isEmpty())
+        if (ruleset.getRulesList().stream()
+                        .anyMatch(rule -> !rule.getInstanceAddress().isEmpty())
                 && read(settings.resolve("bridge/bridge-nf-call-iptables")) == 0) {
-            warnings.add(
-                    "Traffic between instances on this node is not filtered. Load the module"
-                            + " br_netfilter and set net.bridge.bridge-nf-call-iptables=1.");
+            warnings.add("Traffic between instances on this node is not filtered. Load the module"
+                    + " br_netfilter and set net.bridge.bridge-nf-call-iptables=1.");
         }
         return warnings;
     }

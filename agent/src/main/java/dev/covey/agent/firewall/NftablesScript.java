@@ -19,35 +19,25 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Translates compiled rules to input for {@code nft -f}, which replaces the table in one
- * transaction.
+ * Translates compiled rules to input for {@code nft -f}, which replaces the table in one transaction.
  *
- * <p>During a trial the table holds both rulesets. Packets take the new one while a set element
- * with a timeout exists, so the kernel itself returns to the confirmed rules.
+ * <p>During a trial the table holds both rulesets. Packets take the new one while a set element with a timeout exists,
+ * so the kernel itself returns to the confirmed rules.
  */
 final class NftablesScript {
     private static final int ICMP = 1;
     private static final int ICMPV6 = 58;
 
-    /**
-     * Priorities between -200 and -100 run after connection tracking and before destination NAT.
-     */
-    private static final List<Hook> HOOKS =
-            List.of(
-                    new Hook(
-                            FirewallChain.INSTANCE_OUT,
-                            "prerouting priority -141",
-                            "iif lo accept"),
-                    new Hook(
-                            FirewallChain.PUBLISHED,
-                            "prerouting priority -140",
-                            "iif lo accept\nfib daddr type != local accept"),
-                    new Hook(FirewallChain.NODE_IN, "input priority 10", "iif lo accept"),
-                    new Hook(
-                            FirewallChain.INSTANCE_IN,
-                            "forward priority 10",
-                            "ct status dnat accept"),
-                    new Hook(FirewallChain.NODE_OUT, "output priority -140", "oif lo accept"));
+    /** Priorities between -200 and -100 run after connection tracking and before destination NAT. */
+    private static final List<Hook> HOOKS = List.of(
+            new Hook(FirewallChain.INSTANCE_OUT, "prerouting priority -141", "iif lo accept"),
+            new Hook(
+                    FirewallChain.PUBLISHED,
+                    "prerouting priority -140",
+                    "iif lo accept\nfib daddr type != local accept"),
+            new Hook(FirewallChain.NODE_IN, "input priority 10", "iif lo accept"),
+            new Hook(FirewallChain.INSTANCE_IN, "forward priority 10", "ct status dnat accept"),
+            new Hook(FirewallChain.NODE_OUT, "output priority -140", "oif lo accept"));
 
     private record Hook(FirewallChain chain, String position, String exemptions) {
         String name() {
@@ -92,15 +82,9 @@ final class NftablesScript {
     NftablesScript closing(Map<Integer, Duration> ports) {
         if (!ports.isEmpty()) {
             StringJoiner elements = new StringJoiner(", ");
-            ports.forEach(
-                    (port, time) ->
-                            elements.add(port + " timeout " + (time.toSeconds() + 1) + "s"));
-            text.append(
-                    "set closing { type inet_service; flags timeout; elements = { %s }; }\n"
-                            .formatted(elements));
-            chain(
-                    "closing",
-                    """
+            ports.forEach((port, time) -> elements.add(port + " timeout " + (time.toSeconds() + 1) + "s"));
+            text.append("set closing { type inet_service; flags timeout; elements = { %s }; }\n".formatted(elements));
+            chain("closing", """
                     type filter hook forward priority 9; policy accept;
                     ct state new ct status dnat meta l4proto tcp ct original proto-dst @closing drop
                     """);
@@ -117,28 +101,24 @@ final class NftablesScript {
         ruleset("confirmed_", confirmed);
         ruleset("trial_", trial);
         // A timeout of zero would mean forever.
-        text.append(
-                "set trial { type nf_proto; timeout %dms; elements = { ipv4, ipv6 }; }\n"
-                        .formatted(Math.max(100, remaining.toMillis())));
+        text.append("set trial { type nf_proto; timeout %dms; elements = { ipv4, ipv6 }; }\n"
+                .formatted(Math.max(100, remaining.toMillis())));
         return finish(true);
     }
 
     private String finish(boolean trial) {
         for (Hook hook : HOOKS) {
-            chain(
-                    hook.name(),
-                    """
+            chain(hook.name(), """
                     type filter hook %s; policy accept;
                     ct state established,related accept
                     %s
                     %s
                     goto confirmed_%s
-                    """
-                            .formatted(
-                                    hook.position(),
-                                    hook.exemptions(),
-                                    trial ? "meta nfproto @trial goto trial_" + hook.name() : "",
-                                    hook.name()));
+                    """.formatted(
+                            hook.position(),
+                            hook.exemptions(),
+                            trial ? "meta nfproto @trial goto trial_" + hook.name() : "",
+                            hook.name()));
         }
         return text.append("}\n").toString();
     }
@@ -158,14 +138,7 @@ final class NftablesScript {
             }
             for (FirewallRule rule : ruleset.getRulesList()) {
                 if (rule.getChain() == hook.chain()) {
-                    families(rule)
-                            .forEach(
-                                    family ->
-                                            body.append(
-                                                    rule(
-                                                            match(rule, family, sets),
-                                                            rule,
-                                                            ruleset)));
+                    families(rule).forEach(family -> body.append(rule(match(rule, family, sets), rule, ruleset)));
                 }
             }
             chain(prefix + hook.name(), body.toString());
@@ -173,28 +146,18 @@ final class NftablesScript {
     }
 
     private void set(String name, Family family, FirewallAddressSet set) {
-        String elements =
-                set.getNetworksList().stream()
-                        .map(CidrBlock::parse)
-                        .filter(
-                                network ->
-                                        network.address().getAddress().length
-                                                == family.addressBytes)
-                        .map(CidrBlock::toString)
-                        .collect(Collectors.joining(", "));
-        text.append(
-                "set %s%s { type %2$s_addr; flags interval; auto-merge; %3$s}\n"
-                        .formatted(
-                                name,
-                                family.protocol,
-                                elements.isEmpty() ? "" : "elements = { " + elements + " }; "));
+        String elements = set.getNetworksList().stream()
+                .map(CidrBlock::parse)
+                .filter(network -> network.address().getAddress().length == family.addressBytes)
+                .map(CidrBlock::toString)
+                .collect(Collectors.joining(", "));
+        text.append("set %s%s { type %2$s_addr; flags interval; auto-merge; %3$s}\n"
+                .formatted(name, family.protocol, elements.isEmpty() ? "" : "elements = { " + elements + " }; "));
     }
 
     private void counter(String id) {
         if (counters.add(id)) {
-            text.append(
-                    "counter rule_%s { packets %d bytes 0; }\n"
-                            .formatted(id, packets.getOrDefault(id, 0L)));
+            text.append("counter rule_%s { packets %d bytes 0; }\n".formatted(id, packets.getOrDefault(id, 0L)));
         }
     }
 
@@ -205,32 +168,22 @@ final class NftablesScript {
     private static Stream<Family> families(FirewallRule rule) {
         // Private networks have only IPv4 addresses.
         return Stream.of(Family.values())
-                .filter(
-                        family ->
-                                family == Family.IPV4
-                                        ? rule.getProtocol() != ICMPV6
-                                        : rule.getProtocol() != ICMP
-                                                && rule.getInstanceAddress().isEmpty());
+                .filter(family -> family == Family.IPV4
+                        ? rule.getProtocol() != ICMPV6
+                        : rule.getProtocol() != ICMP
+                                && rule.getInstanceAddress().isEmpty());
     }
 
     private String rule(String match, FirewallRule rule, FirewallRuleset ruleset) {
-        String verdict =
-                switch (rule.getAction()) {
-                    case ACCEPT -> "accept";
-                    case REJECT -> "goto refuse";
-                    case DROP, UNRECOGNIZED -> "drop";
-                };
+        String verdict = switch (rule.getAction()) {
+            case ACCEPT -> "accept";
+            case REJECT -> "goto refuse";
+            case DROP, UNRECOGNIZED -> "drop";
+        };
         // Logging is a separate rule, because packets over the limit would skip the verdict.
-        String log =
-                "%s limit rate %d/hour burst %d packets log prefix \"%s\" group %d\n"
-                        .formatted(
-                                match,
-                                ruleset.getLogsPerHour(),
-                                ruleset.getLogBurst(),
-                                rule.getId(),
-                                logGroup);
-        return (rule.getLog() ? log : "")
-                + "%s counter name rule_%s %s\n".formatted(match, rule.getId(), verdict);
+        String log = "%s limit rate %d/hour burst %d packets log prefix \"%s\" group %d\n"
+                .formatted(match, ruleset.getLogsPerHour(), ruleset.getLogBurst(), rule.getId(), logGroup);
+        return (rule.getLog() ? log : "") + "%s counter name rule_%s %s\n".formatted(match, rule.getId(), verdict);
     }
 
     private static String match(FirewallRule rule, Family family, Map<String, String> sets) {
@@ -247,8 +200,7 @@ final class NftablesScript {
             match.add(family.header + " saddr @" + sets.get(rule.getSource()) + family.protocol);
         }
         if (!rule.getDestination().isEmpty()) {
-            match.add(
-                    family.header + " daddr @" + sets.get(rule.getDestination()) + family.protocol);
+            match.add(family.header + " daddr @" + sets.get(rule.getDestination()) + family.protocol);
         }
         if (rule.getProtocol() != 0) {
             match.add("meta l4proto " + rule.getProtocol());
@@ -257,12 +209,11 @@ final class NftablesScript {
             match.add("th sport").add(ranges(rule.getSourcePortsList()));
         }
         if (rule.getPortsCount() > 0) {
-            String field =
-                    switch (rule.getProtocol()) {
-                        case ICMP -> "icmp type";
-                        case ICMPV6 -> "icmpv6 type";
-                        default -> "th dport";
-                    };
+            String field = switch (rule.getProtocol()) {
+                case ICMP -> "icmp type";
+                case ICMPV6 -> "icmpv6 type";
+                default -> "th dport";
+            };
             match.add(field).add(ranges(rule.getPortsList()));
         }
         return match.toString();
@@ -270,12 +221,7 @@ final class NftablesScript {
 
     private static String ranges(List<PortRange> ranges) {
         return ranges.stream()
-                .map(
-                        range ->
-                                range.getFirst()
-                                        + (range.getLast() > range.getFirst()
-                                                ? "-" + range.getLast()
-                                                : ""))
+                .map(range -> range.getFirst() + (range.getLast() > range.getFirst() ? "-" + range.getLast() : ""))
                 .collect(Collectors.joining(", ", "{ ", " }"));
     }
 

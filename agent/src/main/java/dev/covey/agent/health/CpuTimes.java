@@ -11,8 +11,8 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 
 /**
- * CPU and garbage collection counters that can explain why this process paused. The first four are
- * ticks of all processors since boot.
+ * CPU and garbage collection counters that can explain why this process paused. The first four are ticks of all
+ * processors since boot.
  *
  * @param steal ticks that the hypervisor gave to other guests
  * @param gcMillis the time that this process has spent in garbage collection
@@ -21,10 +21,9 @@ record CpuTimes(long busy, long idle, long ioWait, long steal, long gcMillis) {
 
     /** Reads the counters; the ticks are zero where {@code /proc} is missing. */
     static CpuTimes read() {
-        long gcMillis =
-                ManagementFactory.getGarbageCollectorMXBeans().stream()
-                        .mapToLong(GarbageCollectorMXBean::getCollectionTime)
-                        .sum();
+        long gcMillis = ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .mapToLong(GarbageCollectorMXBean::getCollectionTime)
+                .sum();
         try (BufferedReader stat = Files.newBufferedReader(Path.of("/proc/stat"))) {
             return parse(String.valueOf(stat.readLine()), gcMillis);
         } catch (IOException e) {
@@ -34,7 +33,8 @@ record CpuTimes(long busy, long idle, long ioWait, long steal, long gcMillis) {
 
     /** The line is "cpu user nice system idle iowait irq softirq steal", see proc_stat(5). */
     static CpuTimes parse(String line, long gcMillis) {
-        long[] found = Stream.of(line.split(" +")).skip(1).mapToLong(Long::parseLong).toArray();
+        long[] found =
+                Stream.of(line.split(" +")).skip(1).mapToLong(Long::parseLong).toArray();
         long[] t = Arrays.copyOf(found, 8);
         return new CpuTimes(t[0] + t[1] + t[2] + t[5] + t[6], t[3], t[4], t[7], gcMillis);
     }
@@ -54,9 +54,7 @@ record CpuTimes(long busy, long idle, long ioWait, long steal, long gcMillis) {
         if (waiting >= 30) {
             return "waiting for disk or swap " + waiting + " %";
         }
-        return working >= 90
-                ? "processor load " + working + " %"
-                : "the process was stopped, throttled or suspended";
+        return working >= 90 ? "processor load " + working + " %" : "the process was stopped, throttled or suspended";
     }
 
     /** Returns the share of the time since an earlier reading that went to other guests. */

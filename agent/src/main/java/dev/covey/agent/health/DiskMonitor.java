@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Measures free space and the time of a sync. Three samples in a row must agree before an alert
- * begins or ends. One thread steps it and may block on the disk; any thread may read it.
+ * Measures free space and the time of a sync. Three samples in a row must agree before an alert begins or ends. One
+ * thread steps it and may block on the disk; any thread may read it.
  */
 final class DiskMonitor implements StepLoop.Step {
 
@@ -51,19 +51,12 @@ final class DiskMonitor implements StepLoop.Step {
         try {
             sync.run();
             Duration took = clock.since(now);
-            latency.sample(
-                    took.compareTo(threshold) < 0
-                            ? Optional.empty()
-                            : slow(took.toMillis() + " ms"));
+            latency.sample(took.compareTo(threshold) < 0 ? Optional.empty() : slow(took.toMillis() + " ms"));
         } catch (IOException e) {
             // A quota, a lack of inodes or a read-only mount has the effect of a full disk.
             HostAlert failed =
-                    new HostAlert(
-                            HostAlert.Cause.DISK_FULL,
-                            "The disk refuses writes: " + e.getMessage() + ".");
-            shortage =
-                    shortage.filter(alert -> alert.cause() == failed.cause())
-                            .or(() -> Optional.of(failed));
+                    new HostAlert(HostAlert.Cause.DISK_FULL, "The disk refuses writes: " + e.getMessage() + ".");
+            shortage = shortage.filter(alert -> alert.cause() == failed.cause()).or(() -> Optional.of(failed));
         } finally {
             syncingSince = OptionalLong.empty();
         }
@@ -85,8 +78,7 @@ final class DiskMonitor implements StepLoop.Step {
     }
 
     private static Optional<HostAlert> slow(String time) {
-        return Optional.of(
-                new HostAlert(HostAlert.Cause.DISK_SLOW, "The disk takes " + time + " to sync."));
+        return Optional.of(new HostAlert(HostAlert.Cause.DISK_SLOW, "The disk takes " + time + " to sync."));
     }
 
     private static final class Debounced {

@@ -21,12 +21,10 @@ public record DiskSpace(long freeBytes, long totalBytes) {
     public Optional<HostAlert> alert() {
         String free = freeBytes / MB + " MB are free.";
         if (freeBytes < FULL_BYTES) {
-            return Optional.of(
-                    new HostAlert(HostAlert.Cause.DISK_FULL, "The disk is full: " + free));
+            return Optional.of(new HostAlert(HostAlert.Cause.DISK_FULL, "The disk is full: " + free));
         }
         return freeBytes < Math.clamp(totalBytes / 20, 300 * MB, 2000 * MB)
-                ? Optional.of(
-                        new HostAlert(HostAlert.Cause.DISK_LOW, "The disk is nearly full: " + free))
+                ? Optional.of(new HostAlert(HostAlert.Cause.DISK_LOW, "The disk is nearly full: " + free))
                 : Optional.empty();
     }
 }

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches this machine and puts its alerts into the agent's report. It uses two threads, so that a
- * blocked disk does not look like a pause. Safe from any thread.
+ * Watches this machine and puts its alerts into the agent's report. It uses two threads, so that a blocked disk does
+ * not look like a pause. Safe from any thread.
  */
 public final class HostMonitor implements AutoCloseable {
 
@@ -35,30 +35,18 @@ public final class HostMonitor implements AutoCloseable {
     /** Starts monitoring. It keeps a one-block probe file in the directory. */
     public HostMonitor(Path directory, StatusReporter report, Clock clock) {
         this.report = report;
-        this.starvation =
-                new StarvationDetector(
-                        CpuTimes::read, () -> ResourceWaits.read(Path.of("/")), clock.nanos());
-        this.disk =
-                new DiskMonitor(
-                        () -> DiskSpace.of(directory),
-                        () -> sync(directory.resolve("sync-probe")),
-                        clock,
-                        PAUSE.dividedBy(4));
+        this.starvation = new StarvationDetector(CpuTimes::read, () -> ResourceWaits.read(Path.of("/")), clock.nanos());
+        this.disk = new DiskMonitor(
+                () -> DiskSpace.of(directory), () -> sync(directory.resolve("sync-probe")), clock, PAUSE.dividedBy(4));
         this.loops =
-                List.of(
-                        new StepLoop("pause-detector", this::step, clock),
-                        new StepLoop("disk-monitor", disk, clock));
+                List.of(new StepLoop("pause-detector", this::step, clock), new StepLoop("disk-monitor", disk, clock));
         publish();
         loops.forEach(StepLoop::start);
     }
 
     private static void sync(Path file) throws IOException {
         Files.write(
-                file,
-                new byte[4096],
-                StandardOpenOption.CREATE,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.DSYNC);
+                file, new byte[4096], StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.DSYNC);
     }
 
     private Duration step(long now) {
@@ -70,18 +58,12 @@ public final class HostMonitor implements AutoCloseable {
 
     private void publish() {
         List<HostAlert> before = alerts;
-        alerts =
-                Stream.of(
-                                pauses.alert().stream(),
-                                starvation.alert().stream(),
-                                disk.alerts().stream())
-                        .flatMap(each -> each)
-                        .toList();
+        alerts = Stream.of(pauses.alert().stream(), starvation.alert().stream(), disk.alerts().stream())
+                .flatMap(each -> each)
+                .toList();
         if (!alerts.equals(before)) {
             report.alerts("host", alerts);
-            alerts.stream()
-                    .filter(alert -> !before.contains(alert))
-                    .forEach(alert -> LOG.warn("{}", alert.text()));
+            alerts.stream().filter(alert -> !before.contains(alert)).forEach(alert -> LOG.warn("{}", alert.text()));
         }
     }
 

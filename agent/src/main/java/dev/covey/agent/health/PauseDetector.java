@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices that this process did not run: a step that comes late measures the pause. It reports a
- * pause for ten minutes. Only one that is twice as long replaces it earlier, so a busy machine
- * causes few events. One thread steps it; any thread may read it.
+ * Notices that this process did not run: a step that comes late measures the pause. It reports a pause for ten minutes.
+ * Only one that is twice as long replaces it earlier, so a busy machine causes few events. One thread steps it; any
+ * thread may read it.
  */
 final class PauseDetector implements StepLoop.Step {
 
@@ -41,15 +41,13 @@ final class PauseDetector implements StepLoop.Step {
         }
         CpuTimes current = counters.get();
         Duration pause = Duration.ofNanos(now - previousAt).minus(INTERVAL);
-        boolean notable =
-                pause.compareTo(threshold) >= 0 && pause.compareTo(reported.multipliedBy(2)) >= 0;
+        boolean notable = pause.compareTo(threshold) >= 0 && pause.compareTo(reported.multipliedBy(2)) >= 0;
         if (previous != null && notable) {
-            String text =
-                    String.format(
-                            Locale.ROOT,
-                            "This machine paused for %.1f s (%s).",
-                            pause.toMillis() / 1000.0,
-                            current.explain(previous, pause));
+            String text = String.format(
+                    Locale.ROOT,
+                    "This machine paused for %.1f s (%s).",
+                    pause.toMillis() / 1000.0,
+                    current.explain(previous, pause));
             alert = Optional.of(new HostAlert(HostAlert.Cause.MACHINE_PAUSED, text));
             reported = pause;
             reportedAt = now;

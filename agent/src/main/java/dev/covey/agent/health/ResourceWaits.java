@@ -24,11 +24,7 @@ record ResourceWaits(long throttledPeriods, long cpuMicros, long memoryMicros) {
         String memory = KernelFiles.read(root.resolve("proc/pressure/memory"));
         return new ResourceWaits(
                 cpuGroups(root)
-                        .mapToLong(
-                                group ->
-                                        number(
-                                                KernelFiles.read(group.resolve("cpu.stat")),
-                                                "nr_throttled "))
+                        .mapToLong(group -> number(KernelFiles.read(group.resolve("cpu.stat")), "nr_throttled "))
                         .sum(),
                 number(KernelFiles.read(root.resolve("proc/pressure/cpu")), "total="),
                 number(memory.substring(Math.max(0, memory.indexOf("full"))), "total="));
@@ -40,18 +36,13 @@ record ResourceWaits(long throttledPeriods, long cpuMicros, long memoryMicros) {
                 .lines()
                 .map(line -> line.split(":", 3))
                 .filter(fields -> fields.length == 3 && fields[1].matches("|(.*,)?cpu(,.*)?"))
-                .flatMap(
-                        fields -> {
-                            Path top =
-                                    root.resolve(
-                                            fields[1].isEmpty()
-                                                    ? "sys/fs/cgroup"
-                                                    : "sys/fs/cgroup/cpu");
-                            return Stream.iterate(
-                                    Path.of(top.toString(), fields[2]),
-                                    group -> group != null && group.startsWith(top),
-                                    Path::getParent);
-                        });
+                .flatMap(fields -> {
+                    Path top = root.resolve(fields[1].isEmpty() ? "sys/fs/cgroup" : "sys/fs/cgroup/cpu");
+                    return Stream.iterate(
+                            Path.of(top.toString(), fields[2]),
+                            group -> group != null && group.startsWith(top),
+                            Path::getParent);
+                });
     }
 
     private static long number(String text, String label) {

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Notices that this process gets too little processor time, and names the cause. A busy machine
- * alone raises no alert: the process must be throttled, lose time to the hypervisor, or wake up
- * late again and again. One thread steps it every {@link PauseDetector#INTERVAL}; any may read it.
+ * Notices that this process gets too little processor time, and names the cause. A busy machine alone raises no alert:
+ * the process must be throttled, lose time to the hypervisor, or wake up late again and again. One thread steps it
+ * every {@link PauseDetector#INTERVAL}; any may read it.
  */
 final class StarvationDetector {
 
@@ -64,52 +64,35 @@ final class StarvationDetector {
         starvedWindows = cause.isPresent() ? starvedWindows + 1 : 0;
         if (starvedWindows >= WINDOWS_TO_BE_SURE) {
             starvedAt = now;
-            alert =
-                    alert.or(
-                            () ->
-                                    cause.map(
-                                            text ->
-                                                    new HostAlert(
-                                                            HostAlert.Cause.CPU_STARVED, text)));
+            alert = alert.or(() -> cause.map(text -> new HostAlert(HostAlert.Cause.CPU_STARVED, text)));
         } else if (now - starvedAt > RETENTION.toNanos()) {
             alert = Optional.empty();
         }
     }
 
     private Optional<String> cause(CpuTimes timesNow, ResourceWaits waitsNow, Duration window) {
-        long throttled =
-                percent(
-                        ResourceWaits.PERIOD.multipliedBy(
-                                waitsNow.throttledPeriods() - waitsBefore.throttledPeriods()),
-                        window);
+        long throttled = percent(
+                ResourceWaits.PERIOD.multipliedBy(waitsNow.throttledPeriods() - waitsBefore.throttledPeriods()),
+                window);
         if (throttled >= 50) {
-            return Optional.of(
-                    "A CPU limit throttles Covey %d %% of the time.".formatted(throttled));
+            return Optional.of("A CPU limit throttles Covey %d %% of the time.".formatted(throttled));
         }
         long stolen = timesNow.stealPercent(timesBefore);
         if (stolen >= 30) {
-            return Optional.of(
-                    "The hypervisor takes %d %% of the processor time (steal).".formatted(stolen));
+            return Optional.of("The hypervisor takes %d %% of the processor time (steal).".formatted(stolen));
         }
         if (lateSteps * 2 < steps) {
             return Optional.empty();
         }
-        long memory =
-                percent(
-                        Duration.of(waitsNow.memoryMicros() - waitsBefore.memoryMicros(), MICROS),
-                        window);
+        long memory = percent(Duration.of(waitsNow.memoryMicros() - waitsBefore.memoryMicros(), MICROS), window);
         if (memory >= 20) {
             return Optional.of("The machine waits for memory %d %% of the time.".formatted(memory));
         }
-        long cpu =
-                percent(
-                        Duration.of(waitsNow.cpuMicros() - waitsBefore.cpuMicros(), MICROS),
-                        window);
+        long cpu = percent(Duration.of(waitsNow.cpuMicros() - waitsBefore.cpuMicros(), MICROS), window);
         return Optional.of(
                 cpu >= 50
                         ? "Programs wait for a processor %d %% of the time.".formatted(cpu)
-                        : "Covey runs late again and again (%s)."
-                                .formatted(timesNow.explain(timesBefore, window)));
+                        : "Covey runs late again and again (%s).".formatted(timesNow.explain(timesBefore, window)));
     }
 
     private static long percent(Duration part, Duration whole) {

@@ -13,8 +13,8 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * Probes for and announces IPv4 addresses on a local network with ARP (RFC 826, RFC 5227). Requires
- * CAP_NET_RAW. Blocking and thread-safe.
+ * Probes for and announces IPv4 addresses on a local network with ARP (RFC 826, RFC 5227). Requires CAP_NET_RAW.
+ * Blocking and thread-safe.
  */
 public final class ArpClient {
 
@@ -75,11 +75,8 @@ public final class ArpClient {
     }
 
     private Optional<String> owner(byte[] frame, InetAddress address) {
-        boolean has =
-                frame.length >= FRAME
-                        && Arrays.equals(
-                                Arrays.copyOfRange(frame, SENDER_ADDRESS, SENDER_ADDRESS + 4),
-                                address.getAddress());
+        boolean has = frame.length >= FRAME
+                && Arrays.equals(Arrays.copyOfRange(frame, SENDER_ADDRESS, SENDER_ADDRESS + 4), address.getAddress());
         byte[] sender = has ? Arrays.copyOfRange(frame, SENDER, SENDER_ADDRESS) : mac;
         return Arrays.equals(sender, mac)
                 ? Optional.empty()

@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Reads the time since boot in nanoseconds, with a resolution of 10 ms. The clock never jumps, runs
- * during suspend, and is shared by all processes. Thread-safe.
+ * Reads the time since boot in nanoseconds, with a resolution of 10 ms. The clock never jumps, runs during suspend, and
+ * is shared by all processes. Thread-safe.
  *
  * @param uptime the file to read, such as {@code /proc/uptime}
  */

@@ -11,8 +11,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Reads from {@code proc(5)} whether work is waiting. Whatever the kernel does not provide counts
- * as no wait. Thread-safe.
+ * Reads from {@code proc(5)} whether work is waiting. Whatever the kernel does not provide counts as no wait.
+ * Thread-safe.
  *
  * @param proc usually {@code /proc}
  */
@@ -20,8 +20,7 @@ public record ContentionReader(Path proc) {
     private static final int MAX_LISTENERS = 1_024;
 
     /** A socket in the state LISTEN (0A): its port and the length of its accept queue. */
-    private static final Pattern LISTENER =
-            Pattern.compile(":([0-9A-F]{4}) \\S+ 0A [0-9A-F]{8}:([0-9A-F]{8}) ");
+    private static final Pattern LISTENER = Pattern.compile(":([0-9A-F]{4}) \\S+ 0A [0-9A-F]{8}:([0-9A-F]{8}) ");
 
     /**
      * Clock ticks of the whole machine since it booted.
@@ -31,8 +30,7 @@ public record ContentionReader(Path proc) {
     public record CpuTicks(long used, long stolen) {
         /** Returns the time stolen for each unit of time used since an earlier reading. */
         public double stealRatioSince(CpuTicks before) {
-            return Math.max(0.0, (double) (stolen - before.stolen))
-                    / Math.max(1, used - before.used);
+            return Math.max(0.0, (double) (stolen - before.stolen)) / Math.max(1, used - before.used);
         }
     }
 
@@ -43,14 +41,15 @@ public record ContentionReader(Path proc) {
         return fields.length < 9
                 ? new CpuTicks(0, 0)
                 : new CpuTicks(
-                        IntStream.of(1, 2, 3, 6, 7).mapToLong(i -> Long.parseLong(fields[i])).sum(),
+                        IntStream.of(1, 2, 3, 6, 7)
+                                .mapToLong(i -> Long.parseLong(fields[i]))
+                                .sum(),
                         Long.parseLong(fields[8]));
     }
 
     /** Returns the share of the last ten seconds in which any thread waited for a CPU, 0-1. */
     public double machinePressure() {
-        return KernelFiles.numberAfter(
-                                KernelFiles.read(proc.resolve("pressure/cpu")), "some avg10=")
+        return KernelFiles.numberAfter(KernelFiles.read(proc.resolve("pressure/cpu")), "some avg10=")
                         .orElse(0)
                 / 100.0;
     }
@@ -65,10 +64,7 @@ public record ContentionReader(Path proc) {
     /** Returns how many connections to these ports in a thread's network wait to be accepted. */
     public int queuedConnections(String thread, Set<Integer> ports) {
         Path net = proc.resolve(thread, "net");
-        return Math.clamp(
-                queued(net.resolve("tcp"), ports) + queued(net.resolve("tcp6"), ports),
-                0,
-                Integer.MAX_VALUE);
+        return Math.clamp(queued(net.resolve("tcp"), ports) + queued(net.resolve("tcp6"), ports), 0, Integer.MAX_VALUE);
     }
 
     private static long queued(Path table, Set<Integer> ports) {

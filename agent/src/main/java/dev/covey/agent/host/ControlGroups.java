@@ -12,8 +12,8 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * Reads containers' CPU and memory usage from {@code cgroups(7)}, version 1 or 2. It relies on
- * every engine naming a container's group after its id. Not thread-safe.
+ * Reads containers' CPU and memory usage from {@code cgroups(7)}, version 1 or 2. It relies on every engine naming a
+ * container's group after its id. Not thread-safe.
  */
 public final class ControlGroups {
 
@@ -49,18 +49,11 @@ public final class ControlGroups {
                 Path group = group(root, container);
                 Path memory = group.resolve("memory.current"); // the controller may be off
                 return Optional.of(
-                        new Usage(
-                                cpuMicros(group) * NANOS_PER_MICRO,
-                                Files.exists(memory) ? number(memory) : 0));
+                        new Usage(cpuMicros(group) * NANOS_PER_MICRO, Files.exists(memory) ? number(memory) : 0));
             }
-            return Optional.of(
-                    new Usage(
-                            number(
-                                    group(root.resolve("cpuacct"), container)
-                                            .resolve("cpuacct.usage")),
-                            number(
-                                    group(root.resolve("memory"), container)
-                                            .resolve("memory.usage_in_bytes"))));
+            return Optional.of(new Usage(
+                    number(group(root.resolve("cpuacct"), container).resolve("cpuacct.usage")),
+                    number(group(root.resolve("memory"), container).resolve("memory.usage_in_bytes"))));
         } catch (IOException e) {
             forget(container);
             return Optional.empty();
@@ -71,17 +64,15 @@ public final class ControlGroups {
      * How long a container has waited for a CPU since it was started.
      *
      * @param throttledNanos because it had used up its quota
-     * @param pressureNanos for any reason (PSI, "some"); empty if the kernel does not count it per
-     *     group
+     * @param pressureNanos for any reason (PSI, "some"); empty if the kernel does not count it per group
      */
     public record CpuWait(long throttledNanos, OptionalLong pressureNanos) {}
 
     /** Returns how long a container has waited; counters that are missing count as no wait. */
     public CpuWait cpuWait(String container) {
         String stat = cpuFile(container, "cpu.stat");
-        long nanos =
-                KernelFiles.numberAfter(stat, "throttled_usec ").orElse(0) * NANOS_PER_MICRO
-                        + KernelFiles.numberAfter(stat, "throttled_time ").orElse(0);
+        long nanos = KernelFiles.numberAfter(stat, "throttled_usec ").orElse(0) * NANOS_PER_MICRO
+                + KernelFiles.numberAfter(stat, "throttled_time ").orElse(0);
         // The kernel sums throttled time over all CPUs; the throttled periods bound the real time.
         long periods = KernelFiles.numberAfter(stat, "nr_throttled ").orElse(0);
         return new CpuWait(
@@ -112,18 +103,15 @@ public final class ControlGroups {
         if (Files.exists(root.resolve("cgroup.controllers"))) {
             Path group = find(root, container);
             // Under systemd, crun repeats the limits in a subgroup.
-            for (Path each :
-                    Stream.of(group, group.resolve("container"))
-                            .filter(Files::isDirectory)
-                            .toList()) {
+            for (Path each : Stream.of(group, group.resolve("container"))
+                    .filter(Files::isDirectory)
+                    .toList()) {
                 Files.writeString(each.resolve("cpu.max"), quota + " " + periodMicros);
                 Files.writeString(each.resolve("memory.max"), String.valueOf(memoryBytes));
             }
             return;
         }
-        Files.writeString(
-                find(root.resolve("cpu").toRealPath(), container).resolve("cpu.cfs_quota_us"),
-                quota);
+        Files.writeString(find(root.resolve("cpu").toRealPath(), container).resolve("cpu.cfs_quota_us"), quota);
         Path memory = find(root.resolve("memory").toRealPath(), container);
         Path withSwap = memory.resolve("memory.memsw.limit_in_bytes");
         if (Files.exists(withSwap)) {
@@ -165,8 +153,7 @@ public final class ControlGroups {
     }
 
     private String cpuFile(String container, String name) {
-        Path hierarchy =
-                Files.exists(root.resolve("cgroup.controllers")) ? root : root.resolve("cpu");
+        Path hierarchy = Files.exists(root.resolve("cgroup.controllers")) ? root : root.resolve("cpu");
         try {
             return KernelFiles.read(group(hierarchy, container).resolve(name));
         } catch (IOException e) {
@@ -186,10 +173,7 @@ public final class ControlGroups {
 
     private static Path find(Path below, String container) throws IOException {
         try (Stream<Path> all =
-                Files.find(
-                        below,
-                        MAX_DEPTH,
-                        (path, kind) -> kind.isDirectory() && isGroupOf(path, container))) {
+                Files.find(below, MAX_DEPTH, (path, kind) -> kind.isDirectory() && isGroupOf(path, container))) {
             return all.findFirst().orElseThrow(() -> new IOException("no cgroup for " + container));
         } catch (UncheckedIOException e) {
             throw e.getCause(); // a group was removed during the walk

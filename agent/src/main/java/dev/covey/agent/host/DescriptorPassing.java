@@ -18,8 +18,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Passes an open file to another process over a Unix socket ({@code SCM_RIGHTS}, see unix(7)),
- * which the JDK cannot do. For 64-bit Linux. Calls block their platform thread for a bounded time.
+ * Passes an open file to another process over a Unix socket ({@code SCM_RIGHTS}, see unix(7)), which the JDK cannot do.
+ * For 64-bit Linux. Calls block their platform thread for a bounded time.
  */
 public final class DescriptorPassing implements AutoCloseable {
 
@@ -77,35 +77,19 @@ public final class DescriptorPassing implements AutoCloseable {
     public void send(String message, Path file, int flags) throws IOException {
         int descriptor;
         try {
-            descriptor =
-                    (int)
-                            call(
-                                    "open",
-                                    arena.allocateFrom(file.toString()).address(),
-                                    flags | CLOSE_ON_EXEC,
-                                    0);
+            descriptor = (int) call("open", arena.allocateFrom(file.toString()).address(), flags | CLOSE_ON_EXEC, 0);
         } catch (IOException e) {
             throw new IOException("Cannot open %s: %s".formatted(file, e.getMessage()), e);
         }
         try {
             MemorySegment text = arena.allocateFrom(message);
-            MemorySegment vector =
-                    arena.allocateFrom(ValueLayout.JAVA_LONG, text.address(), text.byteSize() - 1);
+            MemorySegment vector = arena.allocateFrom(ValueLayout.JAVA_LONG, text.address(), text.byteSize() - 1);
             // struct cmsghdr: the length, the level and the type, and then the descriptor
             MemorySegment control =
-                    arena.allocateFrom(
-                            ValueLayout.JAVA_INT, 20, 0, SOL_SOCKET, SCM_RIGHTS, descriptor, 0);
+                    arena.allocateFrom(ValueLayout.JAVA_INT, 20, 0, SOL_SOCKET, SCM_RIGHTS, descriptor, 0);
             // struct msghdr: no name, one vector, the control message, no flags
-            MemorySegment header =
-                    arena.allocateFrom(
-                            ValueLayout.JAVA_LONG,
-                            0,
-                            0,
-                            vector.address(),
-                            1,
-                            control.address(),
-                            control.byteSize(),
-                            0);
+            MemorySegment header = arena.allocateFrom(
+                    ValueLayout.JAVA_LONG, 0, 0, vector.address(), 1, control.address(), control.byteSize(), 0);
             call("sendmsg", socket, header.address(), MSG_NOSIGNAL);
         } finally {
             call("close", descriptor);
@@ -143,17 +127,15 @@ public final class DescriptorPassing implements AutoCloseable {
 
     /** All these functions take integers and pointers in registers, and return a small integer. */
     private long call(String name, long... arguments) throws IOException {
-        List<Object> all =
-                Stream.concat(Stream.<Object>of(state), Arrays.stream(arguments).boxed()).toList();
+        List<Object> all = Stream.concat(
+                        Stream.<Object>of(state), Arrays.stream(arguments).boxed())
+                .toList();
         while (true) {
             int result;
             try {
-                result =
-                        (int)
-                                FUNCTIONS
-                                        .computeIfAbsent(
-                                                name, _ -> function(name, arguments.length))
-                                        .invokeWithArguments(all);
+                result = (int) FUNCTIONS
+                        .computeIfAbsent(name, _ -> function(name, arguments.length))
+                        .invokeWithArguments(all);
             } catch (Error | RuntimeException e) {
                 throw e;
             } catch (Throwable e) {

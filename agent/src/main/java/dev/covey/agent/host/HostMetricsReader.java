@@ -45,15 +45,14 @@ public final class HostMetricsReader implements HostMetrics.Source {
         long[] memory = readMemory();
         File room = disk.toFile();
         double seconds = first ? 0 : (now - before) / NANOS_PER_SECOND;
-        HostMetrics metrics =
-                new HostMetrics(
-                        first ? 0 : share(newCpu.busy - cpu.busy, newCpu.all - cpu.all),
-                        memory[0],
-                        memory[1],
-                        rate(newTraffic.received - traffic.received, seconds),
-                        rate(newTraffic.sent - traffic.sent, seconds),
-                        room.getTotalSpace() - room.getUsableSpace(),
-                        room.getTotalSpace());
+        HostMetrics metrics = new HostMetrics(
+                first ? 0 : share(newCpu.busy - cpu.busy, newCpu.all - cpu.all),
+                memory[0],
+                memory[1],
+                rate(newTraffic.received - traffic.received, seconds),
+                rate(newTraffic.sent - traffic.sent, seconds),
+                room.getTotalSpace() - room.getUsableSpace(),
+                room.getTotalSpace());
         first = false;
         before = now;
         cpu = newCpu;

@@ -24,8 +24,6 @@ public final class KernelFiles {
     /** Returns the integer that follows the first occurrence of a label. */
     public static OptionalLong numberAfter(String text, String label) {
         Matcher number = Pattern.compile(Pattern.quote(label) + "([0-9]{1,18})").matcher(text);
-        return number.find()
-                ? OptionalLong.of(Long.parseLong(number.group(1)))
-                : OptionalLong.empty();
+        return number.find() ? OptionalLong.of(Long.parseLong(number.group(1))) : OptionalLong.empty();
     }
 }

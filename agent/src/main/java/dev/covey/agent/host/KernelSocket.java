@@ -34,34 +34,24 @@ final class KernelSocket implements AutoCloseable {
 
     private static final Linker LINKER = Linker.nativeLinker();
     private static final MemoryLayout STATE = Linker.Option.captureStateLayout();
-    private static final VarHandle ERRNO =
-            STATE.varHandle(MemoryLayout.PathElement.groupElement("errno"));
-    private static final MethodHandle SOCKET =
-            function(
-                    "socket",
-                    FunctionDescriptor.of(
-                            ValueLayout.JAVA_INT,
-                            ValueLayout.JAVA_INT,
-                            ValueLayout.JAVA_INT,
-                            ValueLayout.JAVA_INT));
-    private static final MethodHandle SETSOCKOPT =
-            function(
-                    "setsockopt",
-                    FunctionDescriptor.of(
-                            ValueLayout.JAVA_INT,
-                            ValueLayout.JAVA_INT,
-                            ValueLayout.JAVA_INT,
-                            ValueLayout.JAVA_INT,
-                            ValueLayout.ADDRESS,
-                            ValueLayout.JAVA_INT));
-    private static final MethodHandle BIND =
-            function(
-                    "bind",
-                    FunctionDescriptor.of(
-                            ValueLayout.JAVA_INT,
-                            ValueLayout.JAVA_INT,
-                            ValueLayout.ADDRESS,
-                            ValueLayout.JAVA_INT));
+    private static final VarHandle ERRNO = STATE.varHandle(MemoryLayout.PathElement.groupElement("errno"));
+    private static final MethodHandle SOCKET = function(
+            "socket",
+            FunctionDescriptor.of(
+                    ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
+    private static final MethodHandle SETSOCKOPT = function(
+            "setsockopt",
+            FunctionDescriptor.of(
+                    ValueLayout.JAVA_INT,
+                    ValueLayout.JAVA_INT,
+                    ValueLayout.JAVA_INT,
+                    ValueLayout.JAVA_INT,
+                    ValueLayout.ADDRESS,
+                    ValueLayout.JAVA_INT));
+    private static final MethodHandle BIND = function(
+            "bind",
+            FunctionDescriptor.of(
+                    ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT));
     private static final MethodHandle SEND = transfer("send");
     private static final MethodHandle RECV = transfer("recv");
     private static final MethodHandle CLOSE =
@@ -94,25 +84,13 @@ final class KernelSocket implements AutoCloseable {
 
     /** Returns the next datagram, waiting up to two seconds. */
     ByteBuffer receive() throws IOException {
-        return datagram(
-                call(() -> (long) RECV.invokeExact(state, socket, buffer, (long) BUFFER, 0)));
+        return datagram(call(() -> (long) RECV.invokeExact(state, socket, buffer, (long) BUFFER, 0)));
     }
 
     /** Returns the next datagram, if any, without waiting. */
     Optional<ByteBuffer> poll() throws IOException {
-        long size =
-                result(
-                        () ->
-                                (long)
-                                        RECV.invokeExact(
-                                                state,
-                                                socket,
-                                                buffer,
-                                                (long) BUFFER,
-                                                MSG_DONTWAIT));
-        return size < 0 && errno() == EAGAIN
-                ? Optional.empty()
-                : Optional.of(datagram(checked(size)));
+        long size = result(() -> (long) RECV.invokeExact(state, socket, buffer, (long) BUFFER, MSG_DONTWAIT));
+        return size < 0 && errno() == EAGAIN ? Optional.empty() : Optional.of(datagram(checked(size)));
     }
 
     private ByteBuffer datagram(long size) {
@@ -187,8 +165,6 @@ final class KernelSocket implements AutoCloseable {
     @SuppressWarnings("restricted")
     private static MethodHandle function(String name, FunctionDescriptor shape) {
         return LINKER.downcallHandle(
-                LINKER.defaultLookup().findOrThrow(name),
-                shape,
-                Linker.Option.captureCallState("errno"));
+                LINKER.defaultLookup().findOrThrow(name), shape, Linker.Option.captureCallState("errno"));
     }
 }

@@ -7,8 +7,8 @@ import java.nio.file.AccessDeniedException;
 import java.time.Duration;
 
 /**
- * Assigns an IPv4 address to a network interface for a limited time, using {@code rtnetlink(7)}.
- * The kernel removes it on expiry. Requires CAP_NET_ADMIN. Thread-safe.
+ * Assigns an IPv4 address to a network interface for a limited time, using {@code rtnetlink(7)}. The kernel removes it
+ * on expiry. Requires CAP_NET_ADMIN. Thread-safe.
  *
  * @param networkInterface the interface index
  */
@@ -35,8 +35,7 @@ public record LeasedAddress(Inet4Address address, int networkInterface) {
     public void assign(Duration time) throws IOException {
         int size = HEAD + 2 * ADDRESS + LIFETIME;
         int seconds = Math.toIntExact(time.toSeconds());
-        ByteBuffer request =
-                request(size, RTM_NEWADDR, (short) (REQUEST_AND_ACK | CREATE_OR_REPLACE));
+        ByteBuffer request = request(size, RTM_NEWADDR, (short) (REQUEST_AND_ACK | CREATE_OR_REPLACE));
         request.putShort((short) LIFETIME).putShort(IFA_CACHEINFO);
         request.putInt(seconds).putInt(seconds).putInt(0).putInt(0);
         int error = ask(request);
@@ -56,11 +55,7 @@ public record LeasedAddress(Inet4Address address, int networkInterface) {
     private ByteBuffer request(int size, short type, short flags) {
         ByteBuffer request = NetlinkSocket.message(size);
         request.putInt(size).putShort(type).putShort(flags).putInt(1).putInt(0);
-        request.put(AF_INET)
-                .put(HOST_PREFIX_LENGTH)
-                .put((byte) 0)
-                .put((byte) 0)
-                .putInt(networkInterface);
+        request.put(AF_INET).put(HOST_PREFIX_LENGTH).put((byte) 0).put((byte) 0).putInt(networkInterface);
         for (short attribute : new short[] {IFA_LOCAL, IFA_ADDRESS}) {
             request.putShort((short) ADDRESS).putShort(attribute).put(address.getAddress());
         }
@@ -76,8 +71,6 @@ public record LeasedAddress(Inet4Address address, int networkInterface) {
     }
 
     private static IOException problem(int error) {
-        return error == EPERM
-                ? new AccessDeniedException("addresses")
-                : new IOException("rtnetlink: error " + error);
+        return error == EPERM ? new AccessDeniedException("addresses") : new IOException("rtnetlink: error " + error);
     }
 }

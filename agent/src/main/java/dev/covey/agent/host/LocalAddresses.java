@@ -19,9 +19,7 @@ public final class LocalAddresses {
             return NetworkInterface.networkInterfaces()
                     .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
                     .flatMap(NetworkInterface::inetAddresses)
-                    .filter(
-                            address ->
-                                    !address.isLoopbackAddress() && !address.isLinkLocalAddress())
+                    .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
                     .map(address -> address.getHostAddress().split("%")[0])
                     .limit(MAX_ADDRESSES)
                     .toList();
@@ -30,9 +28,7 @@ public final class LocalAddresses {
         }
     }
 
-    /**
-     * Returns whether a host is an IP address that this machine does not have; false for a name.
-     */
+    /** Returns whether a host is an IP address that this machine does not have; false for a name. */
     public static boolean lacks(String host) {
         try {
             InetAddress address = InetAddress.ofLiteral(host);

@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.BiConsumer;
 
 /**
- * Receives the packets that nftables rules log to one NFLOG group; see {@code
- * linux/netfilter/nfnetlink_log.h}. Needs root. Confined to the thread that opens it.
+ * Receives the packets that nftables rules log to one NFLOG group; see {@code linux/netfilter/nfnetlink_log.h}. Needs
+ * root. Confined to the thread that opens it.
  */
 public final class NetfilterLogSocket implements AutoCloseable {
     private static final int NETLINK_NETFILTER = 12;
@@ -35,12 +35,13 @@ public final class NetfilterLogSocket implements AutoCloseable {
     /** Subscribes to a group. If another program holds it, {@link #drain} fails. */
     public NetfilterLogSocket(int group) throws IOException {
         ByteBuffer request = NetlinkSocket.message(HEADER_BYTES + 20);
-        request.putInt(request.capacity()).putShort(MSG_CONFIG).putShort(NLM_F_REQUEST).putLong(0);
+        request.putInt(request.capacity())
+                .putShort(MSG_CONFIG)
+                .putShort(NLM_F_REQUEST)
+                .putLong(0);
         request.put(new byte[] {0, 0, (byte) (group >> 8), (byte) group});
         request.putShort((short) 5).putShort(CFG_CMD).put(new byte[] {CMD_BIND, 0, 0, 0});
-        request.putShort((short) 10)
-                .putShort(CFG_MODE)
-                .put(new byte[] {0, 0, 0, COPIED_BYTES, COPY_PACKET, 0, 0, 0});
+        request.putShort((short) 10).putShort(CFG_MODE).put(new byte[] {0, 0, 0, COPIED_BYTES, COPY_PACKET, 0, 0, 0});
         socket = new KernelSocket(KernelSocket.AF_NETLINK, NETLINK_NETFILTER);
         try {
             socket.send(request.flip());
@@ -63,16 +64,13 @@ public final class NetfilterLogSocket implements AutoCloseable {
         }
     }
 
-    private static void read(ByteBuffer message, BiConsumer<String, ByteBuffer> consumer)
-            throws IOException {
+    private static void read(ByteBuffer message, BiConsumer<String, ByteBuffer> consumer) throws IOException {
         short type = message.getShort(4);
         if (type == NLMSG_ERROR) {
             throw new IOException("NFLOG: error " + -message.getInt(16));
         }
         String prefix = "";
-        for (int at = HEADER_BYTES;
-                type == MSG_PACKET && at < message.limit();
-                at += aligned(message.getChar(at))) {
+        for (int at = HEADER_BYTES; type == MSG_PACKET && at < message.limit(); at += aligned(message.getChar(at))) {
             ByteBuffer value = message.slice(at + 4, message.getChar(at) - 4);
             if (message.getShort(at + 2) == ATTRIBUTE_PREFIX) {
                 prefix = StandardCharsets.US_ASCII.decode(value).toString().replace("\0", "");

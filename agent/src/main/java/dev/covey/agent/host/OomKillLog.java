@@ -16,17 +16,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Learns from the kernel's log which containers and virtual machines were killed for memory. Their
- * control groups are gone by the time anybody looks, and Podman 4 does not report such kills.
- * Thread-safe.
+ * Learns from the kernel's log which containers and virtual machines were killed for memory. Their control groups are
+ * gone by the time anybody looks, and Podman 4 does not report such kills. Thread-safe.
  */
 public final class OomKillLog {
     private static final Logger LOG = LoggerFactory.getLogger(OomKillLog.class);
 
     /** See dump_oom_victim in mm/oom_kill.c. The groups' names contain the container's id. */
     private static final Pattern KILL =
-            Pattern.compile(
-                    "^[0-7],[^;]*;oom-kill:constraint=(\\w+),.*?,task_memcg=[^,]*([0-9a-f]{64})");
+            Pattern.compile("^[0-7],[^;]*;oom-kill:constraint=(\\w+),.*?,task_memcg=[^,]*([0-9a-f]{64})");
 
     /** An older kill hit only one of the container's processes, and is not why it has ended. */
     private static final Duration MAX_AGE = Duration.ofSeconds(15);
@@ -75,9 +73,7 @@ public final class OomKillLog {
         Matcher kill = KILL.matcher(record);
         if (kill.find()) {
             kills.values().removeIf(old -> !isRecent(old));
-            kills.put(
-                    kill.group(2),
-                    new OomKill(kill.group(1).equals("CONSTRAINT_MEMCG"), clock.nanos()));
+            kills.put(kill.group(2), new OomKill(kill.group(1).equals("CONSTRAINT_MEMCG"), clock.nanos()));
         }
     }
 

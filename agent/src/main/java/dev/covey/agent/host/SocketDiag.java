@@ -11,9 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lists and closes this machine's TCP connections with {@code sock_diag(7)}. Closing requires
- * CAP_NET_ADMIN and a kernel built with CONFIG_INET_DIAG_DESTROY. Thread-safe; each call opens its
- * own socket.
+ * Lists and closes this machine's TCP connections with {@code sock_diag(7)}. Closing requires CAP_NET_ADMIN and a
+ * kernel built with CONFIG_INET_DIAG_DESTROY. Thread-safe; each call opens its own socket.
  */
 public final class SocketDiag {
 
@@ -53,8 +52,8 @@ public final class SocketDiag {
     private static final int EOPNOTSUPP = 95;
 
     /**
-     * Closes exactly this connection, in any state. It is looked up first and closed by its kernel
-     * cookie: if it were already gone, its addresses alone would match and close the listener.
+     * Closes exactly this connection, in any state. It is looked up first and closed by its kernel cookie: if it were
+     * already gone, its addresses alone would match and close the listener.
      */
     public Outcome destroy(TcpFlow flow) throws IOException {
         try (NetlinkSocket netlink = new NetlinkSocket(NETLINK_SOCK_DIAG)) {
@@ -67,8 +66,7 @@ public final class SocketDiag {
         }
     }
 
-    private static ByteBuffer ask(
-            NetlinkSocket netlink, short type, short flags, TcpFlow flow, long cookie)
+    private static ByteBuffer ask(NetlinkSocket netlink, short type, short flags, TcpFlow flow, long cookie)
             throws IOException {
         ByteBuffer request = request(type, flags, familyOf(flow), ALL_STATES);
         request.putShort(networkOrder(flow.local().getPort()));
@@ -88,8 +86,7 @@ public final class SocketDiag {
         return found;
     }
 
-    private static void collect(byte family, int localPort, List<TcpFlow> found)
-            throws IOException {
+    private static void collect(byte family, int localPort, List<TcpFlow> found) throws IOException {
         ByteBuffer request = request(SOCK_DIAG_BY_FAMILY, REQUEST_AND_DUMP, family, LIVE_STATES);
         request.putShort(networkOrder(localPort));
         try (NetlinkSocket netlink = new NetlinkSocket(NETLINK_SOCK_DIAG)) {
@@ -101,8 +98,7 @@ public final class SocketDiag {
         }
     }
 
-    private static boolean read(ByteBuffer datagram, int localPort, List<TcpFlow> found)
-            throws IOException {
+    private static boolean read(ByteBuffer datagram, int localPort, List<TcpFlow> found) throws IOException {
         for (int at = 0; at + HEAD <= datagram.limit(); ) {
             int length = datagram.getInt(at);
             short type = datagram.getShort(at + 4);
@@ -129,8 +125,7 @@ public final class SocketDiag {
                 new InetSocketAddress(address(datagram, id + 20, size), port(datagram, id + 2)));
     }
 
-    private static InetAddress address(ByteBuffer from, int at, int size)
-            throws UnknownHostException {
+    private static InetAddress address(ByteBuffer from, int at, int size) throws UnknownHostException {
         byte[] bytes = new byte[size];
         from.get(at, bytes);
         return InetAddress.getByAddress(bytes);
@@ -155,9 +150,8 @@ public final class SocketDiag {
     }
 
     private static byte familyOf(TcpFlow flow) {
-        boolean v4 =
-                flow.local().getAddress() instanceof Inet4Address
-                        && flow.remote().getAddress() instanceof Inet4Address;
+        boolean v4 = flow.local().getAddress() instanceof Inet4Address
+                && flow.remote().getAddress() instanceof Inet4Address;
         return v4 ? AF_INET : AF_INET6;
     }
 

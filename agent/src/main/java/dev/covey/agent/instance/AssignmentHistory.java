@@ -10,9 +10,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Persists the cluster incarnation in which each instance or volume was last assigned to this
- * worker. A restored cluster does not know instances created after the backup, and their disks must
- * not be deleted. Not thread-safe.
+ * Persists the cluster incarnation in which each instance or volume was last assigned to this worker. A restored
+ * cluster does not know instances created after the backup, and their disks must not be deleted. Not thread-safe.
  */
 public final class AssignmentHistory {
 
@@ -20,16 +19,15 @@ public final class AssignmentHistory {
     private final Map<String, Long> incarnations = new TreeMap<>();
 
     /**
-     * Loads one line per instance, with its id and incarnation. Corrupt lines are skipped, so their
-     * instances are never deleted.
+     * Loads one line per instance, with its id and incarnation. Corrupt lines are skipped, so their instances are never
+     * deleted.
      */
     public AssignmentHistory(MasterAddressBook.TextStorage storage) {
         this.storage = storage;
         for (String line : storage.read().orElse("").lines().toList()) {
             if (line.matches("[a-z0-9-]+ [0-9]{1,18}")) {
                 int blank = line.indexOf(' ');
-                incarnations.put(
-                        line.substring(0, blank), Long.parseLong(line.substring(blank + 1)));
+                incarnations.put(line.substring(0, blank), Long.parseLong(line.substring(blank + 1)));
             }
         }
     }
@@ -39,10 +37,7 @@ public final class AssignmentHistory {
         return new TreeSet<>(incarnations.keySet());
     }
 
-    /**
-     * Records the incarnation that assigned these instances. 0 means unknown and overwrites
-     * nothing.
-     */
+    /** Records the incarnation that assigned these instances. 0 means unknown and overwrites nothing. */
     public void recordAssigned(Set<String> instances, long incarnation) throws IOException {
         Map<String, Long> now = new TreeMap<>(incarnations);
         instances.forEach(each -> now.merge(each, incarnation, Math::max));
@@ -65,10 +60,9 @@ public final class AssignmentHistory {
         if (now.equals(incarnations)) {
             return;
         }
-        String text =
-                now.entrySet().stream()
-                        .map(each -> each.getKey() + " " + each.getValue() + "\n")
-                        .collect(Collectors.joining());
+        String text = now.entrySet().stream()
+                .map(each -> each.getKey() + " " + each.getValue() + "\n")
+                .collect(Collectors.joining());
         try {
             storage.write(text);
         } catch (ProblemException e) {

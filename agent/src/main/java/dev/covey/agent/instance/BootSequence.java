@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Starts a worker's instances in their boot order, containers and virtual machines alike. An
- * instance that fails does not hold up the others. Thread-safe.
+ * Starts a worker's instances in their boot order, containers and virtual machines alike. An instance that fails does
+ * not hold up the others. Thread-safe.
  */
 public final class BootSequence {
 
@@ -41,20 +41,12 @@ public final class BootSequence {
      *
      * @param since when this one began to wait
      */
-    Optional<InstanceItem> predecessor(
-            InstanceItem instance, Collection<InstanceItem> all, long since, long now) {
+    Optional<InstanceItem> predecessor(InstanceItem instance, Collection<InstanceItem> all, long since, long now) {
         return all.stream()
-                .filter(
-                        other ->
-                                other.getRunning()
-                                        && other.getBootOrder() > 0
-                                        && other.getBootOrder() < instance.getBootOrder())
-                .filter(
-                        other ->
-                                now
-                                                - releasedAt.getOrDefault(
-                                                        other.getId(), since + PATIENCE.toNanos())
-                                        < 0)
+                .filter(other -> other.getRunning()
+                        && other.getBootOrder() > 0
+                        && other.getBootOrder() < instance.getBootOrder())
+                .filter(other -> now - releasedAt.getOrDefault(other.getId(), since + PATIENCE.toNanos()) < 0)
                 .findFirst();
     }
 }

@@ -13,11 +13,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Measures how much CPU one container uses, how much it wants, and whether requests wait in it. For
- * one thread at a time.
+ * Measures how much CPU one container uses, how much it wants, and whether requests wait in it. For one thread at a
+ * time.
  *
- * <p>Demand is the usage during the time in which the container was not stalled. Waiting multiplies
- * usage instead of adding to it, so an idle container on a busy machine stays idle.
+ * <p>Demand is the usage during the time in which the container was not stalled. Waiting multiplies usage instead of
+ * adding to it, so an idle container on a busy machine stays idle.
  */
 final class ContainerLoadMeter {
     private static final int SAMPLES = 10;
@@ -35,11 +35,7 @@ final class ContainerLoadMeter {
 
     private record Counters(ControlGroups.Usage usage, ControlGroups.CpuWait waited) {}
 
-    ContainerLoadMeter(
-            String container,
-            InstanceItem instance,
-            ControlGroups groups,
-            ContentionReader contention) {
+    ContainerLoadMeter(String container, InstanceItem instance, ControlGroups groups, ContentionReader contention) {
         this.container = container;
         this.instance = instance;
         this.groups = groups;
@@ -53,32 +49,26 @@ final class ContainerLoadMeter {
         }
         List<String> threads = groups.threads(container);
         Set<Integer> ports =
-                instance.getPortsList().stream()
-                        .map(PortItem::getInside)
-                        .collect(Collectors.toSet());
-        queued[next] =
-                threads.isEmpty() || ports.isEmpty() || instance.hasMachine()
-                        ? 0
-                        : contention.queuedConnections(threads.getFirst(), ports);
+                instance.getPortsList().stream().map(PortItem::getInside).collect(Collectors.toSet());
+        queued[next] = threads.isEmpty() || ports.isEmpty() || instance.hasMachine()
+                ? 0
+                : contention.queuedConnections(threads.getFirst(), ports);
         // Without PSI per group (cgroup v1), the machine's pressure counts while it has work to do.
-        boolean hasPressure =
-                previous.filter(last -> last.waited().pressureNanos().isPresent()).isPresent();
+        boolean hasPressure = previous.filter(
+                        last -> last.waited().pressureNanos().isPresent())
+                .isPresent();
         estimatedPressure[next] =
-                !hasPressure && threads.stream().anyMatch(contention::isRunnable)
-                        ? contention.machinePressure()
-                        : 0;
+                !hasPressure && threads.stream().anyMatch(contention::isRunnable) ? contention.machinePressure() : 0;
         next = (next + 1) % SAMPLES;
     }
 
     /** Returns the load since the previous call; nothing at the first. */
     Optional<InstanceLoad> read(Duration elapsed, double stealRatio) {
         Optional<Counters> before = previous;
-        Optional<Counters> now =
-                groups.read(container).map(usage -> new Counters(usage, groups.cpuWait(container)));
+        Optional<Counters> now = groups.read(container).map(usage -> new Counters(usage, groups.cpuWait(container)));
         previous = now;
         groupMissing = now.isEmpty();
-        return before.flatMap(
-                from -> now.map(to -> load(from, to, (double) elapsed.toNanos(), stealRatio)));
+        return before.flatMap(from -> now.map(to -> load(from, to, (double) elapsed.toNanos(), stealRatio)));
     }
 
     private InstanceLoad load(Counters from, Counters to, double nanos, double stealRatio) {
@@ -100,11 +90,9 @@ final class ContainerLoadMeter {
     /** Pressure includes throttling, so the larger one counts, not the sum. */
     private double stalled(ControlGroups.CpuWait from, ControlGroups.CpuWait to, double nanos) {
         double throttled = (to.throttledNanos() - from.throttledNanos()) / nanos;
-        double pressure =
-                from.pressureNanos().isPresent() && to.pressureNanos().isPresent()
-                        ? (to.pressureNanos().getAsLong() - from.pressureNanos().getAsLong())
-                                / nanos
-                        : Arrays.stream(estimatedPressure).average().orElse(0);
+        double pressure = from.pressureNanos().isPresent() && to.pressureNanos().isPresent()
+                ? (to.pressureNanos().getAsLong() - from.pressureNanos().getAsLong()) / nanos
+                : Arrays.stream(estimatedPressure).average().orElse(0);
         return Math.clamp(Math.max(throttled, pressure), 0, MAX_STALLED);
     }
 }

@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stops instances that exceed the disk size of their flavor. Container engines enforce quotas only
- * on some file systems, so this class measures usage periodically. One thread steps it; the other
- * methods are for the thread of the {@link InstanceReconciler}.
+ * Stops instances that exceed the disk size of their flavor. Container engines enforce quotas only on some file
+ * systems, so this class measures usage periodically. One thread steps it; the other methods are for the thread of the
+ * {@link InstanceReconciler}.
  */
 public final class DiskQuotaEnforcer implements StepLoop.Step {
 
@@ -36,12 +36,9 @@ public final class DiskQuotaEnforcer implements StepLoop.Step {
 
     @Override
     public Duration step(long now) {
-        boolean limited =
-                desired.withPrefix(InstanceReconciler.PREFIX).items().values().stream()
-                        .anyMatch(
-                                item ->
-                                        item.getInstance().getDiskBytes() > 0
-                                                && !item.getInstance().hasMachine());
+        boolean limited = desired.withPrefix(InstanceReconciler.PREFIX).items().values().stream()
+                .anyMatch(item -> item.getInstance().getDiskBytes() > 0
+                        && !item.getInstance().hasMachine());
         if (limited) {
             try {
                 written.putAll(engine.written());
@@ -53,8 +50,8 @@ public final class DiskQuotaEnforcer implements StepLoop.Step {
     }
 
     /**
-     * Stops an instance if a new measurement exceeds its limit. It is restarted like one that
-     * exited, and runs long enough for a user to free space.
+     * Stops an instance if a new measurement exceeds its limit. It is restarted like one that exited, and runs long
+     * enough for a user to free space.
      *
      * @return why it was stopped, without a full stop; empty if it was not
      */
@@ -63,9 +60,8 @@ public final class DiskQuotaEnforcer implements StepLoop.Step {
         long most = instance.getDiskBytes();
         if (bytes != null && most > 0 && bytes > most) {
             engine.stop(instance.getId(), 0);
-            return Optional.of(
-                    "The instance was stopped because it wrote %d MB and its flavor allows %d MB of disk"
-                            .formatted(bytes / MEGABYTE, most / MEGABYTE));
+            return Optional.of("The instance was stopped because it wrote %d MB and its flavor allows %d MB of disk"
+                    .formatted(bytes / MEGABYTE, most / MEGABYTE));
         }
         return Optional.empty();
     }

@@ -21,9 +21,7 @@ public record ExitInspector(OomKillLog oomKills, LongSupplier clusterMillis) {
 
     /** By their numbers on Linux, from 1. */
     private static final List<String> SIGNALS =
-            List.of(
-                    "HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM"
-                            .split(" "));
+            List.of("HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM".split(" "));
 
     /** Describes the end of an instance's process; empty means that the engine has lost it. */
     InstanceExit inspect(InstanceItem instance, Optional<InstanceEngine.Container> process) {
@@ -57,10 +55,7 @@ public record ExitInspector(OomKillLog oomKills, LongSupplier clusterMillis) {
                                     instance.hasMachine() ? "Its QEMU process" : "It",
                                     SIGNALS.get(code - SIGNALLED - 1)));
         }
-        return exit(
-                reason,
-                code,
-                instance.hasMachine() ? "Its QEMU process failed or was terminated" : "It exited");
+        return exit(reason, code, instance.hasMachine() ? "Its QEMU process failed or was terminated" : "It exited");
     }
 
     /** Describes an end for a known reason. A negative code is left out. */
@@ -73,11 +68,10 @@ public record ExitInspector(OomKillLog oomKills, LongSupplier clusterMillis) {
     }
 
     static ExitReport report(InstanceExit exit) {
-        ExitReport.Builder report =
-                ExitReport.newBuilder()
-                        .setAtMillis(exit.at().toEpochMilli())
-                        .setReason(exit.reason().name())
-                        .setMessage(exit.message());
+        ExitReport.Builder report = ExitReport.newBuilder()
+                .setAtMillis(exit.at().toEpochMilli())
+                .setReason(exit.reason().name())
+                .setMessage(exit.message());
         exit.code().ifPresent(report::setCode);
         return report.build();
     }

@@ -20,18 +20,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shuts virtual machines down before their worker does. Otherwise systemd would end their
- * processes, which is a power cut for a guest. Containers need no help: systemd's signal asks them
- * to stop.
+ * Shuts virtual machines down before their worker does. Otherwise systemd would end their processes, which is a power
+ * cut for a guest. Containers need no help: systemd's signal asks them to stop.
  *
  * @param engine the engine of the virtual machines, whose reconciler must not run any more
  */
 public record HostShutdown(
-        DesiredState desired,
-        InstanceEngine engine,
-        InstanceMarks marks,
-        TaskRunner tasks,
-        Clock clock) {
+        DesiredState desired, InstanceEngine engine, InstanceMarks marks, TaskRunner tasks, Clock clock) {
 
     /** For all virtual machines together. The node's systemd unit must allow more. */
     public static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -59,25 +54,20 @@ public record HostShutdown(
                 desired.withPrefix(InstanceReconciler.PREFIX).items().values().stream()
                         .map(Item::getInstance)
                         .filter(InstanceItem::hasMachine)
-                        .collect(
-                                Collectors.groupingBy(
-                                        one ->
-                                                one.getBootOrder() == 0
-                                                        ? Integer.MAX_VALUE
-                                                        : one.getBootOrder(),
-                                        TreeMap::new,
-                                        Collectors.toList()));
+                        .collect(Collectors.groupingBy(
+                                one -> one.getBootOrder() == 0 ? Integer.MAX_VALUE : one.getBootOrder(),
+                                TreeMap::new,
+                                Collectors.toList()));
         for (List<InstanceItem> group : groups.descendingMap().values()) {
             CountDownLatch stopping = new CountDownLatch(group.size());
             for (InstanceItem one : group) {
-                tasks.executeHeavy(
-                        () -> {
-                            try {
-                                stop(one, start);
-                            } finally {
-                                stopping.countDown();
-                            }
-                        });
+                tasks.executeHeavy(() -> {
+                    try {
+                        stop(one, start);
+                    } finally {
+                        stopping.countDown();
+                    }
+                });
             }
             while (stopping.getCount() > 0 && hasTime(start)) {
                 TaskRunner.pause(POLL_INTERVAL);

@@ -13,8 +13,8 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 
 /**
- * Sends instance snapshots and pulled images to a master. The master needs the digest before the
- * content, so each image is first written to a temporary file. Thread-safe.
+ * Sends instance snapshots and pulled images to a master. The master needs the digest before the content, so each image
+ * is first written to a temporary file. Thread-safe.
  *
  * @param directory holds the temporary files
  */
@@ -38,8 +38,7 @@ public record ImageExporter(InstanceOperations operations, Path directory) {
     }
 
     /** Sends an image by way of a temporary file in a directory. */
-    public static void send(Source image, Path directory, NodeReplyStream out)
-            throws InstanceException, IOException {
+    public static void send(Source image, Path directory, NodeReplyStream out) throws InstanceException, IOException {
         out.begun();
         Path file = file(directory);
         try {

@@ -4,9 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Downloads images from the masters to a worker in the background. Non-blocking and thread-safe.
- */
+/** Downloads images from the masters to a worker in the background. Non-blocking and thread-safe. */
 public interface ImageFetcher {
 
     /**

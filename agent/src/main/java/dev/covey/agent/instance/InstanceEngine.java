@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Runs one type of instance on a worker. Calls are idempotent and block. Calls for different
- * instances may come from different threads.
+ * Runs one type of instance on a worker. Calls are idempotent and block. Calls for different instances may come from
+ * different threads.
  */
 public interface InstanceEngine {
 
@@ -79,9 +79,7 @@ public interface InstanceEngine {
     /** Creates an instance without starting it. */
     void create(InstanceItem instance) throws InstanceException;
 
-    /**
-     * Returns whether a stopped instance must be {@linkplain #rebuild rebuilt} before it starts.
-     */
+    /** Returns whether a stopped instance must be {@linkplain #rebuild rebuilt} before it starts. */
     boolean isOutdated(InstanceItem instance) throws InstanceException;
 
     /** Gives a stopped instance its new settings, and keeps its disk. May take minutes. */

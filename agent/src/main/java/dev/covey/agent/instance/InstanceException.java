@@ -14,12 +14,12 @@ public final class InstanceException extends Exception {
     public static String reason(Exception failure) {
         return switch (failure) {
             case ProblemException refusal -> refusal.problem().message();
-            case FileSystemException file when file.getReason() == null ->
-                    "%s: %s".formatted(file.getClass().getSimpleName(), file.getFile());
+            case FileSystemException file
+            when file.getReason() == null -> "%s: %s".formatted(file.getClass().getSimpleName(), file.getFile());
             case EOFException _ -> "The other side closed the connection.";
             default ->
-                    Objects.requireNonNullElse(
-                            failure.getMessage(), failure.getClass().getSimpleName());
+                Objects.requireNonNullElse(
+                        failure.getMessage(), failure.getClass().getSimpleName());
         };
     }
 

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves one instance towards its assignment, step by step, and retries failures with exponential
- * backoff. For the thread of its {@link InstanceReconciler}.
+ * Moves one instance towards its assignment, step by step, and retries failures with exponential backoff. For the
+ * thread of its {@link InstanceReconciler}.
  */
 final class InstanceLifecycle {
 
@@ -52,8 +52,7 @@ final class InstanceLifecycle {
     private record RetryState(String why, Duration pause, long retryAt, long generation) {}
 
     /** A shutdown or rebuild in progress, and the state to report meanwhile. */
-    private record BackgroundWork(
-            CompletableFuture<Optional<InstanceException>> result, String state, String why) {}
+    private record BackgroundWork(CompletableFuture<Optional<InstanceException>> result, String state, String why) {}
 
     @FunctionalInterface
     private interface EngineCall {
@@ -81,10 +80,7 @@ final class InstanceLifecycle {
      * @param neighbours all instances that this worker owns
      */
     ItemStatus step(
-            InstanceItem one,
-            Optional<InstanceEngine.Container> container,
-            List<InstanceItem> neighbours,
-            long now) {
+            InstanceItem one, Optional<InstanceEngine.Container> container, List<InstanceItem> neighbours, long now) {
         if (work.filter(current -> !current.result().isDone()).isPresent()) {
             return report(one, work.get().state(), work.get().why());
         }
@@ -94,38 +90,26 @@ final class InstanceLifecycle {
         try {
             Optional<CompletableFuture<String>> restart = ports.restarts().take(one.getId());
             // A restart is the way out if a restored cluster has forgotten the migration.
-            boolean overruled =
-                    restart.isPresent()
-                            && one.getMigration().getPhase() == MigrationItem.Phase.ENDED;
+            boolean overruled = restart.isPresent() && one.getMigration().getPhase() == MigrationItem.Phase.ENDED;
             if (marks.isInDoubt(one) && !overruled) {
                 return migrating(one);
             }
             if (restart.isEmpty()
-                    && retry.filter(
-                                    last ->
-                                            now - last.retryAt() < 0
-                                                    && last.generation() == one.getGeneration())
+                    && retry.filter(last -> now - last.retryAt() < 0 && last.generation() == one.getGeneration())
                             .isPresent()) {
                 return failed(one, retry.get().why());
             }
             ItemStatus status = advance(one, container, restart, neighbours, now);
-            retry =
-                    retry.filter(
-                            last ->
-                                    now - last.retryAt()
-                                            < MAX_PAUSE.toNanos()); // until then, a crash increases
+            retry = retry.filter(last -> now - last.retryAt() < MAX_PAUSE.toNanos()); // until then, a crash increases
             // the backoff
             return status;
         } catch (InstanceException e) {
             String why = String.valueOf(e.getMessage());
             LOG.warn("instance {} is not running: {}", one.getName(), why);
-            Duration pause =
-                    retry.map(last -> last.pause().multipliedBy(2))
-                            .map(longer -> longer.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : longer)
-                            .orElse(FIRST_PAUSE);
-            retry =
-                    Optional.of(
-                            new RetryState(why, pause, now + pause.toNanos(), one.getGeneration()));
+            Duration pause = retry.map(last -> last.pause().multipliedBy(2))
+                    .map(longer -> longer.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : longer)
+                    .orElse(FIRST_PAUSE);
+            retry = Optional.of(new RetryState(why, pause, now + pause.toNanos(), one.getGeneration()));
             ports.boot().settled(one, now);
             return failed(one, why);
         } finally {
@@ -147,11 +131,7 @@ final class InstanceLifecycle {
             long now)
             throws InstanceException {
         restart.ifPresent(
-                asked ->
-                        asked.complete(
-                                one.getRunning()
-                                        ? ""
-                                        : "The instance is stopped. Start it instead."));
+                asked -> asked.complete(one.getRunning() ? "" : "The instance is stopped. Start it instead."));
         Optional<InstanceEngine.Container> container = work.isPresent() ? finishWork(one) : listed;
         if (!one.getTrouble().isEmpty()) {
             throw new InstanceException(one.getTrouble());
@@ -174,13 +154,10 @@ final class InstanceLifecycle {
         neverStarted &= !running;
         if (firstStep && !running && one.getRunning() && !marks.hasExited(one.getId())) {
             // It may have ended while no agent ran, or never have started.
-            lastExit =
-                    container
-                            .map(_ -> ports.exits().inspect(one, listed))
-                            .filter(
-                                    exit ->
-                                            exit.reason() == InstanceExit.ExitReason.OUT_OF_MEMORY
-                                                    || exit.code().orElse(0) > 0);
+            lastExit = container
+                    .map(_ -> ports.exits().inspect(one, listed))
+                    .filter(exit -> exit.reason() == InstanceExit.ExitReason.OUT_OF_MEMORY
+                            || exit.code().orElse(0) > 0);
         }
         firstStep = false;
         if (!one.getRunning() || restart.isPresent()) {
@@ -199,9 +176,7 @@ final class InstanceLifecycle {
                         now);
             }
         }
-        return running
-                ? keepRunning(one, container, now)
-                : bringUp(one, container, neighbours, now);
+        return running ? keepRunning(one, container, now) : bringUp(one, container, neighbours, now);
     }
 
     private static boolean isSwitched(InstanceItem one) {
@@ -211,15 +186,11 @@ final class InstanceLifecycle {
     /** Returns whether this worker is a migration's target and has neither started nor refused. */
     private boolean isArriving(InstanceItem one) {
         return isSwitched(one)
-                && Stream.of(
-                                InstanceMarks.Mark.TAKEN_OVER,
-                                InstanceMarks.Mark.EXITED,
-                                InstanceMarks.Mark.REFUSED)
+                && Stream.of(InstanceMarks.Mark.TAKEN_OVER, InstanceMarks.Mark.EXITED, InstanceMarks.Mark.REFUSED)
                         .noneMatch(mark -> marks.has(one, mark));
     }
 
-    private ItemStatus keepRunning(
-            InstanceItem one, Optional<InstanceEngine.Container> container, long now)
+    private ItemStatus keepRunning(InstanceItem one, Optional<InstanceEngine.Container> container, long now)
             throws InstanceException {
         started = false; // so that a stop by the watchdog or the quota is not taken for a crash
         if (!mayRun(one, container)) {
@@ -228,13 +199,7 @@ final class InstanceLifecycle {
         Optional<String> overQuota = ports.disks().enforce(one);
         if (overQuota.isPresent()) {
             int code = current(one).map(InstanceEngine.Container::exitCode).orElse(-1);
-            lastExit =
-                    Optional.of(
-                            ports.exits()
-                                    .exit(
-                                            InstanceExit.ExitReason.DISK_QUOTA,
-                                            code,
-                                            overQuota.get()));
+            lastExit = Optional.of(ports.exits().exit(InstanceExit.ExitReason.DISK_QUOTA, code, overQuota.get()));
             throw new InstanceException(lastExit.get().message());
         }
         awaitsImage = one.hasMachine() && !loadImage(one); // a new ISO is inserted at once
@@ -246,10 +211,7 @@ final class InstanceLifecycle {
     }
 
     private ItemStatus bringUp(
-            InstanceItem one,
-            Optional<InstanceEngine.Container> container,
-            List<InstanceItem> neighbours,
-            long now)
+            InstanceItem one, Optional<InstanceEngine.Container> container, List<InstanceItem> neighbours, long now)
             throws InstanceException {
         details = InstanceEngine.Details.NONE;
         awaitsPredecessor = false;
@@ -270,39 +232,26 @@ final class InstanceLifecycle {
         }
         neverStarted |= container.isEmpty() && !engine.hasFiles(one.getId());
         awaitsImage = !loadImage(one);
-        Optional<String> unready =
-                awaitsImage ? Optional.of("Downloading the image.") : engine.whyNotReady(one);
+        Optional<String> unready = awaitsImage ? Optional.of("Downloading the image.") : engine.whyNotReady(one);
         if (unready.isPresent()) {
             return report(one, "preparing", unready.get());
         }
         if (container.isEmpty()) {
             engine.create(one);
         } else if (engine.isOutdated(one)) {
-            return begin(
-                    one,
-                    "preparing",
-                    "Applying its new settings.",
-                    () -> engine.rebuild(one),
-                    neighbours,
-                    now);
+            return begin(one, "preparing", "Applying its new settings.", () -> engine.rebuild(one), neighbours, now);
         }
-        return one.getRunning()
-                ? start(one, container, neighbours, now)
-                : report(one, "stopped", "");
+        return one.getRunning() ? start(one, container, neighbours, now) : report(one, "stopped", "");
     }
 
     private ItemStatus start(
-            InstanceItem one,
-            Optional<InstanceEngine.Container> container,
-            List<InstanceItem> neighbours,
-            long now)
+            InstanceItem one, Optional<InstanceEngine.Container> container, List<InstanceItem> neighbours, long now)
             throws InstanceException {
         if (!mayRun(one, container)) {
             return waitingForLease(one);
         }
         readySince = readySince.or(() -> Optional.of(now));
-        Optional<InstanceItem> predecessor =
-                ports.boot().predecessor(one, neighbours, readySince.get(), now);
+        Optional<InstanceItem> predecessor = ports.boot().predecessor(one, neighbours, readySince.get(), now);
         if (predecessor.isPresent()) {
             awaitsPredecessor = true;
             return report(
@@ -322,13 +271,11 @@ final class InstanceLifecycle {
         return report(one, "active", "");
     }
 
-    private void noteExit(InstanceItem one, Optional<InstanceEngine.Container> container)
-            throws InstanceException {
+    private void noteExit(InstanceItem one, Optional<InstanceEngine.Container> container) throws InstanceException {
         started = false;
         InstanceExit exit = ports.exits().inspect(one, container);
         lastExit = Optional.of(exit);
-        if (one.getRestartPolicy().equals("never")
-                || (exit.endedCleanly() && restartsOnlyOnRequest(one))) {
+        if (one.getRestartPolicy().equals("never") || (exit.endedCleanly() && restartsOnlyOnRequest(one))) {
             marks.set(one, InstanceMarks.Mark.EXITED);
             return;
         }
@@ -340,11 +287,10 @@ final class InstanceLifecycle {
     }
 
     /**
-     * Starts an instance that a migration has handed to this worker, or refuses it for good. The
-     * masters give a refused instance back to the source, so it must never have run here.
+     * Starts an instance that a migration has handed to this worker, or refuses it for good. The masters give a refused
+     * instance back to the source, so it must never have run here.
      */
-    private ItemStatus takeOver(
-            InstanceItem one, Optional<InstanceEngine.Container> container, long now)
+    private ItemStatus takeOver(InstanceItem one, Optional<InstanceEngine.Container> container, long now)
             throws InstanceException {
         if (marks.has(one, InstanceMarks.Mark.RECEIVED_STOPPED)) {
             boolean exited = one.getRunning() && restartsOnlyOnRequest(one);
@@ -354,10 +300,11 @@ final class InstanceLifecycle {
         // A virtual machine waits paused in its process, which holds the only copy of its memory
         // here.
         if (!marks.has(one, InstanceMarks.Mark.RECEIVED)
-                || container.filter(found -> found.running() || !one.hasMachine()).isEmpty()) {
+                || container
+                        .filter(found -> found.running() || !one.hasMachine())
+                        .isEmpty()) {
             marks.set(one, InstanceMarks.Mark.REFUSED);
-            return report(
-                    one, "refused", refusal.isEmpty() ? "What it had received was lost." : refusal);
+            return report(one, "refused", refusal.isEmpty() ? "What it had received was lost." : refusal);
         }
         if (!mayRun(one, container)) {
             return waitingForLease(one);
@@ -392,38 +339,25 @@ final class InstanceLifecycle {
     }
 
     private ItemStatus begin(
-            InstanceItem one,
-            String state,
-            String why,
-            EngineCall call,
-            List<InstanceItem> neighbours,
-            long now)
+            InstanceItem one, String state, String why, EngineCall call, List<InstanceItem> neighbours, long now)
             throws InstanceException {
         CompletableFuture<Optional<InstanceException>> result = new CompletableFuture<>();
         work = Optional.of(new BackgroundWork(result, state, why));
-        ports.background()
-                .execute(
-                        () -> {
-                            try {
-                                call.run();
-                                result.complete(Optional.empty());
-                            } catch (InstanceException e) {
-                                result.complete(Optional.of(e));
-                            } catch (RuntimeException e) {
-                                result.complete(
-                                        Optional.of(new InstanceException(e.toString(), e)));
-                            }
-                        });
-        return result.isDone()
-                ? bringUp(one, finishWork(one), neighbours, now)
-                : report(one, state, why);
+        ports.background().execute(() -> {
+            try {
+                call.run();
+                result.complete(Optional.empty());
+            } catch (InstanceException e) {
+                result.complete(Optional.of(e));
+            } catch (RuntimeException e) {
+                result.complete(Optional.of(new InstanceException(e.toString(), e)));
+            }
+        });
+        return result.isDone() ? bringUp(one, finishWork(one), neighbours, now) : report(one, state, why);
     }
 
-    /**
-     * Returns the instance as it is now; the list of this step may be older than the work's end.
-     */
-    private Optional<InstanceEngine.Container> finishWork(InstanceItem one)
-            throws InstanceException {
+    /** Returns the instance as it is now; the list of this step may be older than the work's end. */
+    private Optional<InstanceEngine.Container> finishWork(InstanceItem one) throws InstanceException {
         Optional<InstanceException> failure = work.orElseThrow().result().join();
         work = Optional.empty();
         if (failure.isPresent()) {
@@ -437,8 +371,7 @@ final class InstanceLifecycle {
     }
 
     /** A singleton may run only under the watchdog. */
-    private boolean mayRun(InstanceItem one, Optional<InstanceEngine.Container> known)
-            throws InstanceException {
+    private boolean mayRun(InstanceItem one, Optional<InstanceEngine.Container> known) throws InstanceException {
         if (!one.getSingleton()) {
             return true;
         }
@@ -450,16 +383,12 @@ final class InstanceLifecycle {
             if (container.get().running()) {
                 engine.stop(one.getId(), 1);
             }
-            throw new InstanceException(
-                    "The singleton watchdog is unavailable on this worker: " + e.getMessage(), e);
+            throw new InstanceException("The singleton watchdog is unavailable on this worker: " + e.getMessage(), e);
         }
     }
 
     private ItemStatus waitingForLease(InstanceItem one) {
-        return report(
-                one,
-                "waiting",
-                "Waiting for the masters to confirm that the instance runs nowhere else.");
+        return report(one, "waiting", "Waiting for the masters to confirm that the instance runs nowhere else.");
     }
 
     private ItemStatus failed(InstanceItem one, String why) {

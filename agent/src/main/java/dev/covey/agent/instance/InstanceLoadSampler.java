@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * How busy this worker's instances are. The keeper's thread says what to watch, the gauge's own
- * steps measure it, and any thread may read the result without waiting for the kernel.
+ * How busy this worker's instances are. The keeper's thread says what to watch, the gauge's own steps measure it, and
+ * any thread may read the result without waiting for the kernel.
  */
 public final class InstanceLoadSampler implements StepLoop.Step {
     private static final Duration APART = Duration.ofSeconds(5);
@@ -28,8 +28,7 @@ public final class InstanceLoadSampler implements StepLoop.Step {
     private final ContentionReader contention;
     private final Clock clock;
     private final Map<String, ContainerLoadMeter> meters = new TreeMap<>();
-    private final Map<InstanceEngine.Workload, Map<String, InstanceItem>> watched =
-            new ConcurrentHashMap<>();
+    private final Map<InstanceEngine.Workload, Map<String, InstanceItem>> watched = new ConcurrentHashMap<>();
     private volatile List<InstanceLoad> loads = List.of();
     private ContentionReader.CpuTicks ticks = new ContentionReader.CpuTicks(0, 0);
     private long readAt;
@@ -52,13 +51,12 @@ public final class InstanceLoadSampler implements StepLoop.Step {
             Map<String, InstanceItem> instances,
             Map<String, InstanceEngine.Container> containers) {
         Map<String, InstanceItem> running = new HashMap<>();
-        containers.forEach(
-                (id, container) -> {
-                    InstanceItem instance = instances.get(id);
-                    if (container.running() && instance != null && instance.getCpuMillis() > 0) {
-                        running.put(container.id(), instance);
-                    }
-                });
+        containers.forEach((id, container) -> {
+            InstanceItem instance = instances.get(id);
+            if (container.running() && instance != null && instance.getCpuMillis() > 0) {
+                running.put(container.id(), instance);
+            }
+        });
         watched.put(workload, running);
     }
 
@@ -68,10 +66,8 @@ public final class InstanceLoadSampler implements StepLoop.Step {
         watched.values().forEach(running::putAll);
         meters.keySet().stream().filter(id -> !running.containsKey(id)).forEach(groups::forget);
         meters.keySet().retainAll(running.keySet());
-        running.forEach(
-                (id, instance) ->
-                        meters.computeIfAbsent(
-                                id, _ -> new ContainerLoadMeter(id, instance, groups, contention)));
+        running.forEach((id, instance) ->
+                meters.computeIfAbsent(id, _ -> new ContainerLoadMeter(id, instance, groups, contention)));
         meters.values().forEach(ContainerLoadMeter::sample);
         Duration passed = clock.since(readAt);
         if (passed.compareTo(APART) >= 0) {
@@ -79,10 +75,9 @@ public final class InstanceLoadSampler implements StepLoop.Step {
             ContentionReader.CpuTicks before = ticks;
             ticks = contention.ticks();
             double steal = ticks.stealRatioSince(before);
-            loads =
-                    meters.values().stream()
-                            .flatMap(meter -> meter.read(passed, steal).stream())
-                            .toList();
+            loads = meters.values().stream()
+                    .flatMap(meter -> meter.read(passed, steal).stream())
+                    .toList();
         }
         return meters.isEmpty() ? APART : SAMPLE_INTERVAL;
     }

@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * What a worker must remember of its instances across its own restart, and the locks that keep the
- * reconcilers and migrations apart. Thread-safe; a change is on disk when the call returns.
+ * What a worker must remember of its instances across its own restart, and the locks that keep the reconcilers and
+ * migrations apart. Thread-safe; a change is on disk when the call returns.
  */
 public final class InstanceMarks {
 
@@ -61,8 +61,7 @@ public final class InstanceMarks {
 
     /** Returns whether an instance has the mark from its latest migration. */
     synchronized boolean has(InstanceItem instance, Mark mark) {
-        return new Entry(mark, instance.getMigration().getNumber())
-                .equals(entries.get(instance.getId()));
+        return new Entry(mark, instance.getMigration().getNumber()).equals(entries.get(instance.getId()));
     }
 
     /** Returns whether an instance has exited for good, whatever migrations failed since. */
@@ -79,8 +78,8 @@ public final class InstanceMarks {
     }
 
     /**
-     * Returns whether the masters' decision on a hand-over is still unknown here. An assignment
-     * from before the migration says nothing: it may be all that survived a crash of the agent.
+     * Returns whether the masters' decision on a hand-over is still unknown here. An assignment from before the
+     * migration says nothing: it may be all that survived a crash of the agent.
      */
     synchronized boolean isInDoubt(InstanceItem instance) {
         Entry entry = entries.get(instance.getId());
@@ -88,8 +87,7 @@ public final class InstanceMarks {
         return entry != null
                 && entry.mark() == Mark.SENT
                 && (latest.getNumber() < entry.migration()
-                        || (latest.getNumber() == entry.migration()
-                                && latest.getPhase() != MigrationItem.Phase.ENDED));
+                        || (latest.getNumber() == entry.migration() && latest.getPhase() != MigrationItem.Phase.ENDED));
     }
 
     /** Replaces an instance's mark. */
@@ -111,18 +109,16 @@ public final class InstanceMarks {
             return;
         }
         try {
-            storage.write(
-                    next.entrySet().stream()
-                            .map(
-                                    each ->
-                                            "%s %s %d\n"
-                                                    .formatted(
-                                                            each.getKey(),
-                                                            each.getValue().mark(),
-                                                            each.getValue().migration()))
-                            .collect(Collectors.joining()));
+            storage.write(next.entrySet().stream()
+                    .map(each -> "%s %s %d\n"
+                            .formatted(
+                                    each.getKey(),
+                                    each.getValue().mark(),
+                                    each.getValue().migration()))
+                    .collect(Collectors.joining()));
         } catch (ProblemException e) {
-            throw new InstanceException("Disk error on this worker: " + e.problem().message(), e);
+            throw new InstanceException(
+                    "Disk error on this worker: " + e.problem().message(), e);
         }
         entries.clear();
         entries.putAll(next);

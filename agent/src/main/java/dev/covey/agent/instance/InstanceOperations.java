@@ -10,8 +10,8 @@ import java.io.OutputStream;
 import java.util.function.Consumer;
 
 /**
- * Container operations that users request: reading logs, running commands and exporting images.
- * Blocking and thread-safe.
+ * Container operations that users request: reading logs, running commands and exporting images. Blocking and
+ * thread-safe.
  */
 public interface InstanceOperations {
 

@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reconciles the instances of one engine with those that are assigned to this worker, and deletes
- * those that no longer are. {@link InstanceLifecycle} handles each one. Not thread-safe.
+ * Reconciles the instances of one engine with those that are assigned to this worker, and deletes those that no longer
+ * are. {@link InstanceLifecycle} handles each one. Not thread-safe.
  */
 public final class InstanceReconciler implements StepLoop.Step {
 
@@ -83,10 +83,7 @@ public final class InstanceReconciler implements StepLoop.Step {
      * @param memory persists which instances were assigned
      */
     public InstanceReconciler(
-            DesiredState desired,
-            Ports ports,
-            StatusReporter report,
-            MasterAddressBook.TextStorage memory) {
+            DesiredState desired, Ports ports, StatusReporter report, MasterAddressBook.TextStorage memory) {
         this.desired = desired;
         this.ports = ports;
         this.engine = ports.engine();
@@ -101,11 +98,10 @@ public final class InstanceReconciler implements StepLoop.Step {
         report.capacity(ports.capacity().get());
         DesiredState.Section section = desired.withPrefixes(PREFIX, HELD_PREFIX);
         ports.leases()
-                .setDesired(
-                        instances(section, "")
-                                .filter(InstanceItem::getSingleton)
-                                .map(InstanceItem::getId)
-                                .collect(Collectors.toSet()));
+                .setDesired(instances(section, "")
+                        .filter(InstanceItem::getSingleton)
+                        .map(InstanceItem::getId)
+                        .collect(Collectors.toSet()));
         Map<String, InstanceItem> wanted = own(instances(section, PREFIX));
         Map<String, InstanceItem> assigned = own(instances(section, ""));
         if (assigned.isEmpty() && (history.known().isEmpty() || !engine.isAvailable())) {
@@ -124,29 +120,18 @@ public final class InstanceReconciler implements StepLoop.Step {
                         lifecycles.computeIfAbsent(one.getId(), _ -> new InstanceLifecycle(ports));
                 statuses.put(
                         PREFIX + one.getId(),
-                        lifecycle.step(
-                                one,
-                                Optional.ofNullable(containers.get(one.getId())),
-                                neighbours,
-                                now));
+                        lifecycle.step(one, Optional.ofNullable(containers.get(one.getId())), neighbours, now));
             }
             lifecycles.keySet().retainAll(wanted.keySet());
             clean(assigned, containers.keySet(), section.said(), now);
         } catch (InstanceException e) {
             wanted.values()
-                    .forEach(
-                            one ->
-                                    statuses.put(
-                                            PREFIX + one.getId(),
-                                            InstanceLifecycle.status(
-                                                    one,
-                                                    "failed",
-                                                    String.valueOf(e.getMessage()))));
+                    .forEach(one -> statuses.put(
+                            PREFIX + one.getId(),
+                            InstanceLifecycle.status(one, "failed", String.valueOf(e.getMessage()))));
         }
         report.items(source, statuses);
-        return lifecycles.values().stream().anyMatch(InstanceLifecycle::isBusy)
-                ? BUSY_POLL_INTERVAL
-                : POLL_INTERVAL;
+        return lifecycles.values().stream().anyMatch(InstanceLifecycle::isBusy) ? BUSY_POLL_INTERVAL : POLL_INTERVAL;
     }
 
     private static Stream<InstanceItem> instances(DesiredState.Section section, String prefix) {
@@ -158,26 +143,17 @@ public final class InstanceReconciler implements StepLoop.Step {
     private Map<String, InstanceItem> own(Stream<InstanceItem> instances) {
         return instances
                 .filter(one -> InstanceEngine.Workload.of(one) == engine.workload())
-                .collect(
-                        Collectors.toMap(
-                                InstanceItem::getId,
-                                one -> one,
-                                (first, _) -> first,
-                                TreeMap::new));
+                .collect(Collectors.toMap(InstanceItem::getId, one -> one, (first, _) -> first, TreeMap::new));
     }
 
-    private void unwatch(Map<String, InstanceItem> assigned, Set<String> there)
-            throws InstanceException {
+    private void unwatch(Map<String, InstanceItem> assigned, Set<String> there) throws InstanceException {
         Set<String> free = history.known();
-        free.removeIf(
-                id ->
-                        there.contains(id)
-                                && (!assigned.containsKey(id) || assigned.get(id).getSingleton()));
+        free.removeIf(id -> there.contains(id)
+                && (!assigned.containsKey(id) || assigned.get(id).getSingleton()));
         try {
             ports.leases().watchdog().unwatch(free);
         } catch (IOException e) {
-            throw new InstanceException(
-                    "Cannot update the singleton watchdog on this worker: " + e.getMessage(), e);
+            throw new InstanceException("Cannot update the singleton watchdog on this worker: " + e.getMessage(), e);
         }
     }
 
@@ -193,7 +169,8 @@ public final class InstanceReconciler implements StepLoop.Step {
     private void clean(Map<String, InstanceItem> assigned, Set<String> there, long said, long now) {
         try {
             remove(assigned.keySet(), there, said, now);
-            boolean told = assigned.values().stream().allMatch(one -> one.getTrouble().isEmpty());
+            boolean told =
+                    assigned.values().stream().allMatch(one -> one.getTrouble().isEmpty());
             if (told && assigned.keySet().containsAll(there)) {
                 pruneImages(assigned);
                 forgetOthers(assigned.keySet());
@@ -213,14 +190,12 @@ public final class InstanceReconciler implements StepLoop.Step {
         history.keepOnly(assigned);
     }
 
-    private void remove(Set<String> assigned, Set<String> there, long said, long now)
-            throws InstanceException {
+    private void remove(Set<String> assigned, Set<String> there, long said, long now) throws InstanceException {
         Set<String> unnamed = new TreeSet<>(there);
         unnamed.removeAll(assigned);
         List<String> forgotten =
                 unnamed.stream().filter(each -> !history.wasDeleted(each, said)).toList();
-        report.warnings(
-                source, forgotten.isEmpty() ? List.of() : List.of(orphanWarning(forgotten)));
+        report.warnings(source, forgotten.isEmpty() ? List.of() : List.of(orphanWarning(forgotten)));
         forgotten.forEach(unnamed::remove);
         for (String instance : grace.expired(unnamed, now)) {
             if (ports.marks().tryLock(instance)) {
@@ -234,15 +209,14 @@ public final class InstanceReconciler implements StepLoop.Step {
     }
 
     private String orphanWarning(List<String> forgotten) {
-        String names =
-                forgotten.stream().map(each -> "covey-" + each).collect(Collectors.joining(", "));
+        String names = forgotten.stream().map(each -> "covey-" + each).collect(Collectors.joining(", "));
         return switch (engine.workload()) {
             case CONTAINERS ->
-                    "The cluster was restored and has no record of these containers on this worker: %s. Save any data you need, then delete them with podman or docker."
-                            .formatted(names);
+                "The cluster was restored and has no record of these containers on this worker: %s. Save any data you need, then delete them with podman or docker."
+                        .formatted(names);
             case MACHINES ->
-                    "The cluster was restored and has no record of these virtual machines on this worker: %s. See docs/guests.md."
-                            .formatted(names);
+                "The cluster was restored and has no record of these virtual machines on this worker: %s. See docs/guests.md."
+                        .formatted(names);
         };
     }
 
@@ -256,15 +230,10 @@ public final class InstanceReconciler implements StepLoop.Step {
         }
         // The target of a migration may be downloading an image, too.
         ports.images()
-                .keepOnly(
-                        assigned.values().stream()
-                                .filter(
-                                        one ->
-                                                !lifecycles.containsKey(one.getId())
-                                                        || lifecycles
-                                                                .get(one.getId())
-                                                                .awaitsImage())
-                                .map(InstanceItem::getImage)
-                                .collect(Collectors.toSet()));
+                .keepOnly(assigned.values().stream()
+                        .filter(one -> !lifecycles.containsKey(one.getId())
+                                || lifecycles.get(one.getId()).awaitsImage())
+                        .map(InstanceItem::getImage)
+                        .collect(Collectors.toSet()));
     }
 }

@@ -12,8 +12,7 @@ import java.util.function.Function;
  * @param operations returns the operations of the engine that has an instance, by its id
  * @param scratch holds images on their way to a master
  */
-public record InstanceTasks(
-        Function<String, InstanceOperations> operations, RestartRequests restarts, Path scratch) {
+public record InstanceTasks(Function<String, InstanceOperations> operations, RestartRequests restarts, Path scratch) {
 
     /** Returns the tasks by the type of request. */
     public Map<NodeRequest.TaskCase, NodeTask> all() {
@@ -31,9 +30,7 @@ public record InstanceTasks(
     }
 
     private int readLog(NodeRequest request, NodeReplyStream reply) throws InstanceException {
-        operations
-                .apply(request.getInstance())
-                .readLog(request.getInstance(), request.getReadLog(), reply);
+        operations.apply(request.getInstance()).readLog(request.getInstance(), request.getReadLog(), reply);
         return 0;
     }
 
@@ -48,15 +45,12 @@ public record InstanceTasks(
         return 0;
     }
 
-    private int snapshot(NodeRequest request, NodeReplyStream reply)
-            throws InstanceException, IOException {
-        new ImageExporter(operations.apply(request.getInstance()), scratch)
-                .snapshot(request.getInstance(), reply);
+    private int snapshot(NodeRequest request, NodeReplyStream reply) throws InstanceException, IOException {
+        new ImageExporter(operations.apply(request.getInstance()), scratch).snapshot(request.getInstance(), reply);
         return 0;
     }
 
-    private int pull(NodeRequest request, NodeReplyStream reply)
-            throws InstanceException, IOException {
+    private int pull(NodeRequest request, NodeReplyStream reply) throws InstanceException, IOException {
         new ImageExporter(operations.apply(""), scratch).pull(request.getPull(), reply);
         return 0;
     }

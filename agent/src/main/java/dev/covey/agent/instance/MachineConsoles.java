@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Relays the serial port or the VNC server of a virtual machine to a viewer. QEMU serves one client
- * on a serial port and leaves others waiting, so a new viewer displaces the old one. Thread-safe.
+ * Relays the serial port or the VNC server of a virtual machine to a viewer. QEMU serves one client on a serial port
+ * and leaves others waiting, so a new viewer displaces the old one. Thread-safe.
  */
 public final class MachineConsoles implements NodeTask {
 
@@ -66,8 +66,7 @@ public final class MachineConsoles implements NodeTask {
     }
 
     @Override
-    public int run(NodeRequest request, NodeReplyStream reply)
-            throws InstanceException, IOException {
+    public int run(NodeRequest request, NodeReplyStream reply) throws InstanceException, IOException {
         String instance = request.getInstance();
         boolean vnc = request.getOpenConsole().getVnc();
         Viewer viewer = new Viewer(reply);
@@ -92,8 +91,7 @@ public final class MachineConsoles implements NodeTask {
         // The wait lets a displaced viewer give up its place.
         if (!free.tryAcquire(1, TimeUnit.SECONDS)) {
             throw new InstanceException(
-                    "Expected fewer than %d open consoles on the worker. Close one."
-                            .formatted(MAX_OPEN));
+                    "Expected fewer than %d open consoles on the worker. Close one.".formatted(MAX_OPEN));
         }
         try (SocketChannel socket = machines.connect(instance, name)) {
             viewer.reply.begun();

@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /**
- * The response to one request from a master. The master waits 18 seconds for the first message of
- * an interactive request, so a long task calls {@link #begun} first. The request of an operation
- * survives a lost session: its caller disconnects only by cancelling it. Thread-safe.
+ * The response to one request from a master. The master waits 18 seconds for the first message of an interactive
+ * request, so a long task calls {@link #begun} first. The request of an operation survives a lost session: its caller
+ * disconnects only by cancelling it. Thread-safe.
  */
 public final class NodeReplyStream implements InstanceOperations.Output {
     private final ReplyChannel master;

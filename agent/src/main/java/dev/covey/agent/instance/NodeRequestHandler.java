@@ -37,8 +37,7 @@ public final class NodeRequestHandler implements NodeRequestListener {
 
     /** Uses platform threads, because tasks hash disks and call native code. */
     @Override
-    public void onRequest(
-            NodeRequest request, Supplier<BlockingBidiStream<NodeRequestInput, NodeReply>> answer) {
+    public void onRequest(NodeRequest request, Supplier<BlockingBidiStream<NodeRequestInput, NodeReply>> answer) {
         if (request.hasAttachment()) {
             resumable
                     .attach(request, answer)
@@ -57,11 +56,9 @@ public final class NodeRequestHandler implements NodeRequestListener {
         }
     }
 
-    private void runDirect(
-            NodeRequest request, Supplier<BlockingBidiStream<NodeRequestInput, NodeReply>> answer) {
+    private void runDirect(NodeRequest request, Supplier<BlockingBidiStream<NodeRequestInput, NodeReply>> answer) {
         try (BlockingBidiStream<NodeRequestInput, NodeReply> master = answer.get()) {
-            NodeReplyStream reply =
-                    new NodeReplyStream(new DirectReplyChannel(request.getId(), master));
+            NodeReplyStream reply = new NodeReplyStream(new DirectReplyChannel(request.getId(), master));
             reply.send(execute(request, reply));
         } catch (IOException e) {
             // The caller has disconnected.

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The standard input of a command in an instance, read from the master's stream. Reading also
- * delivers terminal resize events.
+ * The standard input of a command in an instance, read from the master's stream. Reading also delivers terminal resize
+ * events.
  */
 final class RemoteStdin extends InputStream {
 

@@ -16,9 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The numbered replies of a resumable request. Results stay, so that the next master can read them
- * again. Output and progress stay until they are acknowledged, and a file until it is dropped. Not
- * thread-safe.
+ * The numbered replies of a resumable request. Results stay, so that the next master can read them again. Output and
+ * progress stay until they are acknowledged, and a file until it is dropped. Not thread-safe.
  */
 final class ReplyLog {
     private static final Logger LOG = LoggerFactory.getLogger(ReplyLog.class);
@@ -43,8 +42,7 @@ final class ReplyLog {
         boolean isResult() {
             return !reply.hasOutput()
                     && (!reply.hasMigration()
-                            || reply.getMigration().getStage()
-                                    == MigrationProgress.Stage.HANDED_OVER);
+                            || reply.getMigration().getStage() == MigrationProgress.Stage.HANDED_OVER);
         }
     }
 
@@ -88,13 +86,9 @@ final class ReplyLog {
     /** Returns the first reply after a sequence number that is still here, by its own number. */
     Optional<Map.Entry<Long, Entry>> after(long sequence) {
         return Optional.ofNullable(entries.higherEntry(sequence))
-                .map(
-                        found ->
-                                found.getValue() instanceof Chunks chunks
-                                        ? Map.entry(
-                                                Math.max(sequence + 1, chunks.first()),
-                                                found.getValue())
-                                        : found);
+                .map(found -> found.getValue() instanceof Chunks chunks
+                        ? Map.entry(Math.max(sequence + 1, chunks.first()), found.getValue())
+                        : found);
     }
 
     long unacknowledgedBytes() {

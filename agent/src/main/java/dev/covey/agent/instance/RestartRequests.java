@@ -9,9 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/**
- * Hands users' requests to restart an instance over to the {@link InstanceReconciler}. Thread-safe.
- */
+/** Hands users' requests to restart an instance over to the {@link InstanceReconciler}. Thread-safe. */
 public final class RestartRequests {
 
     private static final Duration BEGUN_WITHIN = Duration.ofSeconds(15);
@@ -34,8 +32,7 @@ public final class RestartRequests {
                 throw new InstanceException(why);
             }
         } catch (TimeoutException e) {
-            throw new InstanceException(
-                    "The worker is busy. Check the instance again in a moment.", e);
+            throw new InstanceException("The worker is busy. Check the instance again in a moment.", e);
         } catch (ExecutionException e) {
             throw new InstanceException(String.valueOf(e.getMessage()), e);
         } catch (InterruptedException e) {
@@ -44,10 +41,7 @@ public final class RestartRequests {
         }
     }
 
-    /**
-     * Takes a pending request. Complete it with the reason for rejecting it, or with an empty
-     * string.
-     */
+    /** Takes a pending request. Complete it with the reason for rejecting it, or with an empty string. */
     Optional<CompletableFuture<String>> take(String instance) {
         return Optional.ofNullable(pending.remove(instance));
     }

@@ -17,13 +17,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The worker's end of a request that belongs to an operation. Its task runs whether or not a master
- * is attached, and waits only while too much of its output is unacknowledged. Thread-safe.
+ * The worker's end of a request that belongs to an operation. Its task runs whether or not a master is attached, and
+ * waits only while too much of its output is unacknowledged. Thread-safe.
  */
 final class ResumableRequest implements ReplyChannel {
     /**
-     * A master that relays output acknowledges it once the other worker has read it, so this must
-     * exceed the input window.
+     * A master that relays output acknowledges it once the other worker has read it, so this must exceed the input
+     * window.
      */
     private static final int OUTPUT_WINDOW_BYTES = 2 * BlockingBidiStream.INPUT_WINDOW_BYTES;
 
@@ -48,8 +48,7 @@ final class ResumableRequest implements ReplyChannel {
     }
 
     /** Moves the replies to a new call. Does not block. */
-    synchronized void attach(
-            NodeRequest request, Supplier<BlockingBidiStream<NodeRequestInput, NodeReply>> answer) {
+    synchronized void attach(NodeRequest request, Supplier<BlockingBidiStream<NodeRequestInput, NodeReply>> answer) {
         if (isAttached() && callId.equals(request.getId())) {
             return; // the master repeats its request until the answer arrives
         }
@@ -60,7 +59,10 @@ final class ResumableRequest implements ReplyChannel {
         master = call;
         callId = request.getId();
         unattended = Duration.ZERO;
-        call.sendNow(NodeReply.newBuilder().setErrand(callId).setAcknowledged(inputRead).build());
+        call.sendNow(NodeReply.newBuilder()
+                .setErrand(callId)
+                .setAcknowledged(inputRead)
+                .build());
         tasks.execute(() -> write(call, request.getAttachment().getAfter()));
         tasks.execute(() -> read(call));
     }
@@ -91,8 +93,7 @@ final class ResumableRequest implements ReplyChannel {
         }
     }
 
-    private synchronized Optional<Map.Entry<Long, ReplyLog.Entry>> awaitReply(long after)
-            throws InterruptedException {
+    private synchronized Optional<Map.Entry<Long, ReplyLog.Entry>> awaitReply(long after) throws InterruptedException {
         await(() -> replies.after(after).isPresent(), POLL_INTERVAL);
         return replies.after(after);
     }
@@ -171,8 +172,7 @@ final class ResumableRequest implements ReplyChannel {
     }
 
     @Override
-    public synchronized Optional<NodeRequestInput> next(Duration within)
-            throws InterruptedException {
+    public synchronized Optional<NodeRequestInput> next(Duration within) throws InterruptedException {
         await(() -> released || !input.isEmpty(), within);
         if (released) {
             return Optional.of(NodeRequestInput.newBuilder().setEndOfInput(true).build());
@@ -187,8 +187,7 @@ final class ResumableRequest implements ReplyChannel {
 
     /** Waits for one change at most. */
     @SuppressWarnings("WaitNotInLoop") // the callers' callers loop
-    private synchronized void await(BooleanSupplier condition, Duration within)
-            throws InterruptedException {
+    private synchronized void await(BooleanSupplier condition, Duration within) throws InterruptedException {
         if (!condition.getAsBoolean()) {
             wait(within.toMillis());
         }

@@ -14,9 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This worker's resumable requests, by key. It asks the active master about those that nobody is
- * attached to, because their operation may have been cancelled while the session was down.
- * Thread-safe.
+ * This worker's resumable requests, by key. It asks the active master about those that nobody is attached to, because
+ * their operation may have been cancelled while the session was down. Thread-safe.
  */
 final class ResumableRequests {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
@@ -48,11 +47,10 @@ final class ResumableRequests {
         boolean isNew = !byKey.containsKey(key);
         if (isNew && request.getAttachment().getStarted()) {
             try (var master = answer.get()) {
-                master.sendNow(
-                        NodeReply.newBuilder()
-                                .setErrand(request.getId())
-                                .setUnknownKey(true)
-                                .build());
+                master.sendNow(NodeReply.newBuilder()
+                        .setErrand(request.getId())
+                        .setUnknownKey(true)
+                        .build());
             }
             return Optional.empty();
         }
@@ -62,21 +60,19 @@ final class ResumableRequests {
     }
 
     private synchronized void check() {
-        List<String> over =
-                byKey.entrySet().stream()
-                        .filter(each -> each.getValue().isOver())
-                        .map(Map.Entry::getKey)
-                        .toList();
+        List<String> over = byKey.entrySet().stream()
+                .filter(each -> each.getValue().isOver())
+                .map(Map.Entry::getKey)
+                .toList();
         over.subList(0, Math.max(0, over.size() - MAX_RESULTS)).forEach(byKey::remove);
-        byKey.forEach(
-                (key, request) -> {
-                    Duration unattended = request.countUnattended(CHECK_INTERVAL);
-                    if (unattended.compareTo(MAX_UNATTENDED) > 0) {
-                        request.release();
-                    } else if (unattended.isPositive() && !request.isCancelled()) {
-                        tasks.execute(() -> releaseIfUnwanted(key, request));
-                    }
-                });
+        byKey.forEach((key, request) -> {
+            Duration unattended = request.countUnattended(CHECK_INTERVAL);
+            if (unattended.compareTo(MAX_UNATTENDED) > 0) {
+                request.release();
+            } else if (unattended.isPositive() && !request.isCancelled()) {
+                tasks.execute(() -> releaseIfUnwanted(key, request));
+            }
+        });
     }
 
     private void releaseIfUnwanted(String key, ResumableRequest request) {

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Delays the deletion of unassigned data until the worker has been connected to a master for a
- * while. Lost or outdated assignments must not destroy data. Not thread-safe.
+ * Delays the deletion of unassigned data until the worker has been connected to a master for a while. Lost or outdated
+ * assignments must not destroy data. Not thread-safe.
  */
 public final class UnassignedGrace {
 

@@ -1,6 +1,6 @@
 /**
- * Runs the instances that the masters assign to this worker on its container engine. Containers
- * keep running when the agent stops or no master is reachable.
+ * Runs the instances that the masters assign to this worker on its container engine. Containers keep running when the
+ * agent stops or no master is reachable.
  */
 @NullMarked
 package dev.covey.agent.instance;

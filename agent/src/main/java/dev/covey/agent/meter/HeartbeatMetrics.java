@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Computes the host and inbound metrics that the agent sends with each heartbeat. One thread
- * updates it; any thread may read it.
+ * Computes the host and inbound metrics that the agent sends with each heartbeat. One thread updates it; any thread may
+ * read it.
  */
 public final class HeartbeatMetrics {
 
@@ -36,15 +36,14 @@ public final class HeartbeatMetrics {
      * @param now monotonic nanoseconds
      */
     public void update(HostMetrics hostMetrics, Optional<TrafficReading> reading, long now) {
-        Metrics.Builder next =
-                Metrics.newBuilder()
-                        .setCpu(hostMetrics.cpu())
-                        .setMemoryUsedBytes(hostMetrics.memoryUsedBytes())
-                        .setMemoryTotalBytes(hostMetrics.memoryTotalBytes())
-                        .setRxBytesPerSecond(hostMetrics.receivedBytesPerSecond())
-                        .setTxBytesPerSecond(hostMetrics.sentBytesPerSecond())
-                        .setDiskUsedBytes(hostMetrics.diskUsedBytes())
-                        .setDiskTotalBytes(hostMetrics.diskTotalBytes());
+        Metrics.Builder next = Metrics.newBuilder()
+                .setCpu(hostMetrics.cpu())
+                .setMemoryUsedBytes(hostMetrics.memoryUsedBytes())
+                .setMemoryTotalBytes(hostMetrics.memoryTotalBytes())
+                .setRxBytesPerSecond(hostMetrics.receivedBytesPerSecond())
+                .setTxBytesPerSecond(hostMetrics.sentBytesPerSecond())
+                .setDiskUsedBytes(hostMetrics.diskUsedBytes())
+                .setDiskTotalBytes(hostMetrics.diskTotalBytes());
         reading.ifPresent(present -> addInbounds(next, present, now));
         before = reading;
         beforeAt = now;
@@ -54,31 +53,24 @@ public final class HeartbeatMetrics {
     private void addInbounds(Metrics.Builder to, TrafficReading reading, long now) {
         lastSeen.keySet().retainAll(reading.inbounds().keySet());
         double seconds = (now - beforeAt) / NANOS_PER_SECOND;
-        reading.inbounds()
-                .forEach(
-                        (id, load) -> {
-                            Map<Long, Long> users =
-                                    lastSeen.computeIfAbsent(id, _ -> new HashMap<>());
-                            load.users().forEach(user -> users.put(user, now));
-                            users.values().removeIf(seen -> now - seen > ONLINE_NANOS);
-                            Online.Builder online =
-                                    Online.newBuilder()
-                                            .setInbound(id)
-                                            .setUsers(users.size())
-                                            .setBytesPerSecond(rate(reading, id, seconds));
-                            users.keySet().stream()
-                                    .limit(MAX_NUMBERS)
-                                    .forEach(online::addUserNumbers);
-                            to.addOnline(online);
-                        });
+        reading.inbounds().forEach((id, load) -> {
+            Map<Long, Long> users = lastSeen.computeIfAbsent(id, _ -> new HashMap<>());
+            load.users().forEach(user -> users.put(user, now));
+            users.values().removeIf(seen -> now - seen > ONLINE_NANOS);
+            Online.Builder online = Online.newBuilder()
+                    .setInbound(id)
+                    .setUsers(users.size())
+                    .setBytesPerSecond(rate(reading, id, seconds));
+            users.keySet().stream().limit(MAX_NUMBERS).forEach(online::addUserNumbers);
+            to.addOnline(online);
+        });
     }
 
     private long rate(TrafficReading reading, String inbound, double seconds) {
         TrafficReading.Load load = reading.inbounds().get(inbound);
-        TrafficReading.Load then =
-                before.filter(b -> b.core().equals(reading.core()))
-                        .map(b -> b.inbounds().get(inbound))
-                        .orElse(null);
+        TrafficReading.Load then = before.filter(b -> b.core().equals(reading.core()))
+                .map(b -> b.inbounds().get(inbound))
+                .orElse(null);
         if (load == null || then == null || seconds <= 0) {
             return 0;
         }

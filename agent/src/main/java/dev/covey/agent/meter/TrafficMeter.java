@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the VPN core's counters and the host's load every second, for the usage journal and the
- * heartbeat. Not thread-safe.
+ * Reads the VPN core's counters and the host's load every second, for the usage journal and the heartbeat. Not
+ * thread-safe.
  */
 public final class TrafficMeter implements StepLoop.Step {
 
@@ -64,10 +64,9 @@ public final class TrafficMeter implements StepLoop.Step {
             LOG.error("cannot write the traffic journal", e);
             report.warnings(
                     SOURCE,
-                    List.of(
-                            "The node cannot write its traffic journal ("
-                                    + e.getMessage()
-                                    + ") and is counting in memory. Check the disk."));
+                    List.of("The node cannot write its traffic journal ("
+                            + e.getMessage()
+                            + ") and is counting in memory. Check the disk."));
         }
         return INTERVAL;
     }
@@ -103,9 +102,8 @@ public final class TrafficMeter implements StepLoop.Step {
 
     private List<String> damage() {
         return journal.damaged()
-                ? List.of(
-                        "The node's traffic journal was damaged. Traffic since the last report may"
-                                + " be missing or counted twice. Check the disk.")
+                ? List.of("The node's traffic journal was damaged. Traffic since the last report may"
+                        + " be missing or counted twice. Check the disk.")
                 : List.of();
     }
 }

@@ -39,21 +39,13 @@ final class UsageBatchRows {
 
     static void add(Map<Long, Bytes> to, UsageBatch rows) {
         rows.getBytesList()
-                .forEach(
-                        row ->
-                                to.merge(
-                                        row.getNumber(),
-                                        new Bytes(row.getUp(), row.getDown()),
-                                        Bytes::plus));
+                .forEach(row -> to.merge(row.getNumber(), new Bytes(row.getUp(), row.getDown()), Bytes::plus));
     }
 
     static void subtract(Map<Long, Bytes> from, UsageBatch rows) {
         rows.getBytesList()
-                .forEach(
-                        row ->
-                                from.computeIfPresent(
-                                        row.getNumber(),
-                                        (_, bytes) -> less(bytes, row.getUp(), row.getDown())));
+                .forEach(row ->
+                        from.computeIfPresent(row.getNumber(), (_, bytes) -> less(bytes, row.getUp(), row.getDown())));
     }
 
     private static @Nullable Bytes less(Bytes bytes, long up, long down) {

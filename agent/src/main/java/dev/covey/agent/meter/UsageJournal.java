@@ -16,10 +16,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Records users' traffic on the node's disk until the masters have committed it. Each method
- * returns once its change is on disk, or throws and changes nothing. At most {@value
- * UsageJournalState#MAX_SEALED} batches await their commit; further bytes are summed per user.
- * Thread-safe.
+ * Records users' traffic on the node's disk until the masters have committed it. Each method returns once its change is
+ * on disk, or throws and changes nothing. At most {@value UsageJournalState#MAX_SEALED} batches await their commit;
+ * further bytes are summed per user. Thread-safe.
  */
 public final class UsageJournal implements UsageOutbox, AutoCloseable {
 
@@ -78,19 +77,18 @@ public final class UsageJournal implements UsageOutbox, AutoCloseable {
             return;
         }
         if (begins) {
-            boolean gap = state.lacksFinalReading() || gapPending || state.head().getGap();
+            boolean gap =
+                    state.lacksFinalReading() || gapPending || state.head().getGap();
             write(BEGIN, head(reading.core(), 1, gap));
             gapPending = false;
         }
         Map<Long, Bytes> grown = new HashMap<>();
-        reading.users()
-                .forEach(
-                        (user, counter) -> {
-                            Bytes growth = state.growth(user, counter);
-                            if (growth.up() > 0 || growth.down() > 0) {
-                                grown.put(user, growth);
-                            }
-                        });
+        reading.users().forEach((user, counter) -> {
+            Bytes growth = state.growth(user, counter);
+            if (growth.up() > 0 || growth.down() > 0) {
+                grown.put(user, growth);
+            }
+        });
         for (UsageBatch rows : UsageBatchRows.chunks(grown)) {
             write(GROW, rows);
         }
@@ -149,7 +147,11 @@ public final class UsageJournal implements UsageOutbox, AutoCloseable {
     }
 
     private static UsageBatch head(String core, long seq, boolean gap) {
-        return UsageBatch.newBuilder().setCoreEpoch(core).setSeq(seq).setGap(gap).build();
+        return UsageBatch.newBuilder()
+                .setCoreEpoch(core)
+                .setSeq(seq)
+                .setGap(gap)
+                .build();
     }
 
     private void write(byte kind, UsageBatch body) throws IOException {

@@ -10,12 +10,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The in-memory state of the {@link UsageJournal}, with one transition for each kind of record.
- * Does no I/O; not thread-safe.
+ * The in-memory state of the {@link UsageJournal}, with one transition for each kind of record. Does no I/O; not
+ * thread-safe.
  *
- * <p>Batches carry the id of the core that ran when they were sealed. Nothing is sealed for a new
- * core until the old one's batches are committed, so masters see one core at a time. Unsealed
- * traffic carries over to the new core.
+ * <p>Batches carry the id of the core that ran when they were sealed. Nothing is sealed for a new core until the old
+ * one's batches are committed, so masters see one core at a time. Unsealed traffic carries over to the new core.
  */
 final class UsageJournalState {
 
@@ -47,9 +46,7 @@ final class UsageJournalState {
     Bytes growth(long user, Bytes counter) {
         Bytes before = base.getOrDefault(user, Bytes.NONE);
         boolean grew = counter.up() >= before.up() && counter.down() >= before.down();
-        return grew
-                ? new Bytes(counter.up() - before.up(), counter.down() - before.down())
-                : counter;
+        return grew ? new Bytes(counter.up() - before.up(), counter.down() - before.down()) : counter;
     }
 
     /** Returns whether another batch can be sealed now. */
@@ -127,7 +124,11 @@ final class UsageJournalState {
 
     /** Returns the current core's header for {@link #begin}. */
     UsageBatch head() {
-        return UsageBatch.newBuilder().setCoreEpoch(core).setSeq(nextSeq).setGap(gap).build();
+        return UsageBatch.newBuilder()
+                .setCoreEpoch(core)
+                .setSeq(nextSeq)
+                .setGap(gap)
+                .build();
     }
 
     List<UsageBatch> baseRows() {

@@ -16,8 +16,7 @@ final class BoundedWait {
     private BoundedWait() {}
 
     /** Returns the first value that {@code attempt} has, or throws with the given message. */
-    static <T> T until(Clock clock, String timeoutMessage, Supplier<Optional<T>> attempt)
-            throws IOException {
+    static <T> T until(Clock clock, String timeoutMessage, Supplier<Optional<T>> attempt) throws IOException {
         long start = clock.nanos();
         Optional<T> value = attempt.get();
         while (value.isEmpty()) {

@@ -14,26 +14,21 @@ public interface MigrationEngine {
     MigrationOffer offer(InstanceItem instance) throws InstanceException, IOException;
 
     /**
-     * Copies an instance and leaves it stopped or paused. After a failure, the reconciler's next
-     * step resumes or restarts it.
+     * Copies an instance and leaves it stopped or paused. After a failure, the reconciler's next step resumes or
+     * restarts it.
      */
     void send(InstanceItem instance, MigrationOffer offer, OutgoingMigration migration)
             throws InstanceException, IOException;
 
     /** Replaces what is left of the instance here with one that waits for the source's data. */
-    Arrival receive(InstanceItem instance, MigrationOffer offer)
-            throws InstanceException, IOException;
+    Arrival receive(InstanceItem instance, MigrationOffer offer) throws InstanceException, IOException;
 
     /** An instance that is arriving. */
     interface Arrival {
-        /**
-         * Serves a connection with one of the engine's own purposes, on that connection's thread.
-         */
+        /** Serves a connection with one of the engine's own purposes, on that connection's thread. */
         void serve(TransferRequest.Purpose purpose, TransferChannel channel) throws IOException;
 
-        /**
-         * Returns once the instance is complete, so that starting it continues where it stopped.
-         */
+        /** Returns once the instance is complete, so that starting it continues where it stopped. */
         void finish() throws InstanceException, IOException;
 
         /** Discards what has arrived. */

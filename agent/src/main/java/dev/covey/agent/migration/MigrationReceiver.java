@@ -28,8 +28,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * Receives the instances that migrate to this worker. It never starts one: the reconciler does,
- * once the masters have given the instance to this worker. Thread-safe.
+ * Receives the instances that migrate to this worker. It never starts one: the reconciler does, once the masters have
+ * given the instance to this worker. Thread-safe.
  */
 public final class MigrationReceiver implements TransferServer.Handler {
 
@@ -44,10 +44,7 @@ public final class MigrationReceiver implements TransferServer.Handler {
     private final Runnable wake;
     private final Map<String, Session> sessions = new ConcurrentHashMap<>();
 
-    private record Session(
-            InstanceItem instance,
-            MigrationEngine.Arrival arrival,
-            Set<TransferChannel> channels) {}
+    private record Session(InstanceItem instance, MigrationEngine.Arrival arrival, Set<TransferChannel> channels) {}
 
     /** Creates a receiver that calls {@code wake} when the reconcilers may have work. */
     public MigrationReceiver(
@@ -66,13 +63,9 @@ public final class MigrationReceiver implements TransferServer.Handler {
     }
 
     @Override
-    public void serve(String node, TransferRequest request, TransferChannel channel)
-            throws IOException {
+    public void serve(String node, TransferRequest request, TransferChannel channel) throws IOException {
         InstanceItem instance =
-                BoundedWait.until(
-                        clock,
-                        "The target expects no such migration.",
-                        () -> expected(node, request));
+                BoundedWait.until(clock, "The target expects no such migration.", () -> expected(node, request));
         if (request.getPurpose() == TransferRequest.Purpose.MIGRATION) {
             control(instance, channel);
             return;
@@ -96,12 +89,9 @@ public final class MigrationReceiver implements TransferServer.Handler {
     private Optional<InstanceItem> expected(String node, TransferRequest request) {
         return desired.get(InstanceReconciler.HELD_PREFIX + request.getSubject())
                 .map(Item::getInstance)
-                .filter(
-                        found ->
-                                found.getMigration().getNumber() == request.getMigration()
-                                        && found.getMigration().getPhase()
-                                                == MigrationItem.Phase.COPYING
-                                        && found.getMigration().getSource().equals(node));
+                .filter(found -> found.getMigration().getNumber() == request.getMigration()
+                        && found.getMigration().getPhase() == MigrationItem.Phase.COPYING
+                        && found.getMigration().getSource().equals(node));
     }
 
     private void control(InstanceItem instance, TransferChannel channel) throws IOException {
@@ -114,11 +104,8 @@ public final class MigrationReceiver implements TransferServer.Handler {
             channel.reply("");
             MigrationOffer offer = awaitCommand(channel).getPrepare();
             awaitVolumes(instance);
-            Session session =
-                    new Session(
-                            instance,
-                            engines.apply(instance).receive(instance, offer),
-                            ConcurrentHashMap.newKeySet());
+            Session session = new Session(
+                    instance, engines.apply(instance).receive(instance, offer), ConcurrentHashMap.newKeySet());
             complete(session, offer, channel);
         } catch (InstanceException e) {
             throw new IOException(e.getMessage(), e);
@@ -138,9 +125,7 @@ public final class MigrationReceiver implements TransferServer.Handler {
             // committed.
             marks.set(
                     session.instance(),
-                    offer.getRunning()
-                            ? InstanceMarks.Mark.RECEIVED
-                            : InstanceMarks.Mark.RECEIVED_STOPPED);
+                    offer.getRunning() ? InstanceMarks.Mark.RECEIVED : InstanceMarks.Mark.RECEIVED_STOPPED);
             channel.reply("");
             if (!awaitCommand(channel).hasFinish()) {
                 throw new IOException("The source sent an unexpected command.");
@@ -171,45 +156,35 @@ public final class MigrationReceiver implements TransferServer.Handler {
             BoundedWait.until(
                     clock,
                     "The target is too slow to create volume '%s'.".formatted(volume.getName()),
-                    () ->
-                            Optional.of(volume)
-                                    .filter(
-                                            each ->
-                                                    volumes.isReady(each)
-                                                            || volumes.failure(each).isPresent()));
+                    () -> Optional.of(volume)
+                            .filter(each -> volumes.isReady(each)
+                                    || volumes.failure(each).isPresent()));
             if (!volumes.isReady(volume)) {
-                throw new IOException(
-                        "The target cannot use volume '%s': %s"
-                                .formatted(volume.getName(), volumes.failure(volume).orElse("")));
+                throw new IOException("The target cannot use volume '%s': %s"
+                        .formatted(volume.getName(), volumes.failure(volume).orElse("")));
             }
         }
     }
 
-    private static VolumeItem newCopy(InstanceItem instance, TransferRequest request)
-            throws IOException {
+    private static VolumeItem newCopy(InstanceItem instance, TransferRequest request) throws IOException {
         return instance.getVolumesList().stream()
                 .filter(each -> each.getId().equals(request.getVolume()) && each.getCreate())
                 .findFirst()
                 .orElseThrow(() -> new IOException("The target expects no such volume."));
     }
 
-    private void receiveVolume(VolumeItem volume, TransferRequest request, TransferChannel channel)
-            throws IOException {
-        if (!request.getSnapshot().isEmpty()
-                && !volume.getSnapshotsList().contains(request.getSnapshot())) {
+    private void receiveVolume(VolumeItem volume, TransferRequest request, TransferChannel channel) throws IOException {
+        if (!request.getSnapshot().isEmpty() && !volume.getSnapshotsList().contains(request.getSnapshot())) {
             throw new IOException("The target expects no such snapshot.");
         }
         channel.reply("");
         BlockSync.receive(
-                volumes.path(volume),
-                BlockSync.acceptSize(channel, volume.getSize(), volume.getSize()),
-                channel);
+                volumes.path(volume), BlockSync.acceptSize(channel, volume.getSize(), volume.getSize()), channel);
         if (!request.getSnapshot().isEmpty()) {
             // A waiting QEMU has the disk open, but writes nothing before the last snapshot is
             // here.
             volumes.snapshotQuiet(volume, request.getSnapshot());
-            DiskFiles.sync(
-                    volumes.backend(volume).snapshotPath(volume.getCopy(), request.getSnapshot()));
+            DiskFiles.sync(volumes.backend(volume).snapshotPath(volume.getCopy(), request.getSnapshot()));
         }
         channel.reply("");
     }

@@ -39,15 +39,13 @@ public record MigrationSender(
         implements NodeTask {
 
     @Override
-    public int run(NodeRequest request, NodeReplyStream reply)
-            throws InstanceException, IOException {
+    public int run(NodeRequest request, NodeReplyStream reply) throws InstanceException, IOException {
         reply.begun();
         String id = request.getInstance();
-        InstanceItem instance =
-                BoundedWait.until(
-                        client.clock(),
-                        "The source has not heard of the migration.",
-                        () -> copying(id, request.getMigration().getNumber()));
+        InstanceItem instance = BoundedWait.until(
+                client.clock(),
+                "The source has not heard of the migration.",
+                () -> copying(id, request.getMigration().getNumber()));
         BoundedWait.until(
                 client.clock(),
                 "The instance is busy on its worker.",
@@ -66,11 +64,8 @@ public record MigrationSender(
     Optional<InstanceItem> copying(String id, long number) {
         return desired.get(InstanceReconciler.PREFIX + id)
                 .map(Item::getInstance)
-                .filter(
-                        found ->
-                                found.getMigration().getNumber() == number
-                                        && found.getMigration().getPhase()
-                                                == MigrationItem.Phase.COPYING);
+                .filter(found -> found.getMigration().getNumber() == number
+                        && found.getMigration().getPhase() == MigrationItem.Phase.COPYING);
     }
 
     private void send(InstanceItem instance, MigrationRequest request, NodeReplyStream reply)
@@ -78,8 +73,7 @@ public record MigrationSender(
         MigrationEngine engine = engines.apply(instance);
         MigrationOffer offer = engine.offer(instance);
         if (offer.getRunning() && !instance.getRunning()) {
-            throw new InstanceException(
-                    "The instance is shutting down. Migrate it when it has stopped.");
+            throw new InstanceException("The instance is shutting down. Migrate it when it has stopped.");
         }
         long pausedMillis;
         try (OutgoingMigration migration = new OutgoingMigration(this, instance, request, reply)) {
@@ -97,8 +91,7 @@ public record MigrationSender(
                 // Until the hand-over, the source can still resume the instance by itself.
                 BoundedWait.until(
                         client.clock(),
-                        "No master was available for the switch, so the instance stays where it"
-                                + " is.",
+                        "No master was available for the switch, so the instance stays where it" + " is.",
                         () -> Optional.of(reply).filter(NodeReplyStream::isAttached));
             }
             pausedMillis = migration.pausedMillis();
@@ -107,11 +100,9 @@ public record MigrationSender(
         if (offer.getRunning() || !marks.hasExited(instance.getId())) {
             marks.set(instance, InstanceMarks.Mark.SENT);
         }
-        reply.send(
-                NodeReply.newBuilder()
-                        .setMigration(
-                                MigrationProgress.newBuilder()
-                                        .setStage(MigrationProgress.Stage.HANDED_OVER)
-                                        .setPausedMillis(pausedMillis)));
+        reply.send(NodeReply.newBuilder()
+                .setMigration(MigrationProgress.newBuilder()
+                        .setStage(MigrationProgress.Stage.HANDED_OVER)
+                        .setPausedMillis(pausedMillis)));
     }
 }

@@ -25,9 +25,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The source's side of one migration: its connections to the target, and its progress. One thread
- * drives it. A timer closes all connections when the target falls silent or the masters abort, so
- * that neither this thread nor the guest's writes wait for a dead peer.
+ * The source's side of one migration: its connections to the target, and its progress. One thread drives it. A timer
+ * closes all connections when the target falls silent or the masters abort, so that neither this thread nor the guest's
+ * writes wait for a dead peer.
  */
 public final class OutgoingMigration implements AutoCloseable {
 
@@ -55,11 +55,7 @@ public final class OutgoingMigration implements AutoCloseable {
     private long pausedAt;
     private @Nullable FreezeGuard guard;
 
-    OutgoingMigration(
-            MigrationSender sender,
-            InstanceItem instance,
-            MigrationRequest request,
-            NodeReplyStream reply)
+    OutgoingMigration(MigrationSender sender, InstanceItem instance, MigrationRequest request, NodeReplyStream reply)
             throws IOException {
         this.sender = sender;
         this.instance = instance;
@@ -68,12 +64,10 @@ public final class OutgoingMigration implements AutoCloseable {
         this.clock = sender.client().clock();
         this.reportedAt = clock.nanos();
         this.pausedAt = reportedAt;
-        this.control =
-                open(TransferRequest.newBuilder().setPurpose(TransferRequest.Purpose.MIGRATION));
-        this.timers =
-                List.of(
-                        sender.tasks().every(PING_INTERVAL, this::ping),
-                        sender.tasks().every(PING_INTERVAL, this::watchMasters));
+        this.control = open(TransferRequest.newBuilder().setPurpose(TransferRequest.Purpose.MIGRATION));
+        this.timers = List.of(
+                sender.tasks().every(PING_INTERVAL, this::ping),
+                sender.tasks().every(PING_INTERVAL, this::watchMasters));
     }
 
     /** Returns the limits that the user has set. */
@@ -83,12 +77,10 @@ public final class OutgoingMigration implements AutoCloseable {
 
     /** Opens another connection to the target, which is closed with the migration at the latest. */
     public TransferChannel open(TransferRequest.Builder purpose) throws IOException {
-        TransferChannel channel =
-                sender.client()
-                        .open(
-                                instance.getMigration().getTarget(),
-                                purpose.setSubject(instance.getId())
-                                        .setMigration(request.getNumber()));
+        TransferChannel channel = sender.client()
+                .open(
+                        instance.getMigration().getTarget(),
+                        purpose.setSubject(instance.getId()).setMigration(request.getNumber()));
         channels.add(channel);
         if (!failure.isEmpty()) {
             channel.close();
@@ -139,9 +131,8 @@ public final class OutgoingMigration implements AutoCloseable {
     public void stage(MigrationProgress.Stage next, String text) throws IOException {
         stage = next;
         reportedAt = clock.nanos();
-        reply.send(
-                NodeReply.newBuilder()
-                        .setMigration(MigrationProgress.newBuilder().setStage(next).setText(text)));
+        reply.send(NodeReply.newBuilder()
+                .setMigration(MigrationProgress.newBuilder().setStage(next).setText(text)));
     }
 
     /** Checks the migration, and every few seconds logs how much is done. */
@@ -163,8 +154,8 @@ public final class OutgoingMigration implements AutoCloseable {
     }
 
     /**
-     * Waits until a master is attached. Call it before a step that stops the instance, because only
-     * a master can end the pause.
+     * Waits until a master is attached. Call it before a step that stops the instance, because only a master can end
+     * the pause.
      */
     public void awaitMaster() throws IOException {
         while (!hasMaster()) {
@@ -204,19 +195,12 @@ public final class OutgoingMigration implements AutoCloseable {
 
     /** Compares a volume with its mirror on the target, and returns the check to be finished. */
     public MirrorCheck beginCheck(VolumeItem volume) throws IOException {
-        MirrorCheck check =
-                new MirrorCheck(
-                        sender.volumes().path(volume),
-                        volume.getSize(),
-                        open(
-                                volumeRequest(volume)
-                                        .setPurpose(TransferRequest.Purpose.MIGRATION_CHECK)));
-        check.begin(
-                (examined, _) ->
-                        progress(
-                                "Checksums of volume '%s'".formatted(volume.getName()),
-                                examined,
-                                volume.getSize()));
+        MirrorCheck check = new MirrorCheck(
+                sender.volumes().path(volume),
+                volume.getSize(),
+                open(volumeRequest(volume).setPurpose(TransferRequest.Purpose.MIGRATION_CHECK)));
+        check.begin((examined, _) ->
+                progress("Checksums of volume '%s'".formatted(volume.getName()), examined, volume.getSize()));
         return check;
     }
 
@@ -224,12 +208,11 @@ public final class OutgoingMigration implements AutoCloseable {
     public long sendVolumes() throws IOException {
         long sent = 0;
         for (VolumeItem volume : localVolumes()) {
-            sent +=
-                    sendDisk(
-                            "Volume '%s'".formatted(volume.getName()),
-                            sender.volumes().path(volume),
-                            volume.getSize(),
-                            volumeRequest(volume));
+            sent += sendDisk(
+                    "Volume '%s'".formatted(volume.getName()),
+                    sender.volumes().path(volume),
+                    volume.getSize(),
+                    volumeRequest(volume));
         }
         return sent;
     }
@@ -240,26 +223,18 @@ public final class OutgoingMigration implements AutoCloseable {
                 .setVolume(volume.getId());
     }
 
-    /**
-     * Sends what differs of one disk or file, within the rate limit, and returns its size in bytes.
-     */
-    public long sendDisk(String what, Path disk, long bytes, TransferRequest.Builder purpose)
-            throws IOException {
+    /** Sends what differs of one disk or file, within the rate limit, and returns its size in bytes. */
+    public long sendDisk(String what, Path disk, long bytes, TransferRequest.Builder purpose) throws IOException {
         long start = clock.nanos();
         try (TransferChannel channel = open(purpose)) {
-            return BlockSync.send(
-                    disk,
-                    bytes,
-                    channel,
-                    (examined, sent) -> {
-                        progress(what, examined, bytes);
-                        if (request.getMaxBytesPerSecond() > 0) {
-                            Duration ahead =
-                                    Duration.ofMillis(sent * 1000 / request.getMaxBytesPerSecond())
-                                            .minus(clock.since(start));
-                            TaskRunner.pause(ahead.isPositive() ? ahead : Duration.ZERO);
-                        }
-                    });
+            return BlockSync.send(disk, bytes, channel, (examined, sent) -> {
+                progress(what, examined, bytes);
+                if (request.getMaxBytesPerSecond() > 0) {
+                    Duration ahead = Duration.ofMillis(sent * 1000 / request.getMaxBytesPerSecond())
+                            .minus(clock.since(start));
+                    TaskRunner.pause(ahead.isPositive() ? ahead : Duration.ZERO);
+                }
+            });
         }
     }
 

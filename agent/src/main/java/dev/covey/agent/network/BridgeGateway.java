@@ -16,10 +16,9 @@ public record BridgeGateway(InetAddress address, HostPrograms programs) {
     private static final HexFormat COLONS = HexFormat.ofDelimiter(":");
 
     /**
-     * Pins the bridge's MAC address. Otherwise Linux uses the lowest address of its ports ({@code
-     * br_stp_recalculate_bridge_id}), which changes as containers start and stop, and the others
-     * keep sending to the old one for some seconds. Docker sets an address; older versions of
-     * Podman do not.
+     * Pins the bridge's MAC address. Otherwise Linux uses the lowest address of its ports
+     * ({@code br_stp_recalculate_bridge_id}), which changes as containers start and stop, and the others keep sending
+     * to the old one for some seconds. Docker sets an address; older versions of Podman do not.
      *
      * @return true on success, or if the host has no such bridge, as with rootless Podman
      */
@@ -27,13 +26,6 @@ public record BridgeGateway(InetAddress address, HostPrograms programs) {
         NetworkInterface bridge = NetworkInterface.getByInetAddress(address);
         byte[] hardware = bridge == null ? null : bridge.getHardwareAddress();
         return hardware == null
-                || programs.tryRun(
-                        "ip",
-                        "link",
-                        "set",
-                        "dev",
-                        bridge.getName(),
-                        "address",
-                        COLONS.formatHex(hardware));
+                || programs.tryRun("ip", "link", "set", "dev", bridge.getName(), "address", COLONS.formatHex(hardware));
     }
 }

@@ -5,9 +5,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/**
- * Derives the name of a network's bridge on a node, as the kernel and the container engine use it.
- */
+/** Derives the name of a network's bridge on a node, as the kernel and the container engine use it. */
 public final class BridgeNames {
 
     /** Interface names are limited to 15 characters. */
@@ -28,9 +26,7 @@ public final class BridgeNames {
     /** Returns the first digits of a text's SHA-256. */
     static String digest(String text) {
         try {
-            byte[] all =
-                    MessageDigest.getInstance("SHA-256")
-                            .digest(text.getBytes(StandardCharsets.UTF_8));
+            byte[] all = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(all, 0, BYTES);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java platform has SHA-256", e);

@@ -39,8 +39,7 @@ public record HostPrograms(String path) {
             RunResult result = run(input, command);
             if (result.code() != 0) {
                 throw new TunnelException(
-                        "Command '%s' failed: %s"
-                                .formatted(String.join(" ", command), result.text()));
+                        "Command '%s' failed: %s".formatted(String.join(" ", command), result.text()));
             }
             return result.text();
         } catch (IOException e) {
@@ -63,8 +62,7 @@ public record HostPrograms(String path) {
     /** Like {@link #output}, with standard input. */
     public String pipe(String input, String... command) throws IOException {
         if (find(command[0]).isEmpty()) {
-            throw new IOException(
-                    "The program %s is not installed on this worker.".formatted(command[0]));
+            throw new IOException("The program %s is not installed on this worker.".formatted(command[0]));
         }
         RunResult result = run(input, command);
         if (result.code() != 0) {
@@ -98,8 +96,7 @@ public record HostPrograms(String path) {
             if (!process.waitFor(WITHIN_SECONDS, TimeUnit.SECONDS)) {
                 throw new IOException("timed out");
             }
-            return new RunResult(
-                    process.exitValue(), new String(said, StandardCharsets.UTF_8).strip());
+            return new RunResult(process.exitValue(), new String(said, StandardCharsets.UTF_8).strip());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

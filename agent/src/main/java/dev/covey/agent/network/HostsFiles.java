@@ -17,14 +17,12 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Maintains the hosts(5) files through which instances resolve each other's names. All containers
- * of a network on this worker share one file, so they also see instances that are added later.
- * Thread-safe.
+ * Maintains the hosts(5) files through which instances resolve each other's names. All containers of a network on this
+ * worker share one file, so they also see instances that are added later. Thread-safe.
  */
 public final class HostsFiles {
 
-    private static final String LOCALHOST_ENTRIES =
-            """
+    private static final String LOCALHOST_ENTRIES = """
             127.0.0.1 localhost
             ::1 localhost ip6-localhost ip6-loopback
             """;
@@ -51,8 +49,7 @@ public final class HostsFiles {
         String plain = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9-]+", "-");
         // A resolver would read a name without letters as an address.
         String named = plain.matches("[0-9-]*") ? "instance-" + plain.replaceAll("^-+", "") : plain;
-        return DisplayNames.prefix(named.replaceAll("^-+", ""), MAX_HOST_LENGTH)
-                .replaceAll("-+$", "");
+        return DisplayNames.prefix(named.replaceAll("^-+", ""), MAX_HOST_LENGTH).replaceAll("-+$", "");
     }
 
     /** Returns the hosts file of a bridge, creating it if necessary. */
@@ -90,7 +87,10 @@ public final class HostsFiles {
     private static String text(SegmentItem segment) {
         StringBuilder text = new StringBuilder(LOCALHOST_ENTRIES);
         for (NeighbourItem each : segment.getNeighboursList()) {
-            text.append(each.getAddress()).append(' ').append(host(each.getName())).append('\n');
+            text.append(each.getAddress())
+                    .append(' ')
+                    .append(host(each.getName()))
+                    .append('\n');
         }
         return text.toString();
     }
@@ -98,8 +98,7 @@ public final class HostsFiles {
     /** Writes in place, because a bind mount follows the inode and not the path. */
     private static void write(Path file, String text) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII));
-        try (FileChannel channel =
-                FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             long length = bytes.remaining();
             while (bytes.hasRemaining()) {
                 channel.write(bytes);

@@ -10,10 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Reconciles this worker's tunnels and hosts files with its assigned private networks. Not
- * thread-safe.
- */
+/** Reconciles this worker's tunnels and hosts files with its assigned private networks. Not thread-safe. */
 public final class NetworkReconciler implements StepLoop.Step {
 
     private static final String PREFIX = "segment/";
@@ -26,8 +23,7 @@ public final class NetworkReconciler implements StepLoop.Step {
     private final StatusReporter report;
 
     /** Creates a reconciler for the networks of a desired state. */
-    public NetworkReconciler(
-            DesiredState desired, TunnelDriver tunnels, HostsFiles files, StatusReporter report) {
+    public NetworkReconciler(DesiredState desired, TunnelDriver tunnels, HostsFiles files, StatusReporter report) {
         this.desired = desired;
         this.tunnels = tunnels;
         this.files = files;
@@ -36,8 +32,9 @@ public final class NetworkReconciler implements StepLoop.Step {
 
     @Override
     public Duration step(long now) {
-        List<SegmentItem> segments =
-                desired.withPrefix(PREFIX).items().values().stream().map(Item::getSegment).toList();
+        List<SegmentItem> segments = desired.withPrefix(PREFIX).items().values().stream()
+                .map(Item::getSegment)
+                .toList();
         // Tunnels and hosts files are independent: a failure of one must not block the other.
         List<String> troubles = new ArrayList<>();
         try {

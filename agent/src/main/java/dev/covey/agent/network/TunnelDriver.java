@@ -4,8 +4,7 @@ import dev.covey.wire.v1.SegmentItem;
 import java.util.List;
 
 /**
- * Connects this node's private networks to other nodes through tunnels. Calls block; only {@link
- * #key} is thread-safe.
+ * Connects this node's private networks to other nodes through tunnels. Calls block; only {@link #key} is thread-safe.
  */
 public interface TunnelDriver {
 

@@ -1,9 +1,6 @@
 package dev.covey.agent.network;
 
-/**
- * Thrown when a tunnel or another network setting cannot be configured. The message is shown to
- * users.
- */
+/** Thrown when a tunnel or another network setting cannot be configured. The message is shown to users. */
 public final class TunnelException extends Exception {
 
     private static final long serialVersionUID = 1;

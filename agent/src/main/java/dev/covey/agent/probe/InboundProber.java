@@ -58,8 +58,7 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
     private static final int FAILING_ROUNDS_PER_CLIENT = 30;
 
     private static final int MAX_TARGETS = 256;
-    private static final byte[] REQUEST =
-            Json.utf8("HEAD / HTTP/1.1\r\nHost: probe.invalid\r\n\r\n");
+    private static final byte[] REQUEST = Json.utf8("HEAD / HTTP/1.1\r\nHost: probe.invalid\r\n\r\n");
     private static final byte[] EXPECTED = Json.utf8("HTTP/1.1 403");
 
     private final ProbeClient client;
@@ -78,8 +77,7 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
      * @param directory for the client alone
      * @param report gets a warning while the client cannot be started
      */
-    public InboundProber(
-            Path xray, Path directory, StatusReporter report, TaskRunner tasks, Clock clock) {
+    public InboundProber(Path xray, Path directory, StatusReporter report, TaskRunner tasks, Clock clock) {
         this.client = new ProbeClient(xray, directory);
         this.report = report;
         this.tasks = tasks;
@@ -100,15 +98,11 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
         try {
             idleTimer.cancel();
             idleTimer = tasks.after(IDLE_TIMEOUT, this::stopClient);
-            result.putAllOutcomes(
-                    probeAll(request.getTargetsList().stream().limit(MAX_TARGETS).toList()));
+            result.putAllOutcomes(probeAll(
+                    request.getTargetsList().stream().limit(MAX_TARGETS).toList()));
             report.warnings("probe", List.of());
         } catch (IOException | ProblemException e) {
-            report.warnings(
-                    "probe",
-                    List.of(
-                            "Cannot start the Xray client that probes inbounds: "
-                                    + e.getMessage()));
+            report.warnings("probe", List.of("Cannot start the Xray client that probes inbounds: " + e.getMessage()));
         } finally {
             cancelAttempts();
             lock.unlock();
@@ -126,47 +120,31 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
         }
     }
 
-    private Map<String, ProbeOutcome> probeThrough(
-            SocketDirectory sockets, List<ProbeTarget> targets) {
+    private Map<String, ProbeOutcome> probeThrough(SocketDirectory sockets, List<ProbeTarget> targets) {
         long start = clock.nanos();
         Map<ProbeTarget, Future<ProbeOutcome>> probes = new HashMap<>();
         for (int i = 0; i < targets.size(); i++) {
             ProbeTarget target = targets.get(i);
             UnixDomainSocketAddress socket = sockets.address(ProbeClientConfig.socket(i));
-            probes.put(
-                    target,
-                    attempt(() -> hasRoute(target) ? request(socket) : ProbeOutcome.NOT_PROBED));
+            probes.put(target, attempt(() -> hasRoute(target) ? request(socket) : ProbeOutcome.NOT_PROBED));
         }
         Map<ProbeTarget, Future<Boolean>> sites = new HashMap<>();
-        probes.forEach(
-                (target, probe) -> {
-                    if (target.getOwn()
-                            && result(
-                                            probe,
-                                            start + SITE_CHECK_AFTER.toNanos(),
-                                            ProbeOutcome.FAILED)
-                                    == ProbeOutcome.FAILED) {
-                        sites.put(
-                                target,
-                                attempt(
-                                        () ->
-                                                MasqueradeCheck.answers(
-                                                        target.getMasqueradeHost(),
-                                                        target.getMasqueradePort())));
-                    }
-                });
+        probes.forEach((target, probe) -> {
+            if (target.getOwn()
+                    && result(probe, start + SITE_CHECK_AFTER.toNanos(), ProbeOutcome.FAILED) == ProbeOutcome.FAILED) {
+                sites.put(
+                        target,
+                        attempt(() -> MasqueradeCheck.answers(target.getMasqueradeHost(), target.getMasqueradePort())));
+            }
+        });
         long deadline = start + TIMEOUT.toNanos();
         Map<String, ProbeOutcome> outcomes = new HashMap<>();
-        probes.forEach(
-                (target, probe) -> {
-                    ProbeOutcome outcome = result(probe, deadline, ProbeOutcome.FAILED);
-                    Future<Boolean> site = sites.get(target);
-                    boolean siteDown =
-                            outcome == ProbeOutcome.FAILED
-                                    && site != null
-                                    && !result(site, deadline, false);
-                    outcomes.put(target.getInbound(), siteDown ? ProbeOutcome.SITE_DOWN : outcome);
-                });
+        probes.forEach((target, probe) -> {
+            ProbeOutcome outcome = result(probe, deadline, ProbeOutcome.FAILED);
+            Future<Boolean> site = sites.get(target);
+            boolean siteDown = outcome == ProbeOutcome.FAILED && site != null && !result(site, deadline, false);
+            outcomes.put(target.getInbound(), siteDown ? ProbeOutcome.SITE_DOWN : outcome);
+        });
         if (outcomes.containsValue(ProbeOutcome.FAILED) || !sites.isEmpty()) {
             failingRounds++;
         }
@@ -178,11 +156,7 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
         try {
             return target.getOwn()
                     || Arrays.stream(InetAddress.getAllByName(target.getHost()))
-                            .anyMatch(
-                                    address ->
-                                            isRoutable(
-                                                    new InetSocketAddress(
-                                                            address, target.getPort())));
+                            .anyMatch(address -> isRoutable(new InetSocketAddress(address, target.getPort())));
         } catch (UnknownHostException e) {
             return true; // The probe will fail, as a user's app would.
         }

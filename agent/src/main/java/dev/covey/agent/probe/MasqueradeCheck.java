@@ -15,8 +15,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 
 /**
- * Checks that a site accepts a ClientHello that offers only TLS 1.3. Only the type of the answer is
- * read, so the agent, which may run as root, parses nothing that the site sends.
+ * Checks that a site accepts a ClientHello that offers only TLS 1.3. Only the type of the answer is read, so the agent,
+ * which may run as root, parses nothing that the site sends.
  */
 final class MasqueradeCheck {
 

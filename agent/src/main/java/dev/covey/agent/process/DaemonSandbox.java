@@ -28,13 +28,12 @@ final class DaemonSandbox {
     private static final int LOW_UID_COUNT = 478;
 
     private static final List<String> UNSHARE = List.of("unshare", "--mount");
-    private static final List<String> SETPRIV =
-            List.of(
-                    "setpriv",
-                    "--no-new-privs",
-                    "--bounding-set=-all,+net_bind_service",
-                    "--inh-caps=-all,+net_bind_service",
-                    "--ambient-caps=-all,+net_bind_service");
+    private static final List<String> SETPRIV = List.of(
+            "setpriv",
+            "--no-new-privs",
+            "--bounding-set=-all,+net_bind_service",
+            "--inh-caps=-all,+net_bind_service",
+            "--ambient-caps=-all,+net_bind_service");
 
     private final Path directory;
 
@@ -70,8 +69,7 @@ final class DaemonSandbox {
         }
         int uid = uid();
         giveFilesTo(uid);
-        List<String> newRoot =
-                List.of("/bin/sh", script().toString(), directory.toString(), program.toString());
+        List<String> newRoot = List.of("/bin/sh", script().toString(), directory.toString(), program.toString());
         List<String> newUser = List.of("--reuid=" + uid, "--regid=" + uid, "--clear-groups");
         return join(join(UNSHARE, newRoot), join(SETPRIV, newUser));
     }
@@ -83,26 +81,20 @@ final class DaemonSandbox {
     /** The read-only mount keeps the new owner from changing these files. */
     private void giveFilesTo(int uid) throws IOException {
         Path run = directory.resolve("run");
-        Files.walkFileTree(
-                directory,
-                new SimpleFileVisitor<>() {
-                    @Override
-                    public FileVisitResult preVisitDirectory(
-                            Path path, BasicFileAttributes attributes) throws IOException {
-                        visitFile(path, attributes);
-                        // A running daemon could replace what is in there with links.
-                        return path.equals(run)
-                                ? FileVisitResult.SKIP_SUBTREE
-                                : FileVisitResult.CONTINUE;
-                    }
+        Files.walkFileTree(directory, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes attributes) throws IOException {
+                visitFile(path, attributes);
+                // A running daemon could replace what is in there with links.
+                return path.equals(run) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+            }
 
-                    @Override
-                    public FileVisitResult visitFile(Path path, BasicFileAttributes attributes)
-                            throws IOException {
-                        Files.setAttribute(path, "unix:uid", uid, LinkOption.NOFOLLOW_LINKS);
-                        return FileVisitResult.CONTINUE;
-                    }
-                });
+            @Override
+            public FileVisitResult visitFile(Path path, BasicFileAttributes attributes) throws IOException {
+                Files.setAttribute(path, "unix:uid", uid, LinkOption.NOFOLLOW_LINKS);
+                return FileVisitResult.CONTINUE;
+            }
+        });
     }
 
     private Path script() throws IOException {

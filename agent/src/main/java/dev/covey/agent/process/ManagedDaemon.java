@@ -21,11 +21,11 @@ import java.util.stream.Stream;
  * Starts, finds and stops the processes of one long-running program.
  *
  * <p>The program outlives the agent. If the agent is root, the program runs as its own user with
- * {@code CAP_NET_BIND_SERVICE} only. It sees the system's programs, {@code /etc} and its directory
- * at their usual paths, and can write only to {@link #runDirectory}.
+ * {@code CAP_NET_BIND_SERVICE} only. It sees the system's programs, {@code /etc} and its directory at their usual
+ * paths, and can write only to {@link #runDirectory}.
  *
- * <p>A process is recognised by its working directory, so there is no pid file that could be stale
- * or copied. Methods block and are thread-safe.
+ * <p>A process is recognised by its working directory, so there is no pid file that could be stale or copied. Methods
+ * block and are thread-safe.
  */
 public final class ManagedDaemon {
     private static final String LOG_FILE = "daemon.log";
@@ -54,10 +54,7 @@ public final class ManagedDaemon {
             return;
         }
         try (Stream<Path> found =
-                Files.find(
-                        parent.toRealPath(),
-                        MAX_DEPTH,
-                        (path, _) -> Files.exists(path.resolve(LOG_FILE)))) {
+                Files.find(parent.toRealPath(), MAX_DEPTH, (path, _) -> Files.exists(path.resolve(LOG_FILE)))) {
             found.toList().forEach(path -> new ManagedDaemon("", path).stop());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -65,8 +62,8 @@ public final class ManagedDaemon {
     }
 
     /**
-     * Returns the working directory, for the daemon's sockets. The daemon controls its contents, so
-     * the agent must not write files there.
+     * Returns the working directory, for the daemon's sockets. The daemon controls its contents, so the agent must not
+     * write files there.
      */
     public Path runDirectory() {
         return directory.resolve("run");
@@ -82,8 +79,7 @@ public final class ManagedDaemon {
      *
      * @param environment added to an environment that has only {@code PATH}
      */
-    public Process start(Path program, List<String> arguments, Map<String, String> environment)
-            throws IOException {
+    public Process start(Path program, List<String> arguments, Map<String, String> environment) throws IOException {
         SecretFile.ensurePrivateDirectory(runDirectory());
         Files.deleteIfExists(log());
         Path executable = program.toRealPath();
@@ -93,12 +89,11 @@ public final class ManagedDaemon {
         }
         command.add(executable.toString());
         command.addAll(arguments);
-        ProcessBuilder builder =
-                new ProcessBuilder(DetachedCommand.of(name, command))
-                        .directory(runDirectory().toFile())
-                        .redirectInput(Path.of("/dev/null").toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(Redirect.appendTo(log().toFile()));
+        ProcessBuilder builder = new ProcessBuilder(DetachedCommand.of(name, command))
+                .directory(runDirectory().toFile())
+                .redirectInput(Path.of("/dev/null").toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(Redirect.appendTo(log().toFile()));
         builder.environment().clear();
         builder.environment().put("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");
         builder.environment().putAll(environment);
@@ -110,9 +105,7 @@ public final class ManagedDaemon {
         return Map.of("SANDBOX_DEVICES", String.join(" ", devices));
     }
 
-    /**
-     * Returns the user id that a daemon will have, for a file that it must write from its start.
-     */
+    /** Returns the user id that a daemon will have, for a file that it must write from its start. */
     public int futureUser() throws IOException {
         return new DaemonSandbox(directory).user();
     }
@@ -131,8 +124,8 @@ public final class ManagedDaemon {
     }
 
     /**
-     * Returns whether a process is a running one of this daemon. Unlike {@link
-     * ProcessHandle#isAlive}, it is false for a zombie, and while the sandbox is being set up.
+     * Returns whether a process is a running one of this daemon. Unlike {@link ProcessHandle#isAlive}, it is false for
+     * a zombie, and while the sandbox is being set up.
      */
     public boolean runs(ProcessHandle process) {
         Path proc = Path.of("/proc", Long.toString(process.pid()));
@@ -170,9 +163,7 @@ public final class ManagedDaemon {
         List<ProcessHandle> processes = processes();
         processes.forEach(ProcessHandle::destroy);
         long polls = STOP_TIMEOUT.dividedBy(STOP_POLL);
-        for (int i = 0;
-                i < 2 * polls && processes.stream().anyMatch(ManagedDaemon::holdsFiles);
-                i++) {
+        for (int i = 0; i < 2 * polls && processes.stream().anyMatch(ManagedDaemon::holdsFiles); i++) {
             if (i == polls) {
                 processes.forEach(ProcessHandle::destroyForcibly);
             }

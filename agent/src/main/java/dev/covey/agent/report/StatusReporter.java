@@ -11,10 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Collects the item statuses, warnings and alerts that the agent reports to the active master.
- * Thread-safe.
- */
+/** Collects the item statuses, warnings and alerts that the agent reports to the active master. Thread-safe. */
 public final class StatusReporter {
 
     private static final int MAX_WARNINGS = 20;
@@ -83,9 +80,7 @@ public final class StatusReporter {
 
     /** Returns whether any source has an alert with this cause. */
     public synchronized boolean hasAlert(HostAlert.Cause cause) {
-        return alerts.values().stream()
-                .flatMap(List::stream)
-                .anyMatch(alert -> alert.cause() == cause);
+        return alerts.values().stream().flatMap(List::stream).anyMatch(alert -> alert.cause() == cause);
     }
 
     /** Returns the current report. */
@@ -95,12 +90,8 @@ public final class StatusReporter {
         warnings.values().forEach(report::addAllWarnings);
         alerts.values().stream()
                 .flatMap(List::stream)
-                .forEach(
-                        alert ->
-                                report.addAlerts(
-                                        Alert.newBuilder()
-                                                .setKind(alert.cause().code())
-                                                .setText(alert.text())));
+                .forEach(alert -> report.addAlerts(
+                        Alert.newBuilder().setKind(alert.cause().code()).setText(alert.text())));
         if (capacity != null) {
             report.setCapacity(capacity);
         }

@@ -17,8 +17,8 @@ public interface AgentCertificates {
     byte[] signingRequest();
 
     /**
-     * Installs a renewed certificate for new connections. One that does not match this node is
-     * rejected with a {@link dev.covey.model.ProblemException}.
+     * Installs a renewed certificate for new connections. One that does not match this node is rejected with a
+     * {@link dev.covey.model.ProblemException}.
      *
      * @param chain DER, the node's certificate first
      * @param authorities DER, the issuing CA first
@@ -27,8 +27,7 @@ public interface AgentCertificates {
     void renewed(List<byte[]> chain, List<byte[]> authorities, Optional<byte[]> masterKeys);
 
     /**
-     * Applies the active master's trust settings. A certificate that does not match them becomes
-     * due for renewal.
+     * Applies the active master's trust settings. A certificate that does not match them becomes due for renewal.
      *
      * @param authorities DER, the issuing CA first; empty to keep the trusted CAs
      * @param replacedKey SHA-256 of a public key that must be replaced, hex; empty for none

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the addresses of the masters that an agent can dial. The list is signed by the cluster's
- * CA, persisted, and replaced only by a newer one. Not thread-safe.
+ * Keeps the addresses of the masters that an agent can dial. The list is signed by the cluster's CA, persisted, and
+ * replaced only by a newer one. Not thread-safe.
  */
 public final class MasterAddressBook {
 
@@ -65,11 +65,10 @@ public final class MasterAddressBook {
     /**
      * Loads the list from storage.
      *
-     * @param own this node's local address if it is a master; dialled while there is no list, and
-     *     instead of its public addresses, which it may be unable to reach
+     * @param own this node's local address if it is a master; dialled while there is no list, and instead of its public
+     *     addresses, which it may be unable to reach
      */
-    public MasterAddressBook(
-            TextStorage storage, AgentCertificates certificates, Optional<LocalMaster> own) {
+    public MasterAddressBook(TextStorage storage, AgentCertificates certificates, Optional<LocalMaster> own) {
         this.storage = storage;
         this.certificates = certificates;
         this.own = own.map(o -> new DialTarget(o.node(), o.address()));
@@ -106,8 +105,8 @@ public final class MasterAddressBook {
     }
 
     /**
-     * Returns all addresses in dialling order, the active master's first. Shared addresses, such as
-     * a virtual IP, come last because they may reach any master.
+     * Returns all addresses in dialling order, the active master's first. Shared addresses, such as a virtual IP, come
+     * last because they may reach any master.
      *
      * @param avoided a master to try after the others, even if listed as active; empty for none
      */
@@ -120,13 +119,9 @@ public final class MasterAddressBook {
             own.ifPresent(doors::add);
         }
         Map<HostPort, Long> owners =
-                doors.stream()
-                        .collect(Collectors.groupingBy(DialTarget::address, Collectors.counting()));
-        doors.sort(
-                Comparator.comparing(
-                                (DialTarget target) ->
-                                        owners.getOrDefault(target.address(), 0L) > 1)
-                        .thenComparing(target -> target.master().equals(avoided)));
+                doors.stream().collect(Collectors.groupingBy(DialTarget::address, Collectors.counting()));
+        doors.sort(Comparator.comparing((DialTarget target) -> owners.getOrDefault(target.address(), 0L) > 1)
+                .thenComparing(target -> target.master().equals(avoided)));
         return doors;
     }
 
@@ -135,7 +130,6 @@ public final class MasterAddressBook {
             doors.add(own.get());
             return;
         }
-        MastersList.addresses(master)
-                .forEach(address -> doors.add(new DialTarget(master.getId(), address)));
+        MastersList.addresses(master).forEach(address -> doors.add(new DialTarget(master.getId(), address)));
     }
 }

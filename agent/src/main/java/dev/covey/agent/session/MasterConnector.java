@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps an agent connected to the active master. It dials the masters in turn, runs a session, and
- * reconnects when the session ends. One thread steps it; messages may arrive on any.
+ * Keeps an agent connected to the active master. It dials the masters in turn, runs a session, and reconnects when the
+ * session ends. One thread steps it; messages may arrive on any.
  */
 public final class MasterConnector implements StepLoop.Step {
 
@@ -51,8 +51,7 @@ public final class MasterConnector implements StepLoop.Step {
     private final AtomicInteger waiting = new AtomicInteger();
 
     private volatile Runnable wake = () -> {};
-    private volatile ConnectionStatus status =
-            new ConnectionStatus(false, "", "no master dialled yet");
+    private volatile ConnectionStatus status = new ConnectionStatus(false, "", "no master dialled yet");
     private volatile Optional<String> duplicate = Optional.empty();
     private long connection;
     private @Nullable MasterStream stream;
@@ -92,9 +91,7 @@ public final class MasterConnector implements StepLoop.Step {
         this.book = book;
         this.dependencies = dependencies;
         this.removal = removal;
-        this.timeouts =
-                new SessionTimeouts(
-                        () -> dependencies.report().hasAlert(HostAlert.Cause.CPU_STARVED));
+        this.timeouts = new SessionTimeouts(() -> dependencies.report().hasAlert(HostAlert.Cause.CPU_STARVED));
     }
 
     /** Registers a listener that runs when work arrives before the next step is due. */
@@ -211,25 +208,19 @@ public final class MasterConnector implements StepLoop.Step {
     private void dial(DialTarget target, long now) {
         long id = ++connection;
         status = new ConnectionStatus(false, target.master(), status.why());
-        MasterStream opened =
-                dialer.dial(
-                        target.master(),
-                        target.address(),
-                        new MasterStreamListener() {
-                            @Override
-                            public void onMessage(FromMaster message) {
-                                post(new InboxEntry(id, Optional.of(message), ""));
-                            }
+        MasterStream opened = dialer.dial(target.master(), target.address(), new MasterStreamListener() {
+            @Override
+            public void onMessage(FromMaster message) {
+                post(new InboxEntry(id, Optional.of(message), ""));
+            }
 
-                            @Override
-                            public void closed(String why) {
-                                post(new InboxEntry(id, Optional.empty(), why));
-                            }
-                        });
+            @Override
+            public void closed(String why) {
+                post(new InboxEntry(id, Optional.empty(), why));
+            }
+        });
         stream = opened;
-        handler =
-                new MasterSessionHandler(
-                        dependencies, book, timeouts, target.master(), opened, now);
+        handler = new MasterSessionHandler(dependencies, book, timeouts, target.master(), opened, now);
     }
 
     private void post(InboxEntry entry) {

@@ -46,8 +46,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles the agent's side of one session with a master: registration, heartbeats, assignments,
- * reports and certificate renewal. Not thread-safe.
+ * Handles the agent's side of one session with a master: registration, heartbeats, assignments, reports and certificate
+ * renewal. Not thread-safe.
  */
 public final class MasterSessionHandler {
 
@@ -216,10 +216,7 @@ public final class MasterSessionHandler {
             timeouts.heard(waited, now);
         }
         FromMaster.MessageCase kind = message.getMessageCase();
-        boolean early =
-                !live
-                        && kind != FromMaster.MessageCase.WELCOME
-                        && kind != FromMaster.MessageCase.REFUSED;
+        boolean early = !live && kind != FromMaster.MessageCase.WELCOME && kind != FromMaster.MessageCase.REFUSED;
         if (early) {
             return new SessionOutcome.Close("it sent another message before its welcome");
         }
@@ -234,24 +231,21 @@ public final class MasterSessionHandler {
                 return assignments(message.getAssignments(), now);
             }
             case HEARTBEAT -> seen(message.getHeartbeat());
-            case REPORT -> dependencies.report().acknowledged(message.getReport().getSeq());
+            case REPORT ->
+                dependencies.report().acknowledged(message.getReport().getSeq());
             case USAGE -> committed(message.getUsage().getCommitted());
             case RENEWED -> renewed(message.getRenewed());
             case MASTERS -> book.learn(message.getMasters());
             case OFFICE ->
-                    dependencies
-                            .roles()
-                            .onAssigned(
-                                    message.getOffice().getMaster(),
-                                    message.getOffice().getMember());
+                dependencies
+                        .roles()
+                        .onAssigned(
+                                message.getOffice().getMaster(),
+                                message.getOffice().getMember());
             case TRUST -> trust(message.getTrust());
-            case ERRAND ->
-                    dependencies.requests().onRequest(message.getErrand(), stream::openReply);
+            case ERRAND -> dependencies.requests().onRequest(message.getErrand(), stream::openReply);
             case PROBES ->
-                    dependencies
-                            .probes()
-                            .ifPresent(
-                                    runner -> runner.start(message.getProbes(), probeReport::set));
+                dependencies.probes().ifPresent(runner -> runner.start(message.getProbes(), probeReport::set));
             case MESSAGE_NOT_SET -> LOG.debug("ignoring an unknown message from a newer master");
         }
         return AT_ONCE;
@@ -265,11 +259,7 @@ public final class MasterSessionHandler {
         live = true;
         timeouts.welcomed(master, waited, now);
         heartbeatEvery =
-                Duration.ofMillis(
-                        Math.clamp(
-                                welcome.getHeartbeatMillis(),
-                                MIN_HEARTBEAT_MILLIS,
-                                MAX_HEARTBEAT_MILLIS));
+                Duration.ofMillis(Math.clamp(welcome.getHeartbeatMillis(), MIN_HEARTBEAT_MILLIS, MAX_HEARTBEAT_MILLIS));
         heartbeatAt = now;
         dependencies.time().synchronize(welcome.getClusterMillis());
         dependencies.report().resetAcknowledgement();
@@ -310,8 +300,9 @@ public final class MasterSessionHandler {
             return;
         }
         askAt = now;
-        AskFull ask =
-                AskFull.newBuilder().setAppliedHash(dependencies.desired().hash().bytes()).build();
+        AskFull ask = AskFull.newBuilder()
+                .setAppliedHash(dependencies.desired().hash().bytes())
+                .build();
         stream.send(FromAgent.newBuilder().setAskFull(ask).build());
     }
 
@@ -321,13 +312,12 @@ public final class MasterSessionHandler {
         if (sent.size() > MAX_UNANSWERED) {
             sent.pollFirstEntry();
         }
-        Heartbeat beat =
-                Heartbeat.newBuilder()
-                        .setSeq(++heartbeatSeq)
-                        .setMetrics(dependencies.self().metrics().get())
-                        .setClockMillis(wallMillis())
-                        .addAllSingletons(dependencies.leases().nextRequest())
-                        .build();
+        Heartbeat beat = Heartbeat.newBuilder()
+                .setSeq(++heartbeatSeq)
+                .setMetrics(dependencies.self().metrics().get())
+                .setClockMillis(wallMillis())
+                .addAllSingletons(dependencies.leases().nextRequest())
+                .build();
         stream.send(FromAgent.newBuilder().setHeartbeat(beat).build());
     }
 
@@ -391,11 +381,9 @@ public final class MasterSessionHandler {
         }
         renewalAt = now;
         ByteString request = ByteString.copyFrom(certificates.signingRequest());
-        stream.send(
-                FromAgent.newBuilder()
-                        .setRenewal(
-                                Renewal.newBuilder().setSigningRequest(request).setMasterKeys(keys))
-                        .build());
+        stream.send(FromAgent.newBuilder()
+                .setRenewal(Renewal.newBuilder().setSigningRequest(request).setMasterKeys(keys))
+                .build());
     }
 
     /** A renewal that this update requires skips the retry interval. */
@@ -427,7 +415,9 @@ public final class MasterSessionHandler {
             dependencies
                     .certificates()
                     .renewed(
-                            renewed.getChainList().stream().map(ByteString::toByteArray).toList(),
+                            renewed.getChainList().stream()
+                                    .map(ByteString::toByteArray)
+                                    .toList(),
                             renewed.getAuthoritiesList().stream()
                                     .map(ByteString::toByteArray)
                                     .toList(),
@@ -450,6 +440,7 @@ public final class MasterSessionHandler {
     }
 
     private String staleEpochReason(EpochMark found) {
-        return "its epoch " + epoch(found) + " is lower than " + dependencies.desired().epoch();
+        return "its epoch " + epoch(found) + " is lower than "
+                + dependencies.desired().epoch();
     }
 }

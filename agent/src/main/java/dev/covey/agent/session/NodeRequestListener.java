@@ -7,8 +7,8 @@ import dev.covey.wire.v1.NodeRequestInput;
 import java.util.function.Supplier;
 
 /**
- * Receives the active master's requests to this node, such as reading an instance's log. Called on
- * the session's thread.
+ * Receives the active master's requests to this node, such as reading an instance's log. Called on the session's
+ * thread.
  */
 @FunctionalInterface
 public interface NodeRequestListener {
@@ -21,8 +21,7 @@ public interface NodeRequestListener {
      *
      * @param answer opens the reply stream; call it at most once
      */
-    void onRequest(
-            NodeRequest errand, Supplier<BlockingBidiStream<NodeRequestInput, NodeReply>> answer);
+    void onRequest(NodeRequest errand, Supplier<BlockingBidiStream<NodeRequestInput, NodeReply>> answer);
 
     /**
      * Reports that a master has accepted a new session. Must not block.

@@ -5,12 +5,10 @@ package dev.covey.agent.session;
 public interface RoleAssignmentListener {
 
     /**
-     * Handles an assignment, which the active master sends after confirming its leadership. Must
-     * not block.
+     * Handles an assignment, which the active master sends after confirming its leadership. Must not block.
      *
      * @param master whether this node should be a master
-     * @param member whether it may still be in the Raft group; it must keep its database until it
-     *     is not
+     * @param member whether it may still be in the Raft group; it must keep its database until it is not
      */
     void onAssigned(boolean master, boolean member);
 }

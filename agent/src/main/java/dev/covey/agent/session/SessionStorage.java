@@ -17,11 +17,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Does the session's disk writes on a thread of its own, so that a node whose disk has stalled
- * keeps sending heartbeats and can say what is wrong. One thread steps it; any may call the rest.
+ * Does the session's disk writes on a thread of its own, so that a node whose disk has stalled keeps sending heartbeats
+ * and can say what is wrong. One thread steps it; any may call the rest.
  */
-public final class SessionStorage
-        implements StepLoop.Step, UsageOutbox, MasterAddressBook.TextStorage {
+public final class SessionStorage implements StepLoop.Step, UsageOutbox, MasterAddressBook.TextStorage {
 
     private static final Logger LOG = LoggerFactory.getLogger(SessionStorage.class);
     private static final Duration IDLE = Duration.ofMinutes(1);

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides how long an agent waits for a master. It starts short, so that a dead master is left
- * quickly, and grows with the delays that it sees, because a new session costs a slow machine more
- * than waiting does. The bounds follow the cluster's node timeout. Not thread-safe.
+ * Decides how long an agent waits for a master. It starts short, so that a dead master is left quickly, and grows with
+ * the delays that it sees, because a new session costs a slow machine more than waiting does. The bounds follow the
+ * cluster's node timeout. Not thread-safe.
  */
 final class SessionTimeouts {
 
@@ -39,12 +39,8 @@ final class SessionTimeouts {
 
     /** Adopts the cluster's node timeout. */
     void follow(long millis) {
-        nodeTimeout =
-                Duration.ofMillis(
-                        Math.clamp(
-                                millis,
-                                OwnClusterSpec.DEFAULT_NODE_TIMEOUT.toMillis(),
-                                MAX_NODE_TIMEOUT.toMillis()));
+        nodeTimeout = Duration.ofMillis(
+                Math.clamp(millis, OwnClusterSpec.DEFAULT_NODE_TIMEOUT.toMillis(), MAX_NODE_TIMEOUT.toMillis()));
     }
 
     /** Returns the time for connecting and registering; it doubles each time a master misses it. */

@@ -7,15 +7,12 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Estimates cluster time on an agent: the time last received from a master, advanced by the
- * monotonic clock. Jumps of the local wall clock do not affect it. Thread-safe.
+ * Estimates cluster time on an agent: the time last received from a master, advanced by the monotonic clock. Jumps of
+ * the local wall clock do not affect it. Thread-safe.
  */
 public final class ClusterTimeEstimate {
 
-    /**
-     * Cluster time and local wall-clock time at one instant, in milliseconds since 1970, for
-     * persisting.
-     */
+    /** Cluster time and local wall-clock time at one instant, in milliseconds since 1970, for persisting. */
     public record Mark(long clusterMillis, long wallMillis) {}
 
     private static final long STEP_MILLIS = 1_000;
@@ -29,22 +26,19 @@ public final class ClusterTimeEstimate {
     private boolean reported;
     private Runnable onStep = () -> {};
 
-    /**
-     * Creates an estimate that is unknown until {@link #synchronize} or {@link #resume} is called.
-     */
+    /** Creates an estimate that is unknown until {@link #synchronize} or {@link #resume} is called. */
     public ClusterTimeEstimate(Clock clock) {
         this.clock = clock;
     }
 
     /**
-     * Resumes from a saved mark after a restart, adding the wall-clock time since then. It never
-     * goes back before the mark, and does not count a long gap unless NTP confirms the clock.
+     * Resumes from a saved mark after a restart, adding the wall-clock time since then. It never goes back before the
+     * mark, and does not count a long gap unless NTP confirms the clock.
      */
     public synchronized void resume(Mark mark) {
         reported = false;
         long passed = clock.instant().toEpochMilli() - mark.wallMillis;
-        boolean plausible =
-                passed <= ClusterTime.MAX_UNCONFIRMED_JUMP.toMillis() || clock.isSynchronized();
+        boolean plausible = passed <= ClusterTime.MAX_UNCONFIRMED_JUMP.toMillis() || clock.isSynchronized();
         set(mark.clusterMillis + (plausible ? Math.max(0, passed) : 0));
     }
 
@@ -87,9 +81,7 @@ public final class ClusterTimeEstimate {
         return known ? millis + (clock.nanos() - atNanos) / NANOS_PER_MILLI : 0;
     }
 
-    /**
-     * Returns how often a master has moved the estimate back. Expiries must then be checked again.
-     */
+    /** Returns how often a master has moved the estimate back. Expiries must then be checked again. */
     public synchronized int stepsBack() {
         return stepsBack;
     }

@@ -34,12 +34,8 @@ public final class TransferChannel implements AutoCloseable {
         this.transport = transport;
         transport.setTcpNoDelay(true);
         transport.setKeepAlive(true);
-        this.in =
-                new DataInputStream(
-                        new BufferedInputStream(secured.getInputStream(), BUFFER_BYTES));
-        this.out =
-                new DataOutputStream(
-                        new BufferedOutputStream(secured.getOutputStream(), BUFFER_BYTES));
+        this.in = new DataInputStream(new BufferedInputStream(secured.getInputStream(), BUFFER_BYTES));
+        this.out = new DataOutputStream(new BufferedOutputStream(secured.getOutputStream(), BUFFER_BYTES));
     }
 
     /** Returns the incoming bytes. */
@@ -88,9 +84,7 @@ public final class TransferChannel implements AutoCloseable {
         }
     }
 
-    /**
-     * Copies bytes between this connection and a local socket until either ends, then closes both.
-     */
+    /** Copies bytes between this connection and a local socket until either ends, then closes both. */
     public void relay(SocketChannel local, TaskRunner tasks) {
         tasks.executeHeavy(() -> pump(Channels.newInputStream(local), out, local));
         pump(in, Channels.newOutputStream(local), local);

@@ -32,8 +32,7 @@ public record TransferClient(Function<String, SSLContext> tls, Clock clock) {
     private static final Duration ACCEPT_TIMEOUT = Duration.ofMinutes(1);
 
     /** Connects, and returns once the target has accepted the request. */
-    public TransferChannel open(TransferEndpoint target, TransferRequest.Builder request)
-            throws IOException {
+    public TransferChannel open(TransferEndpoint target, TransferRequest.Builder request) throws IOException {
         TransferChannel channel = connect(target);
         try {
             channel.readTimeout(ACCEPT_TIMEOUT);
@@ -59,15 +58,11 @@ public record TransferClient(Function<String, SSLContext> tls, Clock clock) {
                 if (e instanceof SSLException && hosts.size() == 1) {
                     throw e;
                 }
-                boolean late =
-                        attempt >= hosts.size() && clock.since(start).compareTo(RETRY_FOR) > 0;
+                boolean late = attempt >= hosts.size() && clock.since(start).compareTo(RETRY_FOR) > 0;
                 if (late || Thread.currentThread().isInterrupted()) {
                     throw new IOException(
                             "Cannot reach the other worker at %s, TCP port %d: %s."
-                                    .formatted(
-                                            String.join(" or ", hosts),
-                                            target.getPort(),
-                                            e.getMessage()),
+                                    .formatted(String.join(" or ", hosts), target.getPort(), e.getMessage()),
                             e);
                 }
                 TaskRunner.pause(RETRY_INTERVAL);
@@ -78,14 +73,10 @@ public record TransferClient(Function<String, SSLContext> tls, Clock clock) {
     private TransferChannel connect(TransferEndpoint target, String host) throws IOException {
         Socket socket = new Socket();
         try {
-            socket.connect(
-                    new InetSocketAddress(host, target.getPort()),
-                    (int) CONNECT_TIMEOUT.toMillis());
-            SSLSocket secured =
-                    (SSLSocket)
-                            tls.apply(target.getNode())
-                                    .getSocketFactory()
-                                    .createSocket(socket, target.getNode(), target.getPort(), true);
+            socket.connect(new InetSocketAddress(host, target.getPort()), (int) CONNECT_TIMEOUT.toMillis());
+            SSLSocket secured = (SSLSocket) tls.apply(target.getNode())
+                    .getSocketFactory()
+                    .createSocket(socket, target.getNode(), target.getPort(), true);
             secured.setSSLParameters(TlsContexts.memberClient());
             TransferChannel channel = new TransferChannel(socket, secured);
             channel.readTimeout(ACCEPT_TIMEOUT);

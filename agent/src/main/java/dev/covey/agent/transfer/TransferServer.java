@@ -36,14 +36,12 @@ public final class TransferServer implements StepLoop.Step, AutoCloseable {
     @FunctionalInterface
     public interface Handler {
         /**
-         * Answers the request with {@link TransferChannel#reply}, and returns when the transfer
-         * ends.
+         * Answers the request with {@link TransferChannel#reply}, and returns when the transfer ends.
          *
          * @param node the id in the peer's certificate
          * @throws IOException which is sent to the peer as the answer
          */
-        void serve(String node, TransferRequest request, TransferChannel channel)
-                throws IOException;
+        void serve(String node, TransferRequest request, TransferChannel channel) throws IOException;
     }
 
     private final InetSocketAddress address;
@@ -80,8 +78,7 @@ public final class TransferServer implements StepLoop.Step, AutoCloseable {
             if (!expected.getAsBoolean()) {
                 close();
             } else if (listener == null || listener.isClosed()) {
-                ServerSocket opened =
-                        new ServerSocket(address.getPort(), MAX_HANDSHAKES, address.getAddress());
+                ServerSocket opened = new ServerSocket(address.getPort(), MAX_HANDSHAKES, address.getAddress());
                 listener = opened;
                 tasks.execute(() -> accept(opened));
             }
@@ -89,9 +86,8 @@ public final class TransferServer implements StepLoop.Step, AutoCloseable {
         } catch (IOException e) {
             report.warnings(
                     "transfers",
-                    List.of(
-                            "Cannot receive migrations and replicas on TCP port %d: %s."
-                                    .formatted(address.getPort(), e.getMessage())));
+                    List.of("Cannot receive migrations and replicas on TCP port %d: %s."
+                            .formatted(address.getPort(), e.getMessage())));
         }
         return RECHECK_INTERVAL;
     }
@@ -114,15 +110,13 @@ public final class TransferServer implements StepLoop.Step, AutoCloseable {
     private void greet(Socket socket) {
         TaskRunner.Cancel deadline = tasks.after(HANDSHAKE_TIMEOUT, () -> drop(socket));
         try {
-            SSLSocket secured =
-                    (SSLSocket) tls.get().getSocketFactory().createSocket(socket, null, true);
+            SSLSocket secured = (SSLSocket) tls.get().getSocketFactory().createSocket(socket, null, true);
             secured.setSSLParameters(TlsContexts.memberServer());
             secured.startHandshake();
-            String node =
-                    PeerIdentity.of(secured.getSession())
-                            .orElseThrow(() -> new IOException("no certificate"))
-                            .name()
-                            .id();
+            String node = PeerIdentity.of(secured.getSession())
+                    .orElseThrow(() -> new IOException("no certificate"))
+                    .name()
+                    .id();
             TransferChannel channel = new TransferChannel(socket, secured);
             TransferRequest request = TransferRequest.parseFrom(channel.receive());
             tasks.executeHeavy(() -> serve(node, request, channel));

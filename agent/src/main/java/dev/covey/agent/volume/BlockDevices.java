@@ -17,8 +17,8 @@ final class BlockDevices {
     private BlockDevices() {}
 
     /**
-     * Returns the start of the names of one node's disks. Several nodes may share a machine, and
-     * LVM leaves too little room for a whole id.
+     * Returns the start of the names of one node's disks. Several nodes may share a machine, and LVM leaves too little
+     * room for a whole id.
      */
     static String prefix(String node) {
         return "covey.%.12s.".formatted(Sha256Digests.hex(node));
@@ -27,9 +27,7 @@ final class BlockDevices {
     /** Waits up to 30 seconds until udev has made the link to a device, and returns the link. */
     static Path await(Path device) throws IOException {
         if (!eventually(() -> Files.exists(device))) {
-            throw new IOException(
-                    "The device %s has not appeared. Check that udev is running."
-                            .formatted(device));
+            throw new IOException("The device %s has not appeared. Check that udev is running.".formatted(device));
         }
         return device;
     }
@@ -37,9 +35,7 @@ final class BlockDevices {
     /** Waits until udev has removed a link, which would otherwise lead to the next new device. */
     static void awaitRemoval(Path device) throws IOException {
         if (!eventually(() -> !Files.isSymbolicLink(device))) {
-            throw new IOException(
-                    "The link %s has outlived its device. Check that udev is running."
-                            .formatted(device));
+            throw new IOException("The link %s has outlived its device. Check that udev is running.".formatted(device));
         }
     }
 

@@ -14,9 +14,9 @@ import java.util.Arrays;
 /**
  * Makes a disk on another worker equal to a local one, sending only the blocks that differ.
  *
- * <p>For each window of blocks the receiver sends their SHA-256 hashes, and the sender answers with
- * the blocks that differ. At the end the sender sends a checksum over the hashes of all its blocks,
- * and the receiver compares it with one over what it now has.
+ * <p>For each window of blocks the receiver sends their SHA-256 hashes, and the sender answers with the blocks that
+ * differ. At the end the sender sends a checksum over the hashes of all its blocks, and the receiver compares it with
+ * one over what it now has.
  */
 public final class BlockSync {
 
@@ -44,13 +44,11 @@ public final class BlockSync {
     private BlockSync() {}
 
     /**
-     * Sends a disk, and returns the bytes of data sent once the receiver has confirmed the
-     * checksum.
+     * Sends a disk, and returns the bytes of data sent once the receiver has confirmed the checksum.
      *
      * @param bytes the size to send; a shorter disk continues with zeros
      */
-    public static long send(Path disk, long bytes, TransferChannel channel, Progress progress)
-            throws IOException {
+    public static long send(Path disk, long bytes, TransferChannel channel, Progress progress) throws IOException {
         DataOutputStream out = channel.out();
         out.writeLong(bytes);
         out.flush();
@@ -69,19 +67,8 @@ public final class BlockSync {
                 DiskFiles.read(source, index * DiskFiles.BLOCK_BYTES, block);
                 byte[] hash = hash(block);
                 checksum.update(hash);
-                boolean same =
-                        Arrays.equals(
-                                hash,
-                                0,
-                                HASH_BYTES,
-                                theirs,
-                                slot * HASH_BYTES,
-                                (slot + 1) * HASH_BYTES);
-                sent +=
-                        sendBlock(
-                                out,
-                                block,
-                                same ? SAME : Arrays.equals(hash, HASH_OF_ZEROS) ? ZEROS : DATA);
+                boolean same = Arrays.equals(hash, 0, HASH_BYTES, theirs, slot * HASH_BYTES, (slot + 1) * HASH_BYTES);
+                sent += sendBlock(out, block, same ? SAME : Arrays.equals(hash, HASH_OF_ZEROS) ? ZEROS : DATA);
                 progress.advanced(Math.min(bytes, (index + 1) * DiskFiles.BLOCK_BYTES), sent);
             }
         }
@@ -101,11 +88,10 @@ public final class BlockSync {
     }
 
     /**
-     * Reads the size of the disk that follows, and accepts it if it is within a range. After {@link
-     * #receive}, the caller confirms with {@link TransferChannel#reply}.
+     * Reads the size of the disk that follows, and accepts it if it is within a range. After {@link #receive}, the
+     * caller confirms with {@link TransferChannel#reply}.
      */
-    public static long acceptSize(TransferChannel channel, long least, long most)
-            throws IOException {
+    public static long acceptSize(TransferChannel channel, long least, long most) throws IOException {
         long bytes = channel.in().readLong();
         if (bytes < least || bytes > most) {
             throw new IOException("The other worker has not applied the volume's new size yet.");
@@ -116,24 +102,18 @@ public final class BlockSync {
 
     /** Receives a disk in place, checks what it has written by reading it back, and syncs it. */
     public static void receive(Path disk, long bytes, TransferChannel channel) throws IOException {
-        try (FileChannel target =
-                FileChannel.open(disk, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            receive(
-                    target,
-                    bytes,
-                    channel,
-                    (offset, block) -> {
-                        DiskFiles.write(target, offset, block, bytes);
-                        DiskFiles.read(target, offset, block);
-                        return hash(block);
-                    });
+        try (FileChannel target = FileChannel.open(disk, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            receive(target, bytes, channel, (offset, block) -> {
+                DiskFiles.write(target, offset, block, bytes);
+                DiskFiles.read(target, offset, block);
+                return hash(block);
+            });
             target.force(true);
         }
     }
 
     /** Compares with {@code base} and passes the blocks that differ to {@code sink}. */
-    static void receive(FileChannel base, long bytes, TransferChannel channel, BlockSink sink)
-            throws IOException {
+    static void receive(FileChannel base, long bytes, TransferChannel channel, BlockSink sink) throws IOException {
         MessageDigest checksum = Sha256Digests.newDigest();
         byte[] block = new byte[DiskFiles.BLOCK_BYTES];
         for (long first = 0; first < blocks(bytes); first += WINDOW_BLOCKS) {

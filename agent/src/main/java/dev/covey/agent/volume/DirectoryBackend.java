@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Keeps each copy as a sparse file. Snapshots are reflinks where the file system has them (Btrfs,
- * XFS, NFS 4.2 on one of those), and full copies elsewhere.
+ * Keeps each copy as a sparse file. Snapshots are reflinks where the file system has them (Btrfs, XFS, NFS 4.2 on one
+ * of those), and full copies elsewhere.
  */
 final class DirectoryBackend implements VolumeBackend {
 
@@ -27,8 +27,8 @@ final class DirectoryBackend implements VolumeBackend {
     private volatile Optional<Boolean> reflinks = Optional.empty();
 
     /**
-     * Uses a directory that only {@link #inspect} creates, so that a file system that is not
-     * mounted is an error and not an empty pool.
+     * Uses a directory that only {@link #inspect} creates, so that a file system that is not mounted is an error and
+     * not an empty pool.
      *
      * @param btrfs whether the directory must be on Btrfs
      */
@@ -62,8 +62,7 @@ final class DirectoryBackend implements VolumeBackend {
     private void requirePool() throws IOException {
         if (!Files.isDirectory(directory)) {
             throw new IOException(
-                    "The pool's directory %s is missing. Check that its file system is mounted."
-                            .formatted(directory));
+                    "The pool's directory %s is missing. Check that its file system is mounted.".formatted(directory));
         }
     }
 
@@ -76,9 +75,7 @@ final class DirectoryBackend implements VolumeBackend {
     @Override
     public int usedPercent() {
         DiskSpace space = DiskSpace.of(directory);
-        return space.totalBytes() == 0
-                ? 0
-                : (int) (100 - 100.0 * space.freeBytes() / space.totalBytes());
+        return space.totalBytes() == 0 ? 0 : (int) (100 - 100.0 * space.freeBytes() / space.totalBytes());
     }
 
     @Override
@@ -114,12 +111,7 @@ final class DirectoryBackend implements VolumeBackend {
             try {
                 Files.writeString(original, "reflink probe");
                 reflinks =
-                        Optional.of(
-                                programs.tryRun(
-                                        "cp",
-                                        "--reflink=always",
-                                        original.toString(),
-                                        clone.toString()));
+                        Optional.of(programs.tryRun("cp", "--reflink=always", original.toString(), clone.toString()));
             } finally {
                 Files.deleteIfExists(original);
                 Files.deleteIfExists(clone);
@@ -131,7 +123,10 @@ final class DirectoryBackend implements VolumeBackend {
     @Override
     public void snapshot(String copy, String id) throws IOException {
         programs.output(
-                "cp", "--reflink=always", path(copy).toString(), snapshotPath(copy, id).toString());
+                "cp",
+                "--reflink=always",
+                path(copy).toString(),
+                snapshotPath(copy, id).toString());
         DurableFiles.syncParent(snapshotPath(copy, id));
     }
 
@@ -142,7 +137,9 @@ final class DirectoryBackend implements VolumeBackend {
 
     @Override
     public List<String> snapshots(String copy) throws IOException {
-        return named(copy + "@").stream().map(name -> name.substring(copy.length() + 1)).toList();
+        return named(copy + "@").stream()
+                .map(name -> name.substring(copy.length() + 1))
+                .toList();
     }
 
     @Override
@@ -152,8 +149,8 @@ final class DirectoryBackend implements VolumeBackend {
 
     @Override
     public void delete(String copy) throws IOException {
-        for (String name :
-                Stream.concat(named(copy + "@").stream(), named(copy + ".").stream()).toList()) {
+        for (String name : Stream.concat(named(copy + "@").stream(), named(copy + ".").stream())
+                .toList()) {
             DurableFiles.delete(directory.resolve(name));
         }
         DurableFiles.delete(path(copy));

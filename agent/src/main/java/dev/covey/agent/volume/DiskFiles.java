@@ -24,10 +24,7 @@ public final class DiskFiles {
     /** Creates a sparse file that only its owner can read, or lengthens an existing one. */
     public static void extend(Path file, long bytes) throws IOException {
         if (!Files.exists(file)) {
-            Files.createFile(
-                    file,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rw-------")));
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         }
         try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
             if (open.length() < bytes) {
@@ -60,13 +57,10 @@ public final class DiskFiles {
                 && Files.readString(flag).startsWith("1");
     }
 
-    /**
-     * Makes a disk equal to another, with zeros beyond that one's end. Writes only what differs.
-     */
+    /** Makes a disk equal to another, with zeros beyond that one's end. Writes only what differs. */
     public static void copy(Path from, Path to) throws IOException {
         try (FileChannel source = FileChannel.open(from);
-                FileChannel target =
-                        FileChannel.open(to, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+                FileChannel target = FileChannel.open(to, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             byte[] wanted = new byte[BLOCK_BYTES];
             byte[] present = new byte[BLOCK_BYTES];
             long size = target.size();

@@ -21,8 +21,8 @@ record DiskImages(HostPrograms programs) {
     }
 
     /**
-     * Reads the header (docs/interop/qcow2 in QEMU). An image can name other files, which QEMU
-     * would read from this worker, even for {@code qemu-img info} (CVE-2024-4467).
+     * Reads the header (docs/interop/qcow2 in QEMU). An image can name other files, which QEMU would read from this
+     * worker, even for {@code qemu-img info} (CVE-2024-4467).
      */
     private static long qcow2Bytes(Path image) throws IOException {
         ByteBuffer header;
@@ -35,8 +35,7 @@ record DiskImages(HostPrograms programs) {
         boolean external = header.getInt(4) >= 3 && (header.getLong(72) & EXTERNAL_DATA_FILE) != 0;
         if (header.getLong(8) != 0 || external) {
             throw new IOException(
-                    "The image refers to another file. Flatten it with 'qemu-img convert' and"
-                            + " import it again.");
+                    "The image refers to another file. Flatten it with 'qemu-img convert' and" + " import it again.");
         }
         return header.getLong(24);
     }
@@ -49,8 +48,7 @@ record DiskImages(HostPrograms programs) {
             if (!programs.tryRun(
                     "sh",
                     "-c",
-                    "qemu-img check -q -f qcow2 \"$0\" 2>/dev/null; case $? in 1 | 2) exit 1 ;;"
-                            + " esac",
+                    "qemu-img check -q -f qcow2 \"$0\" 2>/dev/null; case $? in 1 | 2) exit 1 ;;" + " esac",
                     image.toString())) {
                 throw new IOException("The image is damaged or incomplete. Import it again.");
             }

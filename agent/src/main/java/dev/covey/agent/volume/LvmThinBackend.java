@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Keeps each copy, and each of its snapshots, as a logical volume in an LVM thin pool. All carry
- * the flag "skip activation": after a boot, the host sees none of them until Covey needs it.
+ * Keeps each copy, and each of its snapshots, as a logical volume in an LVM thin pool. All carry the flag "skip
+ * activation": after a boot, the host sees none of them until Covey needs it.
  */
 final class LvmThinBackend implements VolumeBackend {
 
@@ -34,8 +34,7 @@ final class LvmThinBackend implements VolumeBackend {
     private final HostPrograms programs;
 
     /** A line of {@code lvs}. */
-    private record LogicalVolume(
-            String name, String type, long bytes, long extentBytes, boolean zeroes) {}
+    private record LogicalVolume(String name, String type, long bytes, long extentBytes, boolean zeroes) {}
 
     /**
      * Uses a thin pool that the administrator has created.
@@ -64,15 +63,13 @@ final class LvmThinBackend implements VolumeBackend {
         }
         // A guest would write beyond the volume's size, where migrations and replicas don't look.
         if (VolumeSpec.ALIGNMENT % thinPool.extentBytes() != 0) {
-            throw new IOException(
-                    "Expected volume group %s to have extents of 4 MiB or less, but they have %d KiB."
-                            .formatted(group, thinPool.extentBytes() >> 10));
+            throw new IOException("Expected volume group %s to have extents of 4 MiB or less, but they have %d KiB."
+                    .formatted(group, thinPool.extentBytes() >> 10));
         }
         if (programs.output("lvm", "config", "--typeconfig", "full", "devices/scan_lvs")
                 .contains("scan_lvs=1")) {
-            throw new IOException(
-                    "This worker would activate the volume groups inside guests' disks. Set"
-                            + " 'scan_lvs = 0' in /etc/lvm/lvm.conf.");
+            throw new IOException("This worker would activate the volume groups inside guests' disks. Set"
+                    + " 'scan_lvs = 0' in /etc/lvm/lvm.conf.");
         }
     }
 
@@ -93,12 +90,7 @@ final class LvmThinBackend implements VolumeBackend {
     /** A thin pool also stops when its metadata is full. */
     @Override
     public int usedPercent() throws IOException {
-        return lvm(
-                        "lvs",
-                        "--noheadings",
-                        "--separator=\n",
-                        "--options=data_percent,metadata_percent",
-                        qualified(pool))
+        return lvm("lvs", "--noheadings", "--separator=\n", "--options=data_percent,metadata_percent", qualified(pool))
                 .lines()
                 .map(String::strip)
                 .filter(line -> line.matches("\\d{1,3}[.,]\\d+"))
@@ -153,14 +145,13 @@ final class LvmThinBackend implements VolumeBackend {
     @Override
     public void snapshot(String copy, String id) throws IOException {
         DiskFiles.sync(path(copy));
-        String[] create =
-                command(
-                        "lvcreate",
-                        "--snapshot",
-                        "--name=" + snapshotName(copy, id),
-                        "--permission=r",
-                        "--setactivationskip=y",
-                        qualified(prefix + copy));
+        String[] create = command(
+                "lvcreate",
+                "--snapshot",
+                "--name=" + snapshotName(copy, id),
+                "--permission=r",
+                "--setactivationskip=y",
+                qualified(prefix + copy));
         if (!programs.tryRun(create)) {
             deleteSnapshot(copy, id);
             programs.output(create);
@@ -194,10 +185,9 @@ final class LvmThinBackend implements VolumeBackend {
     public void delete(String copy) throws IOException {
         remove(
                 copy,
-                name ->
-                        name.equals(prefix + copy)
-                                || name.equals(prefix + copy + UNFINISHED)
-                                || name.startsWith(snapshotName(copy, "")));
+                name -> name.equals(prefix + copy)
+                        || name.equals(prefix + copy + UNFINISHED)
+                        || name.startsWith(snapshotName(copy, "")));
     }
 
     /** LVM waits a few seconds for udev to close a device, and refuses one that stays open. */
@@ -210,34 +200,27 @@ final class LvmThinBackend implements VolumeBackend {
     /** Returns the thin pool and the volumes whose names begin as a copy's do, sorted by name. */
     private Map<String, LogicalVolume> list(String copy) throws IOException {
         String chosen = "lv_name=\"%s\"".formatted(pool);
-        String output =
-                lvm(
-                        "lvs",
-                        "--noheadings",
-                        "--binary",
-                        "--units=b",
-                        "--nosuffix",
-                        "--separator=:",
-                        "--options=lv_name,segtype,lv_size,vg_extent_size,zero",
-                        "--select="
-                                + (copy.isEmpty()
-                                        ? chosen
-                                        : "%s || lv_name=~\"^%s%s\""
-                                                .formatted(chosen, prefix, copy)),
-                        group);
+        String output = lvm(
+                "lvs",
+                "--noheadings",
+                "--binary",
+                "--units=b",
+                "--nosuffix",
+                "--separator=:",
+                "--options=lv_name,segtype,lv_size,vg_extent_size,zero",
+                "--select=" + (copy.isEmpty() ? chosen : "%s || lv_name=~\"^%s%s\"".formatted(chosen, prefix, copy)),
+                group);
         Map<String, LogicalVolume> found = new TreeMap<>();
         output.lines()
                 .map(String::strip)
                 .filter(line -> line.matches("\\S+:\\S+:\\d+:\\d+:\\S*")) // others are warnings
                 .map(line -> line.split(":", -1))
-                .map(
-                        fields ->
-                                new LogicalVolume(
-                                        fields[0],
-                                        fields[1],
-                                        Long.parseLong(fields[2]),
-                                        Long.parseLong(fields[3]),
-                                        fields[4].equals("1")))
+                .map(fields -> new LogicalVolume(
+                        fields[0],
+                        fields[1],
+                        Long.parseLong(fields[2]),
+                        Long.parseLong(fields[3]),
+                        fields[4].equals("1")))
                 .forEach(volume -> found.put(volume.name(), volume));
         LogicalVolume thinPool = found.get(pool);
         if (thinPool == null || !thinPool.type().equals("thin-pool")) {
@@ -263,8 +246,7 @@ final class LvmThinBackend implements VolumeBackend {
     }
 
     private static String[] command(String subcommand, String... arguments) {
-        return Stream.concat(
-                        Stream.of("lvm", subcommand, "--config", NO_BACKUP), Stream.of(arguments))
+        return Stream.concat(Stream.of("lvm", subcommand, "--config", NO_BACKUP), Stream.of(arguments))
                 .toArray(String[]::new);
     }
 }

@@ -13,11 +13,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Compares a disk that a guest is writing to with its mirror on another worker, by the SHA-256
- * hashes of its blocks.
+ * Compares a disk that a guest is writing to with its mirror on another worker, by the SHA-256 hashes of its blocks.
  *
- * <p>A block may differ only because a write is on its way, so it stays unverified and is compared
- * again. Once the guest is paused and the mirror is complete, none may differ. Not thread-safe.
+ * <p>A block may differ only because a write is on its way, so it stays unverified and is compared again. Once the
+ * guest is paused and the mirror is complete, none may differ. Not thread-safe.
  */
 public final class MirrorCheck {
 
@@ -76,9 +75,7 @@ public final class MirrorCheck {
 
     private int[] windowFrom(int first) {
         return IntStream.iterate(
-                        unverified.nextSetBit(first),
-                        index -> index >= 0,
-                        index -> unverified.nextSetBit(index + 1))
+                        unverified.nextSetBit(first), index -> index >= 0, index -> unverified.nextSetBit(index + 1))
                 .limit(WINDOW_BLOCKS)
                 .toArray();
     }

@@ -11,8 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Warns when a pool that holds volumes of this worker is nearly full. One thread steps it. */
-public record PoolMonitor(DesiredState desired, VolumeStore store, StatusReporter report)
-        implements StepLoop.Step {
+public record PoolMonitor(DesiredState desired, VolumeStore store, StatusReporter report) implements StepLoop.Step {
 
     private static final Logger LOG = LoggerFactory.getLogger(PoolMonitor.class);
     private static final Duration INTERVAL = Duration.ofSeconds(30);
@@ -23,19 +22,14 @@ public record PoolMonitor(DesiredState desired, VolumeStore store, StatusReporte
         // The default pool is in the data directory, which the host's monitor watches.
         report.warnings(
                 "pools",
-                desired
-                        .withPrefixes(VolumeReconciler.PREFIX, VolumeReconciler.REPLICA_PREFIX)
-                        .items()
-                        .values()
-                        .stream()
+                desired.withPrefixes(VolumeReconciler.PREFIX, VolumeReconciler.REPLICA_PREFIX).items().values().stream()
                         .map(item -> item.getVolume().getPool())
                         .filter(pool -> !pool.getId().isEmpty())
                         .distinct()
                         .filter(this::isNearlyFull)
-                        .map(
-                                pool ->
-                                        "The pool %s is over %d%% full. When it is full, virtual machines pause and containers cannot write."
-                                                .formatted(pool.getSource(), WARNING_PERCENT))
+                        .map(pool ->
+                                "The pool %s is over %d%% full. When it is full, virtual machines pause and containers cannot write."
+                                        .formatted(pool.getSource(), WARNING_PERCENT))
                         .toList());
         return INTERVAL;
     }

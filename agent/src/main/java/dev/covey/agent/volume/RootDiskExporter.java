@@ -16,17 +16,15 @@ import java.util.List;
  *
  * @param scratch holds the image meanwhile
  */
-public record RootDiskExporter(
-        DesiredState desired, VolumeStore store, HostPrograms programs, Path scratch) {
+public record RootDiskExporter(DesiredState desired, VolumeStore store, HostPrograms programs, Path scratch) {
 
     /** Writes the image. */
     public void write(String instance, OutputStream to) throws IOException {
-        VolumeItem root =
-                desired.get(InstanceReconciler.PREFIX + instance).stream()
-                        .flatMap(item -> item.getInstance().getVolumesList().stream())
-                        .filter(volume -> volume.getPath().equals(VolumeMount.ROOT))
-                        .findFirst()
-                        .orElseThrow(() -> new IOException("Its root disk is not on this worker."));
+        VolumeItem root = desired.get(InstanceReconciler.PREFIX + instance).stream()
+                .flatMap(item -> item.getInstance().getVolumesList().stream())
+                .filter(volume -> volume.getPath().equals(VolumeMount.ROOT))
+                .findFirst()
+                .orElseThrow(() -> new IOException("Its root disk is not on this worker."));
         Path image = Files.createTempFile(Files.createDirectories(scratch), "image", ".qcow2");
         try (VolumeStore.TemporarySnapshot snapshot = store.temporarySnapshot(List.of(root))) {
             programs.output(

@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Stores the copies of volumes in one pool, each as a raw disk. Calls block and are idempotent.
- * Calls for different copies may be concurrent. Messages of exceptions are shown to users.
+ * Stores the copies of volumes in one pool, each as a raw disk. Calls block and are idempotent. Calls for different
+ * copies may be concurrent. Messages of exceptions are shown to users.
  */
 public interface VolumeBackend {
 
@@ -24,16 +24,10 @@ public interface VolumeBackend {
      */
     void inspect(boolean create) throws IOException;
 
-    /**
-     * Returns whether a copy exists, and makes its {@link #path} usable. Throws if the pool is
-     * away.
-     */
+    /** Returns whether a copy exists, and makes its {@link #path} usable. Throws if the pool is away. */
     boolean exists(String copy) throws IOException;
 
-    /**
-     * Returns how full the pool is, from 0 to 100. Volumes are sparse, so it can fill before they
-     * do.
-     */
+    /** Returns how full the pool is, from 0 to 100. Volumes are sparse, so it can fill before they do. */
     int usedPercent() throws IOException;
 
     /** Returns the file or block device of a copy. */
@@ -48,9 +42,7 @@ public interface VolumeBackend {
     /** Returns whether {@link #snapshot} works here, in a time that does not depend on the size. */
     boolean hasInstantSnapshots() throws IOException;
 
-    /**
-     * Takes a snapshot. Without instant ones, the caller writes the {@link #snapshotPath} instead.
-     */
+    /** Takes a snapshot. Without instant ones, the caller writes the {@link #snapshotPath} instead. */
     void snapshot(String copy, String id) throws IOException;
 
     /** Returns the file or block device of a snapshot, ready to be read if the snapshot exists. */
@@ -63,8 +55,7 @@ public interface VolumeBackend {
     void deleteSnapshot(String copy, String id) throws IOException;
 
     /**
-     * Deletes a copy with its snapshots, and what an interrupted creation left. May throw while one
-     * of them is open.
+     * Deletes a copy with its snapshots, and what an interrupted creation left. May throw while one of them is open.
      */
     void delete(String copy) throws IOException;
 }

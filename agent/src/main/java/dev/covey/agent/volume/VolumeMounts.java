@@ -21,12 +21,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Mounts volumes for containers. A blank volume gets an XFS file system, which can grow and be
- * frozen while it is mounted. Thread-safe.
+ * Mounts volumes for containers. A blank volume gets an XFS file system, which can grow and be frozen while it is
+ * mounted. Thread-safe.
  *
- * <p>A volume is mounted on the worker only while a container starts. Afterwards the container's
- * own mount is the last one, so the kernel closes the volume when the container ends, even if the
- * watchdog kills it while the agent is away.
+ * <p>A volume is mounted on the worker only while a container starts. Afterwards the container's own mount is the last
+ * one, so the kernel closes the volume when the container ends, even if the watchdog kills it while the agent is away.
  */
 public final class VolumeMounts implements VolumeUser {
 
@@ -50,9 +49,7 @@ public final class VolumeMounts implements VolumeUser {
         this.programs = programs;
     }
 
-    /**
-     * Returns the directory to bind into a container. It is empty except in {@link #whileMounted}.
-     */
+    /** Returns the directory to bind into a container. It is empty except in {@link #whileMounted}. */
     public Path mountPoint(VolumeItem volume) throws IOException {
         SecretFile.ensurePrivateDirectory(store.mountPoints());
         return DurableFiles.createDirectories(store.mountPoint(volume.getId()));
@@ -73,9 +70,7 @@ public final class VolumeMounts implements VolumeUser {
         }
     }
 
-    /**
-     * Mounts volumes and grows their file systems to the volumes' sizes, for the time of a task.
-     */
+    /** Mounts volumes and grows their file systems to the volumes' sizes, for the time of a task. */
     public void whileMounted(List<VolumeItem> volumes, MountedWork work) throws IOException {
         try (VolumeStore.Locks _ = store.lock(volumes)) {
             mountNext(volumes, work);
@@ -92,9 +87,7 @@ public final class VolumeMounts implements VolumeUser {
         String disk = store.path(volume).toString();
         if (isBlank(store.path(volume))) {
             // The root directory is open to all, because many images do not run as root.
-            Path prototype =
-                    Files.writeString(
-                            Path.of(directory + ".prototype"), "boot\n0 0\nd--777 0 0\n$\n");
+            Path prototype = Files.writeString(Path.of(directory + ".prototype"), "boot\n0 0\nd--777 0 0\n$\n");
             try {
                 programs.output("mkfs.xfs", "-q", "-K", "-p", prototype.toString(), disk);
             } finally {
@@ -102,13 +95,10 @@ public final class VolumeMounts implements VolumeUser {
             }
         }
         // mount(8) reuses the loop device of a running container. A clone has its original's UUID.
-        programs.output(
-                onHost("mount", "-t", "xfs", "-o", "loop,nouuid,nodev,discard", disk, directory));
+        programs.output(onHost("mount", "-t", "xfs", "-o", "loop,nouuid,nodev,discard", disk, directory));
         try {
             String device =
-                    loopDevice(volume)
-                            .orElseThrow(
-                                    () -> new IOException("The volume's loop device is missing."));
+                    loopDevice(volume).orElseThrow(() -> new IOException("The volume's loop device is missing."));
             programs.output("losetup", "--set-capacity", device);
             if (VolumeStore.isShared(volume)) {
                 programs.output("losetup", "--direct-io=on", device);
@@ -130,20 +120,16 @@ public final class VolumeMounts implements VolumeUser {
         }
         if (!new String(block, 0, 4, StandardCharsets.ISO_8859_1).equals("XFSB")) {
             throw new IOException(
-                    "A container can mount only a blank volume or one with XFS, but this one holds"
-                            + " other data.");
+                    "A container can mount only a blank volume or one with XFS, but this one holds" + " other data.");
         }
         return false;
     }
 
     /** Under systemd the agent has a mount namespace of its own, which the engine cannot see. */
     private static String[] onHost(String... command) {
-        boolean confined =
-                System.getenv("INVOCATION_ID") != null
-                        && Files.isDirectory(Path.of("/run/systemd/system"));
+        boolean confined = System.getenv("INVOCATION_ID") != null && Files.isDirectory(Path.of("/run/systemd/system"));
         return Stream.concat(
-                        confined ? Stream.of("nsenter", "--target=1", "--mount") : Stream.empty(),
-                        Stream.of(command))
+                        confined ? Stream.of("nsenter", "--target=1", "--mount") : Stream.empty(), Stream.of(command))
                 .toArray(String[]::new);
     }
 
@@ -163,7 +149,8 @@ public final class VolumeMounts implements VolumeUser {
 
     @Override
     public boolean hasOpen(VolumeItem volume) throws IOException {
-        return Files.exists(store.mountPoint(volume.getId())) && loopDevice(volume).isPresent();
+        return Files.exists(store.mountPoint(volume.getId()))
+                && loopDevice(volume).isPresent();
     }
 
     @Override

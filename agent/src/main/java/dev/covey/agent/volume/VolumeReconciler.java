@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Creates, grows and deletes the copies of volumes that this worker's assignments name. The work
- * runs in the background, so that a slow pool holds up no other volume. One thread steps it.
+ * Creates, grows and deletes the copies of volumes that this worker's assignments name. The work runs in the
+ * background, so that a slow pool holds up no other volume. One thread steps it.
  */
 public final class VolumeReconciler implements StepLoop.Step {
 
@@ -85,18 +85,11 @@ public final class VolumeReconciler implements StepLoop.Step {
     @Override
     public Duration step(long now) {
         DesiredState.Section section =
-                desired.withPrefixes(
-                        PREFIX,
-                        REPLICA_PREFIX,
-                        InstanceReconciler.PREFIX,
-                        InstanceReconciler.HELD_PREFIX);
+                desired.withPrefixes(PREFIX, REPLICA_PREFIX, InstanceReconciler.PREFIX, InstanceReconciler.HELD_PREFIX);
         Map<String, VolumeItem> wanted = new TreeMap<>();
         section.items().values().stream()
-                .flatMap(
-                        item ->
-                                item.hasVolume()
-                                        ? Stream.of(item.getVolume())
-                                        : item.getInstance().getVolumesList().stream())
+                .flatMap(item ->
+                        item.hasVolume() ? Stream.of(item.getVolume()) : item.getInstance().getVolumesList().stream())
                 .filter(volume -> !volume.getCopy().isEmpty())
                 .forEach(volume -> wanted.put(volume.getCopy(), volume));
         List<String> warnings = new ArrayList<>(deletionFailures.values());
@@ -108,11 +101,10 @@ public final class VolumeReconciler implements StepLoop.Step {
             warnings.add("Disk error on this worker: " + e.getMessage());
         }
         if (!history.known().isEmpty()) {
-            images.keepOnly(
-                    wanted.values().stream()
-                            .filter(volume -> !store.isReady(volume))
-                            .map(VolumeItem::getImage)
-                            .collect(Collectors.toSet()));
+            images.keepOnly(wanted.values().stream()
+                    .filter(volume -> !store.isReady(volume))
+                    .map(VolumeItem::getImage)
+                    .collect(Collectors.toSet()));
         }
         replicator.sendDue(now);
         report.warnings(PREFIX, warnings);
@@ -129,10 +121,9 @@ public final class VolumeReconciler implements StepLoop.Step {
         if (volume.getPrimaryNode().isEmpty()) {
             store.records(copy).promote();
         }
-        boolean done =
-                volume.getDelete()
-                        ? deleted.contains(copy)
-                        : store.isReady(volume) && store.failure(volume).isEmpty();
+        boolean done = volume.getDelete()
+                ? deleted.contains(copy)
+                : store.isReady(volume) && store.failure(volume).isEmpty();
         boolean failed = store.failure(volume).isPresent() || deletionFailures.containsKey(copy);
         if (done
                 || (failed
@@ -151,25 +142,21 @@ public final class VolumeReconciler implements StepLoop.Step {
                         store.prepare(volume, images);
                     }
                 },
-                () ->
-                        store.isReady(volume)
-                                || store.failure(volume).isPresent()
-                                || deleted.contains(copy));
+                () -> store.isReady(volume) || store.failure(volume).isPresent() || deleted.contains(copy));
     }
 
     private void inBackground(String copy, Runnable work, BooleanSupplier changed) {
         if (working.add(copy)) {
-            background.execute(
-                    () -> {
-                        try {
-                            work.run();
-                        } finally {
-                            working.remove(copy);
-                        }
-                        if (changed.getAsBoolean()) {
-                            listener.run();
-                        }
-                    });
+            background.execute(() -> {
+                try {
+                    work.run();
+                } finally {
+                    working.remove(copy);
+                }
+                if (changed.getAsBoolean()) {
+                    listener.run();
+                }
+            });
         }
     }
 
@@ -182,8 +169,7 @@ public final class VolumeReconciler implements StepLoop.Step {
         } catch (IOException e) {
             deletionFailures.put(
                     volume.getCopy(),
-                    "Cannot delete volume '%s': %s"
-                            .formatted(volume.getName(), InstanceException.reason(e)));
+                    "Cannot delete volume '%s': %s".formatted(volume.getName(), InstanceException.reason(e)));
         }
     }
 
@@ -194,43 +180,37 @@ public final class VolumeReconciler implements StepLoop.Step {
             deletionFailures.remove(copy);
         } catch (IOException e) {
             deletionFailures.put(
-                    copy,
-                    "Cannot delete the unused disk %s: %s"
-                            .formatted(copy, InstanceException.reason(e)));
+                    copy, "Cannot delete the unused disk %s: %s".formatted(copy, InstanceException.reason(e)));
         }
     }
 
-    private void deleteUnassigned(Set<String> wanted, long said, long now, List<String> warnings)
-            throws IOException {
+    private void deleteUnassigned(Set<String> wanted, long said, long now, List<String> warnings) throws IOException {
         Set<String> remaining = history.known();
-        remaining.removeIf(
-                copy ->
-                        !wanted.contains(copy)
-                                && !working.contains(copy)
-                                && !Files.exists(store.records(copy).directory()));
+        remaining.removeIf(copy -> !wanted.contains(copy)
+                && !working.contains(copy)
+                && !Files.exists(store.records(copy).directory()));
         history.keepOnly(remaining);
         deleted.retainAll(wanted);
         lastAttempt.keySet().retainAll(wanted);
         remaining.removeAll(wanted);
-        List<String> forgotten =
-                remaining.stream().filter(copy -> !history.wasDeleted(copy, said)).toList();
+        List<String> forgotten = remaining.stream()
+                .filter(copy -> !history.wasDeleted(copy, said))
+                .toList();
         if (!forgotten.isEmpty() && said > 0) {
             warnings.add(
                     "The cluster was restored and has no record of these disks on this worker: %s. See docs/guests.md."
                             .formatted(String.join(", ", forgotten)));
         }
         forgotten.forEach(remaining::remove);
-        grace.expired(remaining, now)
-                .forEach(copy -> inBackground(copy, () -> delete(copy, false), () -> false));
+        grace.expired(remaining, now).forEach(copy -> inBackground(copy, () -> delete(copy, false), () -> false));
     }
 
     private ItemStatus status(Item item) {
         VolumeItem volume = item.getVolume();
-        ItemStatus.Builder status =
-                ItemStatus.newBuilder()
-                        .setKey(item.getKey())
-                        .setGeneration(volume.getGeneration())
-                        .setCopy(volume.getCopy());
+        ItemStatus.Builder status = ItemStatus.newBuilder()
+                .setKey(item.getKey())
+                .setGeneration(volume.getGeneration())
+                .setCopy(volume.getCopy());
         if (volume.getDelete()) {
             return status.setState(deleted.contains(volume.getCopy()) ? "deleted" : "preparing")
                     .setWhy(deletionFailures.getOrDefault(volume.getCopy(), ""))

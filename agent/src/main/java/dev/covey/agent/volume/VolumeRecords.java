@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The small files that a worker keeps about one copy of a volume, outside its pool. They make
- * rollbacks and replica updates atomic: an interrupted one is finished before the copy is used.
+ * The small files that a worker keeps about one copy of a volume, outside its pool. They make rollbacks and replica
+ * updates atomic: an interrupted one is finished before the copy is used.
  *
  * @param directory belongs to this copy alone
  */
@@ -89,18 +89,14 @@ record VolumeRecords(Path directory) {
         DurableFiles.move(incomingJournal(), directory.resolve("journal"));
     }
 
-    /**
-     * Deletes a partial snapshot, and carries out a committed rollback or update. Can be repeated.
-     */
+    /** Deletes a partial snapshot, and carries out a committed rollback or update. Can be repeated. */
     void finishPending(VolumeBackend backend, String copy) throws IOException {
-        Optional<String> partial =
-                SecretFile.readText(directory.resolve("snapshot"), MAX_RECORD_BYTES);
+        Optional<String> partial = SecretFile.readText(directory.resolve("snapshot"), MAX_RECORD_BYTES);
         if (partial.isPresent()) {
             backend.deleteSnapshot(copy, partial.get());
             endSnapshot();
         }
-        Optional<String> snapshot =
-                SecretFile.readText(directory.resolve("rollback"), MAX_RECORD_BYTES);
+        Optional<String> snapshot = SecretFile.readText(directory.resolve("rollback"), MAX_RECORD_BYTES);
         if (snapshot.isPresent()) {
             DiskFiles.copy(backend.snapshotPath(copy, snapshot.get()), backend.path(copy));
             SecretFile.delete(directory.resolve("rollback"));

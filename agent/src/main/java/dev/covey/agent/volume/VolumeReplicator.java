@@ -26,16 +26,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends snapshots of volumes to their replicas on schedule, and receives those of other workers. It
- * needs no master. Thread-safe.
+ * Sends snapshots of volumes to their replicas on schedule, and receives those of other workers. It needs no master.
+ * Thread-safe.
  */
 public final class VolumeReplicator {
 
     private static final Logger LOG = LoggerFactory.getLogger(VolumeReplicator.class);
 
-    /**
-     * Keeps the first snapshot away from the start or the migration that brought the volume here.
-     */
+    /** Keeps the first snapshot away from the start or the migration that brought the volume here. */
     private static final Duration FIRST_DELAY = Duration.ofSeconds(5);
 
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
@@ -73,29 +71,23 @@ public final class VolumeReplicator {
 
     /** Starts the replications that are due. */
     void sendDue(long now) {
-        List<VolumeItem> replicated =
-                desired.withPrefix(VolumeReconciler.PREFIX).items().values().stream()
-                        .map(Item::getVolume)
-                        .filter(volume -> volume.hasReplication() && store.isReady(volume))
-                        .toList();
+        List<VolumeItem> replicated = desired.withPrefix(VolumeReconciler.PREFIX).items().values().stream()
+                .map(Item::getVolume)
+                .filter(volume -> volume.hasReplication() && store.isReady(volume))
+                .toList();
         Set<Schedule> schedules = replicated.stream().map(Schedule::of).collect(Collectors.toSet());
         due.keySet().retainAll(schedules);
         failures.keySet().retainAll(schedules);
         for (VolumeItem volume : replicated) {
-            if (now - due.computeIfAbsent(Schedule.of(volume), _ -> now + FIRST_DELAY.toNanos())
-                            >= 0
+            if (now - due.computeIfAbsent(Schedule.of(volume), _ -> now + FIRST_DELAY.toNanos()) >= 0
                     && sending.add(volume.getId())) {
-                tasks.executeHeavy(
-                        () -> {
-                            try {
-                                sendClaimed(volume);
-                            } catch (IOException e) {
-                                LOG.warn(
-                                        "cannot replicate volume {}: {}",
-                                        volume.getName(),
-                                        e.toString());
-                            }
-                        });
+                tasks.executeHeavy(() -> {
+                    try {
+                        sendClaimed(volume);
+                    } catch (IOException e) {
+                        LOG.warn("cannot replicate volume {}: {}", volume.getName(), e.toString());
+                    }
+                });
             }
         }
     }
@@ -121,17 +113,16 @@ public final class VolumeReplicator {
         long start = client.clock().nanos();
         due.put(
                 schedule,
-                start + Duration.ofSeconds(volume.getReplication().getIntervalSeconds()).toNanos());
+                start
+                        + Duration.ofSeconds(volume.getReplication().getIntervalSeconds())
+                                .toNanos());
         // Connecting first spares the guest a snapshot while the other worker is away.
-        try (TransferChannel channel =
-                        client.open(
-                                volume.getReplication().getTarget(),
-                                TransferRequest.newBuilder()
-                                        .setPurpose(TransferRequest.Purpose.REPLICA)
-                                        .setSubject(volume.getId())
-                                        .setFirmwareVariables(
-                                                ByteString.copyFrom(
-                                                        store.firmwareVariables(volume))));
+        try (TransferChannel channel = client.open(
+                        volume.getReplication().getTarget(),
+                        TransferRequest.newBuilder()
+                                .setPurpose(TransferRequest.Purpose.REPLICA)
+                                .setSubject(volume.getId())
+                                .setFirmwareVariables(ByteString.copyFrom(store.firmwareVariables(volume))));
                 VolumeStore.TemporarySnapshot snapshot = store.temporarySnapshot(List.of(volume))) {
             channel.readTimeout(STALL_TIMEOUT);
             BlockSync.send(snapshot.path(volume), volume.getSize(), channel, (_, _) -> {});
@@ -146,11 +137,10 @@ public final class VolumeReplicator {
     }
 
     /**
-     * Receives an update of a replica. It takes effect only when it is complete, so a sender that
-     * dies midway leaves the previous data intact.
+     * Receives an update of a replica. It takes effect only when it is complete, so a sender that dies midway leaves
+     * the previous data intact.
      */
-    public void receive(String node, TransferRequest request, TransferChannel channel)
-            throws IOException {
+    public void receive(String node, TransferRequest request, TransferChannel channel) throws IOException {
         VolumeItem replica = replicaFrom(node, request.getSubject());
         long dataFrom = clusterMillis.getAsLong(); // the snapshot is taken after the answer
         TransferChannel earlier = receiving.putIfAbsent(replica.getCopy(), channel);
@@ -176,23 +166,16 @@ public final class VolumeReplicator {
         }
     }
 
-    private void receiveUpdate(String node, VolumeItem replica, TransferChannel channel)
-            throws IOException {
+    private void receiveUpdate(String node, VolumeItem replica, TransferChannel channel) throws IOException {
         VolumeRecords records = store.records(replica.getCopy());
         try {
             try (FileChannel base = FileChannel.open(store.path(replica));
-                    DataOutputStream journal =
-                            new DataOutputStream(
-                                    Files.newOutputStream(records.incomingJournal()))) {
-                BlockSync.receive(
-                        base,
-                        replica.getSize(),
-                        channel,
-                        (offset, block) -> {
-                            journal.writeLong(offset);
-                            journal.write(block);
-                            return BlockSync.hash(block);
-                        });
+                    DataOutputStream journal = new DataOutputStream(Files.newOutputStream(records.incomingJournal()))) {
+                BlockSync.receive(base, replica.getSize(), channel, (offset, block) -> {
+                    journal.writeLong(offset);
+                    journal.write(block);
+                    return BlockSync.hash(block);
+                });
             }
             try (VolumeStore.Locks _ = store.lock(List.of(replica))) {
                 // After a failover this copy is the volume, and its old worker has no say.
@@ -208,22 +191,19 @@ public final class VolumeReplicator {
     }
 
     private VolumeItem replicaFrom(String node, String volume) throws IOException {
-        VolumeItem replica =
-                desired.get(VolumeReconciler.REPLICA_PREFIX + volume)
-                        .map(Item::getVolume)
-                        .filter(found -> found.getPrimaryNode().equals(node))
-                        .orElseThrow(
-                                () ->
-                                        new IOException(
-                                                "The other worker expects no replica of this volume"
-                                                        + " from here."));
+        VolumeItem replica = desired.get(VolumeReconciler.REPLICA_PREFIX + volume)
+                .map(Item::getVolume)
+                .filter(found -> found.getPrimaryNode().equals(node))
+                .orElseThrow(
+                        () -> new IOException("The other worker expects no replica of this volume" + " from here."));
         if (store.records(replica.getCopy()).isPromoted()) {
             throw new IOException(
                     "The replica has newer data, from a failover that this restored cluster does not know. It is in %s."
                             .formatted(store.path(replica)));
         }
         if (!store.isReady(replica)) {
-            throw new IOException("The replica is not ready. " + store.failure(replica).orElse(""));
+            throw new IOException(
+                    "The replica is not ready. " + store.failure(replica).orElse(""));
         }
         return replica;
     }

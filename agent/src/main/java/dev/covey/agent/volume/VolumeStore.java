@@ -25,8 +25,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * This worker's volumes in all pools: where they are, whether they are ready, and their snapshots.
- * Thread-safe. Whoever opens a closed volume, or changes it without opening it, holds its lock.
+ * This worker's volumes in all pools: where they are, whether they are ready, and their snapshots. Thread-safe. Whoever
+ * opens a closed volume, or changes it without opening it, holds its lock.
  */
 public final class VolumeStore {
 
@@ -56,8 +56,7 @@ public final class VolumeStore {
     }
 
     /** A snapshot that is deleted when it is closed. */
-    public record TemporarySnapshot(VolumeStore store, List<VolumeItem> volumes, String id)
-            implements AutoCloseable {
+    public record TemporarySnapshot(VolumeStore store, List<VolumeItem> volumes, String id) implements AutoCloseable {
 
         /** Returns the file or block device with one volume's data. */
         public Path path(VolumeItem volume) throws IOException {
@@ -86,9 +85,7 @@ public final class VolumeStore {
 
     /** Returns whether the default pool of a store in this directory holds any volume. */
     public static boolean hasData(Path directory) {
-        return Objects.requireNonNullElse(directory.resolve("data").toFile().list(), new String[0])
-                        .length
-                > 0;
+        return Objects.requireNonNullElse(directory.resolve("data").toFile().list(), new String[0]).length > 0;
     }
 
     /** Registers an engine that opens volumes. */
@@ -115,25 +112,19 @@ public final class VolumeStore {
         return switch (pool.getDriver()) {
             case "" -> new DirectoryBackend(directory.resolve("data"), false, node, programs);
             case "shared" ->
-                    new DirectoryBackend(
-                            Path.of(pool.getSource(), "covey-" + pool.getId()),
-                            false,
-                            node,
-                            programs);
+                new DirectoryBackend(Path.of(pool.getSource(), "covey-" + pool.getId()), false, node, programs);
             case "directory", "btrfs" ->
-                    new DirectoryBackend(
-                            Path.of(pool.getSource(), "covey-" + node),
-                            pool.getDriver().equals("btrfs"),
-                            node,
-                            programs);
+                new DirectoryBackend(
+                        Path.of(pool.getSource(), "covey-" + node),
+                        pool.getDriver().equals("btrfs"),
+                        node,
+                        programs);
             case "lvmThin" -> new LvmThinBackend(pool.getSource(), node, programs);
             case "zfs" -> new ZfsBackend(pool.getSource(), node, programs);
             default ->
-                    throw new ProblemException(
-                            new Problem.Failed(
-                                    "unknown_driver",
-                                    "This worker does not know the pool driver '%s'. Upgrade it."
-                                            .formatted(pool.getDriver())));
+                throw new ProblemException(new Problem.Failed(
+                        "unknown_driver",
+                        "This worker does not know the pool driver '%s'. Upgrade it.".formatted(pool.getDriver())));
         };
     }
 
@@ -147,8 +138,8 @@ public final class VolumeStore {
     }
 
     /**
-     * Returns the UEFI variables of the virtual machine that boots from a volume; none if there is
-     * no such machine. They name its boot loader, so they go wherever the volume's data goes.
+     * Returns the UEFI variables of the virtual machine that boots from a volume; none if there is no such machine.
+     * They name its boot loader, so they go wherever the volume's data goes.
      */
     public byte[] firmwareVariables(VolumeItem volume) throws IOException {
         try {
@@ -185,8 +176,11 @@ public final class VolumeStore {
 
     /** Waits for the locks of these volumes. They are reentrant. */
     public Locks lock(List<VolumeItem> volumes) {
-        List<ReentrantLock> held =
-                volumes.stream().map(VolumeItem::getCopy).sorted().map(this::lockOf).toList();
+        List<ReentrantLock> held = volumes.stream()
+                .map(VolumeItem::getCopy)
+                .sorted()
+                .map(this::lockOf)
+                .toList();
         held.forEach(ReentrantLock::lock);
         return () -> held.forEach(ReentrantLock::unlock);
     }
@@ -235,8 +229,7 @@ public final class VolumeStore {
         for (VolumeItem volume : volumes) {
             Optional<String> failure = failure(volume);
             if (failure.isPresent()) {
-                throw new InstanceException(
-                        "Volume '%s': %s".formatted(volume.getName(), failure.get()));
+                throw new InstanceException("Volume '%s': %s".formatted(volume.getName(), failure.get()));
             }
             // Once it has data, the masters must know that it exists, or they could create it anew.
             boolean known = !volume.getCreate() || volume.getEphemeral();
@@ -246,8 +239,7 @@ public final class VolumeStore {
             try {
                 if (isOpen(volume)) {
                     return Optional.of(
-                            "Waiting for another instance to close volume '%s'."
-                                    .formatted(volume.getName()));
+                            "Waiting for another instance to close volume '%s'.".formatted(volume.getName()));
                 }
             } catch (IOException e) {
                 throw new InstanceException(e);
@@ -257,8 +249,8 @@ public final class VolumeStore {
     }
 
     /**
-     * Creates or grows a volume and finishes interrupted work on it. The outcome is available from
-     * {@link #isReady} and {@link #failure}.
+     * Creates or grows a volume and finishes interrupted work on it. The outcome is available from {@link #isReady} and
+     * {@link #failure}.
      *
      * @param images provides its initial content; the volume stays unready during the download
      */
@@ -284,8 +276,7 @@ public final class VolumeStore {
         }
     }
 
-    private static void deleteTemporarySnapshots(VolumeBackend backend, String copy)
-            throws IOException {
+    private static void deleteTemporarySnapshots(VolumeBackend backend, String copy) throws IOException {
         for (String id : backend.snapshots(copy)) {
             if (id.startsWith(TEMPORARY)) {
                 backend.deleteSnapshot(copy, id);
@@ -293,12 +284,10 @@ public final class VolumeStore {
         }
     }
 
-    private boolean create(VolumeItem volume, ImageFetcher images)
-            throws IOException, InstanceException {
+    private boolean create(VolumeItem volume, ImageFetcher images) throws IOException, InstanceException {
         if (!volume.getCreate()) {
             throw new IOException(
-                    "Its data is missing from %s. Covey never replaces it with an empty disk."
-                            .formatted(path(volume)));
+                    "Its data is missing from %s. Covey never replaces it with an empty disk.".formatted(path(volume)));
         }
         SecretFile.delete(records(volume.getCopy()).directory().resolve("replicated"));
         if (volume.getImage().isEmpty()) {
@@ -310,9 +299,8 @@ public final class VolumeStore {
             DiskImages converter = new DiskImages(programs);
             long needed = converter.diskBytes(image.get(), volume.getLayout());
             if (needed > volume.getSize() && volume.getSize() > 0) {
-                throw new IOException(
-                        "Its image needs %d MiB, but it has %d MiB. Make it larger."
-                                .formatted(Math.ceilDiv(needed, 1 << 20), volume.getSize() >> 20));
+                throw new IOException("Its image needs %d MiB, but it has %d MiB. Make it larger."
+                        .formatted(Math.ceilDiv(needed, 1 << 20), volume.getSize() >> 20));
             }
             backend(volume)
                     .create(
@@ -323,9 +311,7 @@ public final class VolumeStore {
         return image.isPresent();
     }
 
-    /**
-     * Deletes a copy with its snapshots. One in a shared pool is only forgotten, unless ordered.
-     */
+    /** Deletes a copy with its snapshots. One in a shared pool is only forgotten, unless ordered. */
     void delete(String copy, boolean ordered) throws IOException {
         try (Locks _ = lock(List.of(VolumeItem.newBuilder().setCopy(copy).build()))) {
             readyBytes.remove(copy);
@@ -377,8 +363,8 @@ public final class VolumeStore {
     }
 
     /**
-     * Takes a snapshot of a volume that nothing writes to. Without instant snapshots, a second call
-     * copies only what has changed since the first.
+     * Takes a snapshot of a volume that nothing writes to. Without instant snapshots, a second call copies only what
+     * has changed since the first.
      */
     public void snapshotQuiet(VolumeItem volume, String id) throws IOException {
         VolumeBackend backend = backend(volume);
@@ -424,8 +410,7 @@ public final class VolumeStore {
 
     private void requireReady(VolumeItem volume) throws IOException {
         if (!isReady(volume)) {
-            throw new IOException(
-                    "Volume '%s' is not ready on this worker.".formatted(volume.getName()));
+            throw new IOException("Volume '%s' is not ready on this worker.".formatted(volume.getName()));
         }
     }
 }

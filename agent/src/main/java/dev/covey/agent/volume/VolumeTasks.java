@@ -16,33 +16,26 @@ public record VolumeTasks(DesiredState desired, VolumeStore store, VolumeReplica
 
     /** Returns the tasks by the type of request. */
     public Map<NodeRequest.TaskCase, NodeTask> all() {
-        return Map.of(
-                NodeRequest.TaskCase.VOLUME,
-                this::act,
-                NodeRequest.TaskCase.INSPECT_POOL,
-                this::inspect);
+        return Map.of(NodeRequest.TaskCase.VOLUME, this::act, NodeRequest.TaskCase.INSPECT_POOL, this::inspect);
     }
 
     private int act(NodeRequest request, NodeReplyStream reply) throws IOException {
         VolumeRequest what = request.getVolume();
-        VolumeItem volume =
-                desired.get(VolumeReconciler.PREFIX + what.getVolume())
-                        .map(Item::getVolume)
-                        .orElseThrow(() -> new IOException("The volume is not on this worker."));
+        VolumeItem volume = desired.get(VolumeReconciler.PREFIX + what.getVolume())
+                .map(Item::getVolume)
+                .orElseThrow(() -> new IOException("The volume is not on this worker."));
         reply.begun();
         switch (what.getActionCase()) {
             case TAKE_SNAPSHOT -> store.snapshot(List.of(volume), what.getTakeSnapshot());
             case DELETE_SNAPSHOT -> {
                 try (VolumeStore.Locks _ = store.lock(List.of(volume))) {
                     store.finishPending(volume); // a rollback may still need it
-                    store.backend(volume)
-                            .deleteSnapshot(volume.getCopy(), what.getDeleteSnapshot());
+                    store.backend(volume).deleteSnapshot(volume.getCopy(), what.getDeleteSnapshot());
                 }
             }
             case ROLL_BACK -> store.rollBack(volume, what.getRollBack());
             case REPLICATE -> replicator.send(volume);
-            case ACTION_NOT_SET ->
-                    throw new IOException("The worker runs an older version of Covey.");
+            case ACTION_NOT_SET -> throw new IOException("The worker runs an older version of Covey.");
         }
         return 0;
     }

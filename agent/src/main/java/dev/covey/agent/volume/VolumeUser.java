@@ -11,8 +11,8 @@ public interface VolumeUser {
     boolean hasOpen(VolumeItem volume) throws IOException;
 
     /**
-     * Takes a snapshot of volumes that one of its instances has open, all at the same moment and
-     * with their file systems frozen where possible. The caller holds their locks.
+     * Takes a snapshot of volumes that one of its instances has open, all at the same moment and with their file
+     * systems frozen where possible. The caller holds their locks.
      */
     void snapshot(List<VolumeItem> volumes, String id) throws IOException;
 }

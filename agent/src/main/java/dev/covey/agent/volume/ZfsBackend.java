@@ -12,9 +12,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Keeps each copy as a sparse ZFS volume (zvol) below this node's child of a dataset, with ZFS's
- * own snapshots. Unlike LVM, ZFS does not wait for udev, so this class waits for each link to come
- * or go.
+ * Keeps each copy as a sparse ZFS volume (zvol) below this node's child of a dataset, with ZFS's own snapshots. Unlike
+ * LVM, ZFS does not wait for udev, so this class waits for each link to come or go.
  */
 final class ZfsBackend implements VolumeBackend {
 
@@ -25,8 +24,8 @@ final class ZfsBackend implements VolumeBackend {
     private static final int MAX_DATASET_LENGTH = 160;
 
     /**
-     * A user property that marks a zvol whose content is still being written. A temporary name
-     * would not do: renaming a zvol that udev has open can lose its link (openzfs/zfs issue 6729).
+     * A user property that marks a zvol whose content is still being written. A temporary name would not do: renaming a
+     * zvol that udev has open can lose its link (openzfs/zfs issue 6729).
      */
     private static final String UNFINISHED = "dev.covey:unfinished";
 
@@ -49,9 +48,8 @@ final class ZfsBackend implements VolumeBackend {
     @Override
     public void inspect(boolean create) throws IOException {
         if (dataset.length() > MAX_DATASET_LENGTH) {
-            throw new IOException(
-                    "Expected a dataset whose name has at most %d characters, but it has %d."
-                            .formatted(MAX_DATASET_LENGTH, dataset.length()));
+            throw new IOException("Expected a dataset whose name has at most %d characters, but it has %d."
+                    .formatted(MAX_DATASET_LENGTH, dataset.length()));
         }
         if (!property("type", dataset).equals("filesystem")) {
             throw new IOException("%s is not a ZFS file system.".formatted(dataset));
@@ -60,31 +58,21 @@ final class ZfsBackend implements VolumeBackend {
             throw new IOException("%s is read-only.".formatted(dataset));
         }
         if (programs.find("lvm").isPresent() && !lvmIgnoresZvols()) {
-            throw new IOException(
-                    "This worker would activate the LVM volume groups inside guests' disks. Set"
-                            + " 'global_filter = [\"r|/dev/zd.*|\"]' in the section 'devices' of"
-                            + " /etc/lvm/lvm.conf.");
+            throw new IOException("This worker would activate the LVM volume groups inside guests' disks. Set"
+                    + " 'global_filter = [\"r|/dev/zd.*|\"]' in the section 'devices' of"
+                    + " /etc/lvm/lvm.conf.");
         }
         if (create && !children("filesystem", dataset).contains(parent)) {
             // volmode=dev hides a guest's partitions from the host. The zvols inherit it: setting
             // it on a new zvol makes ZFS remove the device and add it again.
             programs.output(
-                    "zfs",
-                    "create",
-                    "-o",
-                    "mountpoint=none",
-                    "-o",
-                    "volmode=dev",
-                    "-o",
-                    "snapdev=visible",
-                    parent);
+                    "zfs", "create", "-o", "mountpoint=none", "-o", "volmode=dev", "-o", "snapdev=visible", parent);
         }
     }
 
     /** Accepts a filter that rejects zvols, as that of Proxmox VE does, or all unlisted devices. */
     private boolean lvmIgnoresZvols() throws IOException {
-        String filter =
-                programs.output("lvm", "config", "--typeconfig", "full", "devices/global_filter");
+        String filter = programs.output("lvm", "config", "--typeconfig", "full", "devices/global_filter");
         return Pattern.compile("\"r.(\\^?/dev/zd|\\.\\*.\")").matcher(filter).find()
                 || Files.exists(Path.of("/etc/lvm/devices/system.devices"));
     }
@@ -104,11 +92,10 @@ final class ZfsBackend implements VolumeBackend {
 
     @Override
     public int usedPercent() throws IOException {
-        long[] bytes =
-                programs.output("zfs", "get", "-Hp", "-o", "value", "used,available", dataset)
-                        .lines()
-                        .mapToLong(Long::parseLong)
-                        .toArray();
+        long[] bytes = programs.output("zfs", "get", "-Hp", "-o", "value", "used,available", dataset)
+                .lines()
+                .mapToLong(Long::parseLong)
+                .toArray();
         return (int) (100.0 * bytes[0] / (bytes[0] + bytes[1]));
     }
 

@@ -16,9 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A separate process that thaws or resumes a guest if the agent cannot: at once when the agent
- * dies, and after five seconds when it is stopped or hangs. The agent thaws the guest itself and
- * then closes the guard. For one thread.
+ * A separate process that thaws or resumes a guest if the agent cannot: at once when the agent dies, and after five
+ * seconds when it is stopped or hangs. The agent thaws the guest itself and then closes the guard. For one thread.
  */
 public final class FreezeGuard implements Closeable {
     private static final Duration MAX_SILENCE = Duration.ofSeconds(5);
@@ -33,28 +32,25 @@ public final class FreezeGuard implements Closeable {
     }
 
     /**
-     * Starts a guard and returns when the guest is frozen. The guard runs the freezing commands
-     * itself, so that it never thaws before they have ended.
+     * Starts a guard and returns when the guest is frozen. The guard runs the freezing commands itself, so that it
+     * never thaws before they have ended.
      *
      * @param freeze the commands that freeze; none if the caller does that next
      * @param thaw the commands that undo any part of the freeze
      * @throws IOException if the guard cannot start or a command fails; nothing stays frozen then
      */
-    public static FreezeGuard start(
-            List<List<String>> freeze, List<List<String>> thaw, TaskRunner tasks)
+    public static FreezeGuard start(List<List<String>> freeze, List<List<String>> thaw, TaskRunner tasks)
             throws IOException {
-        List<String> command =
-                List.of(
-                        "/bin/sh",
-                        "-c",
-                        script(),
-                        "covey-freeze-guard",
-                        String.valueOf(MAX_SILENCE.toSeconds()),
-                        join(freeze, " && "),
-                        join(thaw, "; "));
+        List<String> command = List.of(
+                "/bin/sh",
+                "-c",
+                script(),
+                "covey-freeze-guard",
+                String.valueOf(MAX_SILENCE.toSeconds()),
+                join(freeze, " && "),
+                join(thaw, "; "));
         ProcessBuilder builder = new ProcessBuilder(DetachedCommand.of("freeze-guard", command));
-        builder.environment()
-                .merge("PATH", "/usr/sbin:/usr/bin:/sbin:/bin", (own, usual) -> own + ":" + usual);
+        builder.environment().merge("PATH", "/usr/sbin:/usr/bin:/sbin:/bin", (own, usual) -> own + ":" + usual);
         FreezeGuard guard = new FreezeGuard(builder.redirectErrorStream(true).start());
         tasks.executeHeavy(guard::sendHeartbeats);
         List<String> output = new ArrayList<>();
@@ -127,11 +123,9 @@ public final class FreezeGuard implements Closeable {
             // The guard has ended, and its exit code says why.
         }
         try {
-            if (!process.waitFor(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                    || process.exitValue() != 0) {
-                throw new IOException(
-                        "Covey stalled on the worker for over %d s, so the instance was resumed early."
-                                .formatted(MAX_SILENCE.toSeconds()));
+            if (!process.waitFor(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
+                throw new IOException("Covey stalled on the worker for over %d s, so the instance was resumed early."
+                        .formatted(MAX_SILENCE.toSeconds()));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -20,24 +20,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the singleton watchdog as a shell script in a separate process. The process exists only
- * while it has containers to watch, outlives the agent, and stops the containers if it is
- * terminated.
+ * Runs the singleton watchdog as a shell script in a separate process. The process exists only while it has containers
+ * to watch, outlives the agent, and stops the containers if it is terminated.
  */
 public final class ProcessWatchdog implements SingletonWatchdog {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProcessWatchdog.class);
     private static final Duration GRACE = SingletonTimeouts.KILLED.minus(SingletonTimeouts.STOPPED);
 
-    /**
-     * The script reports five times a second; an older report means that it has exited or hangs.
-     */
+    /** The script reports five times a second; an older report means that it has exited or hangs. */
     private static final Duration FRESH = Duration.ofSeconds(1);
 
-    /**
-     * Detaches the script from this process and its session, so stopping the agent does not stop
-     * it.
-     */
+    /** Detaches the script from this process and its session, so stopping the agent does not stop it. */
     static final List<String> DETACHED = List.of("/bin/sh", "-c", "setsid \"$@\" &", "covey-leash");
 
     private static final Duration STARTED_WITHIN = Duration.ofSeconds(3);
@@ -62,20 +56,17 @@ public final class ProcessWatchdog implements SingletonWatchdog {
      * @param clock nanoseconds since boot, as in /proc/uptime
      * @param launcher the command prefix for a process that outlives this one and its service
      */
-    public ProcessWatchdog(Path directory, Path home, LongSupplier clock, List<String> launcher)
-            throws IOException {
+    public ProcessWatchdog(Path directory, Path home, LongSupplier clock, List<String> launcher) throws IOException {
         this.directory = directory;
         this.home = home;
         this.clock = clock;
         this.launcher = List.copyOf(launcher);
         WatchdogFeed before = WatchdogFeed.read(directory.resolve("feed"));
         this.number = before.number();
-        before.containers()
-                .forEach(
-                        (instance, container) -> {
-                            watched.put(instance, container.id());
-                            until.put(instance, container.until());
-                        });
+        before.containers().forEach((instance, container) -> {
+            watched.put(instance, container.id());
+            until.put(instance, container.until());
+        });
     }
 
     /**
@@ -83,21 +74,15 @@ public final class ProcessWatchdog implements SingletonWatchdog {
      *
      * @param node the node's id
      */
-    public static ProcessWatchdog of(String node, Path home, LongSupplier clock)
-            throws IOException {
+    public static ProcessWatchdog of(String node, Path home, LongSupplier clock) throws IOException {
         Path memory = Path.of(Files.isWritable(Path.of("/run")) ? "/run/covey" : "/dev/shm/covey");
         // systemd kills a service's leftover processes, so the watchdog gets its own unit.
-        List<String> launcher =
-                Files.isDirectory(Path.of("/run/systemd/system"))
-                        ? Stream.concat(
-                                        Stream.of(
-                                                "systemd-run",
-                                                "--quiet",
-                                                "--collect",
-                                                "--unit=covey-leash-" + node),
-                                        DetachedCommand.shutdownOrder().stream())
-                                .toList()
-                        : DETACHED;
+        List<String> launcher = Files.isDirectory(Path.of("/run/systemd/system"))
+                ? Stream.concat(
+                                Stream.of("systemd-run", "--quiet", "--collect", "--unit=covey-leash-" + node),
+                                DetachedCommand.shutdownOrder().stream())
+                        .toList()
+                : DETACHED;
         return new ProcessWatchdog(memory.resolve(node), home, clock, launcher);
     }
 
@@ -127,9 +112,7 @@ public final class ProcessWatchdog implements SingletonWatchdog {
     private long write() throws IOException {
         Map<String, Container> containers = new HashMap<>();
         watched.forEach(
-                (instance, id) ->
-                        containers.put(
-                                instance, new Container(id, until.getOrDefault(instance, 0L))));
+                (instance, id) -> containers.put(instance, new Container(id, until.getOrDefault(instance, 0L))));
         new WatchdogFeed(++number, containers).write(directory.resolve("feed"), GRACE);
         return number;
     }
@@ -192,21 +175,15 @@ public final class ProcessWatchdog implements SingletonWatchdog {
             }
             Files.copy(in, script, StandardCopyOption.REPLACE_EXISTING);
         }
-        List<String> command =
-                Stream.concat(
-                                launcher.stream(),
-                                Stream.of(
-                                        "/bin/sh",
-                                        script.toString(),
-                                        directory.toString(),
-                                        home.toString()))
-                        .toList();
+        List<String> command = Stream.concat(
+                        launcher.stream(),
+                        Stream.of("/bin/sh", script.toString(), directory.toString(), home.toString()))
+                .toList();
         LOG.info("starting the singleton watchdog: {}", command);
-        Process process =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .start();
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
         process.getOutputStream().close();
     }
 

@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /**
- * Tracks which singleton instances may run on this worker, and until when. The session renews the
- * leases with each heartbeat, and the container reconciler checks them. Thread-safe.
+ * Tracks which singleton instances may run on this worker, and until when. The session renews the leases with each
+ * heartbeat, and the container reconciler checks them. Thread-safe.
  */
 public final class SingletonLeases {
 
@@ -35,10 +35,7 @@ public final class SingletonLeases {
         this.until = new HashMap<>(singletonWatchdog.leaseDeadlines());
     }
 
-    /**
-     * Registers two listeners: for a change of the desired singletons, and for a newly granted
-     * lease.
-     */
+    /** Registers two listeners: for a change of the desired singletons, and for a newly granted lease. */
     public void onChange(Runnable wished, Runnable granted) {
         requestListener = wished;
         grantListener = granted;

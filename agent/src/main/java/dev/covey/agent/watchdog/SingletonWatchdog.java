@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Stops singleton instances whose lease has expired, even if the agent hangs or dies. Times are
- * nanoseconds on the clock of {@link SingletonLeases}. Thread-safe.
+ * Stops singleton instances whose lease has expired, even if the agent hangs or dies. Times are nanoseconds on the
+ * clock of {@link SingletonLeases}. Thread-safe.
  */
 public interface SingletonWatchdog {
 

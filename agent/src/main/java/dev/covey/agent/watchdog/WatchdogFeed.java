@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The file through which the agent passes lease deadlines to the watchdog script. It holds a
- * version number and one line per container, and is replaced atomically.
+ * The file through which the agent passes lease deadlines to the watchdog script. It holds a version number and one
+ * line per container, and is replaced atomically.
  *
  * @param number increases with each change
  * @param containers by instance
@@ -57,13 +57,11 @@ record WatchdogFeed(long number, Map<String, Container> containers) {
     void write(Path file, Duration grace) throws IOException {
         List<String> lines = new ArrayList<>();
         lines.add(Long.toString(number));
-        new TreeMap<>(containers)
-                .forEach(
-                        (instance, container) -> {
-                            long stop = container.until() / HUNDREDTH;
-                            long kill = stop == 0 ? 0 : stop + grace.toNanos() / HUNDREDTH;
-                            lines.add(stop + " " + kill + " " + container.id() + " " + instance);
-                        });
+        new TreeMap<>(containers).forEach((instance, container) -> {
+            long stop = container.until() / HUNDREDTH;
+            long kill = stop == 0 ? 0 : stop + grace.toNanos() / HUNDREDTH;
+            lines.add(stop + " " + kill + " " + container.id() + " " + instance);
+        });
         Path next = file.resolveSibling("feed.next");
         Files.write(next, lines);
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);

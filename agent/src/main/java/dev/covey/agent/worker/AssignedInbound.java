@@ -11,11 +11,7 @@ import java.util.Optional;
  * @param probeCredential of the probe user; empty if the masters sent none
  */
 record AssignedInbound(
-        long generation,
-        String route,
-        Optional<InboundConfig> inbound,
-        String why,
-        String probeCredential) {
+        long generation, String route, Optional<InboundConfig> inbound, String why, String probeCredential) {
 
     @Override
     public String toString() {

@@ -17,10 +17,7 @@ record AssignedUser(long number, String credential, List<String> routes, long ex
 
     static AssignedUser of(UserItem item) {
         return new AssignedUser(
-                item.getNumber(),
-                item.getCredential(),
-                item.getRoutesList(),
-                item.getExpiresAtMillis());
+                item.getNumber(), item.getCredential(), item.getRoutesList(), item.getExpiresAtMillis());
     }
 
     boolean mayUse(String route) {

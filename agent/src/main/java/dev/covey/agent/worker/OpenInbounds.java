@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Tracks the inbounds and users that the VPN driver serves, and sends it only the differences. A
- * change is recorded only if it succeeds, so failed ones are retried. Not thread-safe.
+ * Tracks the inbounds and users that the VPN driver serves, and sends it only the differences. A change is recorded
+ * only if it succeeds, so failed ones are retried. Not thread-safe.
  */
 final class OpenInbounds {
 
@@ -36,11 +36,7 @@ final class OpenInbounds {
     /** Reloads the actual state from the driver. */
     void refresh() throws DriverException {
         byId.clear();
-        driver.served()
-                .forEach(
-                        (id, served) ->
-                                byId.put(
-                                        id, new OpenInbound(served.fingerprint(), served.users())));
+        driver.served().forEach((id, served) -> byId.put(id, new OpenInbound(served.fingerprint(), served.users())));
     }
 
     /** Closes all inbounds except the given ones. */
@@ -76,18 +72,16 @@ final class OpenInbounds {
         }
         List<Long> leaving = new ArrayList<>();
         Map<Long, String> coming = new HashMap<>();
-        openInbound.users.forEach(
-                (number, credential) -> {
-                    if (!credential.equals(users.get(number))) {
-                        leaving.add(number);
-                    }
-                });
-        users.forEach(
-                (number, credential) -> {
-                    if (!credential.equals(openInbound.users.get(number))) {
-                        coming.put(number, credential);
-                    }
-                });
+        openInbound.users.forEach((number, credential) -> {
+            if (!credential.equals(users.get(number))) {
+                leaving.add(number);
+            }
+        });
+        users.forEach((number, credential) -> {
+            if (!credential.equals(openInbound.users.get(number))) {
+                coming.put(number, credential);
+            }
+        });
         change(id, openInbound, leaving, coming);
     }
 
@@ -112,8 +106,7 @@ final class OpenInbounds {
         change(id, openInbound, leaving, coming);
     }
 
-    private void change(
-            String id, OpenInbound openInbound, List<Long> leaving, Map<Long, String> coming)
+    private void change(String id, OpenInbound openInbound, List<Long> leaving, Map<Long, String> coming)
             throws DriverException {
         if (!leaving.isEmpty()) {
             driver.removeUsers(id, leaving);

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines which users may use which of this worker's inbounds, from its assignments and cluster
- * time. Does no I/O; not thread-safe.
+ * Determines which users may use which of this worker's inbounds, from its assignments and cluster time. Does no I/O;
+ * not thread-safe.
  */
 final class VpnAccessTable {
 
@@ -63,7 +63,8 @@ final class VpnAccessTable {
     }
 
     /** Returns a user's credential for a route; null if the user has no access now. */
-    @Nullable String credential(long number, String route, long clusterMillis) {
+    @Nullable
+    String credential(long number, String route, long clusterMillis) {
         AssignedUser user = users.get(number);
         if (user == null || !user.mayUse(route) || user.expired(clusterMillis)) {
             return null;
@@ -92,12 +93,10 @@ final class VpnAccessTable {
     private static AssignedInbound parseInbound(InboundItem item) {
         try {
             Optional<InboundConfig> inbound = Optional.of(InboundConfig.of(item));
-            return new AssignedInbound(
-                    item.getGeneration(), item.getRoute(), inbound, "", item.getProbeCredential());
+            return new AssignedInbound(item.getGeneration(), item.getRoute(), inbound, "", item.getProbeCredential());
         } catch (ProblemException e) {
             String why = e.problem().message();
-            return new AssignedInbound(
-                    item.getGeneration(), item.getRoute(), Optional.empty(), why, "");
+            return new AssignedInbound(item.getGeneration(), item.getRoute(), Optional.empty(), why, "");
         }
     }
 
@@ -127,11 +126,9 @@ final class VpnAccessTable {
         if (user == null) {
             return;
         }
-        expiries.computeIfPresent(
-                user.expiresAtMillis(),
-                (_, numbersThen) -> {
-                    numbersThen.remove(user.number());
-                    return numbersThen.isEmpty() ? null : numbersThen;
-                });
+        expiries.computeIfPresent(user.expiresAtMillis(), (_, numbersThen) -> {
+            numbersThen.remove(user.number());
+            return numbersThen.isEmpty() ? null : numbersThen;
+        });
     }
 }

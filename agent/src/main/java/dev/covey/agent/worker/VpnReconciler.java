@@ -24,9 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reconciles the VPN core's inbounds and users with this worker's desired state. Each step persists
- * the changes, then applies them, removing users before adding any. Failures are retried with
- * exponential backoff. Not thread-safe.
+ * Reconciles the VPN core's inbounds and users with this worker's desired state. Each step persists the changes, then
+ * applies them, removing users before adding any. Failures are retried with exponential backoff. Not thread-safe.
  */
 public final class VpnReconciler implements StepLoop.Step {
 
@@ -99,33 +98,28 @@ public final class VpnReconciler implements StepLoop.Step {
     }
 
     private void take(DesiredState.Changes changes) {
-        changes.items()
-                .forEach(
-                        (key, item) -> {
-                            OptionalLong user = table.change(key, item);
-                            user.ifPresentOrElse(dirtyUsers::add, () -> dirtyInbounds = true);
-                            failures.remove(key);
-                        });
+        changes.items().forEach((key, item) -> {
+            OptionalLong user = table.change(key, item);
+            user.ifPresentOrElse(dirtyUsers::add, () -> dirtyInbounds = true);
+            failures.remove(key);
+        });
         unsaved = Optional.of(unsaved.map(before -> joined(before, changes)).orElse(changes));
     }
 
-    private static DesiredState.Changes joined(
-            DesiredState.Changes before, DesiredState.Changes after) {
+    private static DesiredState.Changes joined(DesiredState.Changes before, DesiredState.Changes after) {
         Map<String, Optional<Item>> items = new HashMap<>(before.items());
         items.putAll(after.items());
         return new DesiredState.Changes(items, after.hash(), after.epoch());
     }
 
     /**
-     * Credentials that were deleted leave the disk with a rewrite. Its cost grows with the state,
-     * so rewrites are five seconds and one millisecond for each item apart.
+     * Credentials that were deleted leave the disk with a rewrite. Its cost grows with the state, so rewrites are five
+     * seconds and one millisecond for each item apart.
      */
     private Duration untilRewrite(long now) {
         return rewrittenAt.isEmpty()
                 ? Duration.ZERO
-                : REWRITE_PAUSE
-                        .plusMillis(desired.size())
-                        .minusNanos(now - rewrittenAt.getAsLong());
+                : REWRITE_PAUSE.plusMillis(desired.size()).minusNanos(now - rewrittenAt.getAsLong());
     }
 
     private void save(long now) {
@@ -147,19 +141,17 @@ public final class VpnReconciler implements StepLoop.Step {
             LOG.error("cannot save the desired state", e);
             report.warnings(
                     SOURCE,
-                    List.of(
-                            "The node cannot save its assignments ("
-                                    + e.getMessage()
-                                    + ") and would use outdated ones after a restart. Check the"
-                                    + " disk."));
+                    List.of("The node cannot save its assignments ("
+                            + e.getMessage()
+                            + ") and would use outdated ones after a restart. Check the"
+                            + " disk."));
         }
     }
 
     private List<String> damage() {
         return store.damaged()
-                ? List.of(
-                        "The node's assignment file was damaged, so it used older assignments until"
-                                + " it reached a master. Check the disk.")
+                ? List.of("The node's assignment file was damaged, so it used older assignments until"
+                        + " it reached a master. Check the disk.")
                 : List.of();
     }
 
@@ -185,18 +177,16 @@ public final class VpnReconciler implements StepLoop.Step {
         dirtyInbounds = true;
     }
 
-    private void serve(long now, long clusterMillis, Map<String, ItemStatus> statuses)
-            throws DriverException {
+    private void serve(long now, long clusterMillis, Map<String, ItemStatus> statuses) throws DriverException {
         Map<String, String> refused = refused();
         if (dirtyInbounds) {
             Set<String> servable = new HashSet<>(table.inbounds().keySet());
             servable.removeAll(refused.keySet());
             inbounds.keepOnly(servable);
-            driver.route(
-                    table.inbounds().values().stream()
-                            .flatMap(assignedInbound -> assignedInbound.inbound().stream())
-                            .filter(inbound -> servable.contains(inbound.id()))
-                            .toList());
+            driver.route(table.inbounds().values().stream()
+                    .flatMap(assignedInbound -> assignedInbound.inbound().stream())
+                    .filter(inbound -> servable.contains(inbound.id()))
+                    .toList());
         }
         for (Map.Entry<String, AssignedInbound> entry : table.inbounds().entrySet()) {
             String key = INBOUND + entry.getKey();
@@ -214,19 +204,16 @@ public final class VpnReconciler implements StepLoop.Step {
     private Map<String, String> refused() {
         Map<String, String> refused = new HashMap<>();
         table.inbounds()
-                .forEach(
-                        (id, assignedInbound) ->
-                                assignedInbound
-                                        .inbound()
-                                        .map(driver::unsupportedReason)
-                                        .orElse(Optional.of(assignedInbound.why()))
-                                        .ifPresent(why -> refused.put(id, why)));
+                .forEach((id, assignedInbound) -> assignedInbound
+                        .inbound()
+                        .map(driver::unsupportedReason)
+                        .orElse(Optional.of(assignedInbound.why()))
+                        .ifPresent(why -> refused.put(id, why)));
         return refused;
     }
 
     /** Reconciles one inbound. Returns the reason for a failure; empty on success. */
-    private String serveOne(
-            String key, AssignedInbound assignedInbound, long now, long clusterMillis) {
+    private String serveOne(String key, AssignedInbound assignedInbound, long now, long clusterMillis) {
         InboundFailure failure = failures.get(key);
         if (failure != null && now < failure.retryAt()) {
             return failure.why();
@@ -244,8 +231,7 @@ public final class VpnReconciler implements StepLoop.Step {
         }
     }
 
-    private void converge(AssignedInbound assignedInbound, boolean whole, long clusterMillis)
-            throws DriverException {
+    private void converge(AssignedInbound assignedInbound, boolean whole, long clusterMillis) throws DriverException {
         InboundConfig inbound = assignedInbound.inbound().orElseThrow();
         String route = assignedInbound.route();
         if (!inbounds.isOpen(inbound.id(), inbound.fingerprint())) {
@@ -270,12 +256,10 @@ public final class VpnReconciler implements StepLoop.Step {
 
     private void fail(String why, Map<String, ItemStatus> statuses) {
         core = "";
-        table.inbounds()
-                .forEach(
-                        (id, assignedInbound) -> {
-                            String key = INBOUND + id;
-                            statuses.put(key, status(key, assignedInbound, why));
-                        });
+        table.inbounds().forEach((id, assignedInbound) -> {
+            String key = INBOUND + id;
+            statuses.put(key, status(key, assignedInbound, why));
+        });
     }
 
     private static ItemStatus status(String key, AssignedInbound assignedInbound, String why) {

@@ -21,20 +21,15 @@ final class ResticRepositoryTest {
     private static final HostPrograms PROGRAMS = new HostPrograms("/usr/local/bin:/usr/bin:/bin");
 
     @Test
-    void eachRuleKeepsItsBackupsAndOtherInstancesKeepAll(@TempDir Path directory)
-            throws IOException {
+    void eachRuleKeepsItsBackupsAndOtherInstancesKeepAll(@TempDir Path directory) throws IOException {
         Assumptions.assumeTrue(PROGRAMS.find("restic").isPresent(), "needs restic");
-        var access =
-                RepositoryAccess.newBuilder()
-                        .setLocation(directory.resolve("repository").toString())
-                        .setPassphrase("correct horse")
-                        .build();
+        var access = RepositoryAccess.newBuilder()
+                .setLocation(directory.resolve("repository").toString())
+                .setPassphrase("correct horse")
+                .build();
         try (TaskRunner tasks = new TaskRunner("test")) {
-            var repository =
-                    new ResticRepository(
-                            access,
-                            new ArchiveWorkspace(directory, PROGRAMS, tasks, () -> false),
-                            directory.resolve("cache"));
+            var repository = new ResticRepository(
+                    access, new ArchiveWorkspace(directory, PROGRAMS, tasks, () -> false), directory.resolve("cache"));
             repository.open();
             // Each rule counts the newest backup, and so keeps one more. 17 March is a Wednesday.
             save(access, "db", "last", "2021-03-17 12:30:00");
@@ -46,15 +41,14 @@ final class ResticRepositoryTest {
             save(access, "db", "expired", "2021-01-10 12:00:00");
             save(access, "deleted", "other", "2020-01-10 12:00:00");
 
-            repository.retain(
-                    RepositoryRequest.Retention.newBuilder()
-                            .addInstances("db")
-                            .setLast(1)
-                            .setHourly(2)
-                            .setDaily(2)
-                            .setWeekly(2)
-                            .setMonthly(2)
-                            .build());
+            repository.retain(RepositoryRequest.Retention.newBuilder()
+                    .addInstances("db")
+                    .setLast(1)
+                    .setHourly(2)
+                    .setDaily(2)
+                    .setWeekly(2)
+                    .setMonthly(2)
+                    .build());
 
             assertThat(repository.list())
                     .extracting(StoredBackup::getId)
@@ -63,8 +57,7 @@ final class ResticRepositoryTest {
     }
 
     /** Only restic itself can date a backup in the past. */
-    private static void save(RepositoryAccess access, String instance, String id, String time)
-            throws IOException {
+    private static void save(RepositoryAccess access, String instance, String id, String time) throws IOException {
         PROGRAMS.pipe(
                 id,
                 "env",

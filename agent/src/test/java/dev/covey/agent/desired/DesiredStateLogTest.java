@@ -24,7 +24,8 @@ final class DesiredStateLogTest {
 
     private static final ClusterTimeEstimate.Mark TIME = new ClusterTimeEstimate.Mark(1_000, 2_000);
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void whatWasSavedIsThereAfterARestart() throws IOException {

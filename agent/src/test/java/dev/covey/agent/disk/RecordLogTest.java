@@ -16,7 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class RecordLogTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
+
     private Path file;
 
     @BeforeEach

@@ -31,21 +31,18 @@ final class FirewallReconcilerTest {
         Files.createSymbolicLink(home.resolve("nft"), Path.of("/bin/false"));
         DesiredState desired = new DesiredState();
         StatusReporter reporter = new StatusReporter();
-        HostFirewall host =
-                new HostFirewall(home.resolve("firewall"), new HostPrograms(home.toString()));
+        HostFirewall host = new HostFirewall(home.resolve("firewall"), new HostPrograms(home.toString()));
         Clock clock = Clock.system();
         try (TaskRunner tasks = new TaskRunner("test");
-                var firewall =
-                        new FirewallReconciler(desired, host, reporter, clock, () -> 0, tasks)) {
+                var firewall = new FirewallReconciler(desired, host, reporter, clock, () -> 0, tasks)) {
             assertThat(firewall.step(clock.nanos())).isGreaterThan(Duration.ofMinutes(1));
             assertThat(home.resolve("firewall")).doesNotExist();
             assertThat(reporter.current().getWarningsList()).isEmpty();
 
-            Item item =
-                    Item.newBuilder()
-                            .setKey("firewall/n1")
-                            .setFirewall(FirewallItem.newBuilder().setConfirmed(rulesOn("eth0")))
-                            .build();
+            Item item = Item.newBuilder()
+                    .setKey("firewall/n1")
+                    .setFirewall(FirewallItem.newBuilder().setConfirmed(rulesOn("eth0")))
+                    .build();
             desired.replace(Map.of(item.getKey(), item), SetHash.of(item));
 
             assertThat(firewall.inspect(InspectFirewall.getDefaultInstance()).getState())
@@ -56,10 +53,7 @@ final class FirewallReconcilerTest {
 
     @Test
     void anAssignmentCannotInjectCommands() {
-        assertThatThrownBy(
-                        () ->
-                                new NftablesScript("t", 1, Map.of())
-                                        .render(rulesOn("x\" }}; flush ruleset")))
+        assertThatThrownBy(() -> new NftablesScript("t", 1, Map.of()).render(rulesOn("x\" }}; flush ruleset")))
                 .isInstanceOf(ProblemException.class);
     }
 

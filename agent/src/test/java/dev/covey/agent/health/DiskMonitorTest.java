@@ -43,11 +43,10 @@ final class DiskMonitorTest {
 
     @Test
     void aSyncThatHangsIsReportedWhileItHangs() {
-        sync =
-                () -> {
-                    clock.advance(Duration.ofMinutes(1));
-                    assertThat(sample(0)).containsExactly("The disk takes more than 10 s to sync.");
-                };
+        sync = () -> {
+            clock.advance(Duration.ofMinutes(1));
+            assertThat(sample(0)).containsExactly("The disk takes more than 10 s to sync.");
+        };
         assertThat(sample(1)).isEmpty();
     }
 
@@ -65,10 +64,9 @@ final class DiskMonitorTest {
 
     @Test
     void aDiskThatRefusesWritesIsReportedThoughItHasSpace() {
-        sync =
-                () -> {
-                    throw new IOException("Read-only file system");
-                };
+        sync = () -> {
+            throw new IOException("Read-only file system");
+        };
         assertThat(sample(3)).containsExactly("The disk refuses writes: Read-only file system.");
     }
 }

@@ -19,16 +19,13 @@ final class StarvationDetectorTest {
     private final StarvationDetector detector = new StarvationDetector(() -> times, () -> waits, 0);
 
     /** The shares are percentages of the time. */
-    private String run(
-            Duration time, int lateMillis, int throttled, int steal, int cpu, int memory) {
+    private String run(Duration time, int lateMillis, int throttled, int steal, int cpu, int memory) {
         for (long end = now + time.toNanos(); now < end; ) {
             long millis = PauseDetector.INTERVAL.toMillis() + lateMillis;
             now += Duration.ofMillis(millis).toNanos();
             long total = Duration.ofNanos(now).toMillis();
             times = new CpuTimes(total * (100 - steal), 0, 0, total * steal, 0);
-            waits =
-                    new ResourceWaits(
-                            total * throttled / 10_000, total * 10 * cpu, total * 10 * memory);
+            waits = new ResourceWaits(total * throttled / 10_000, total * 10 * cpu, total * 10 * memory);
             detector.step(now);
         }
         return detector.alert().map(HostAlert::text).orElse("");
@@ -59,18 +56,11 @@ final class StarvationDetectorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "0::/lxc/covey.service, sys/fs/cgroup/lxc",
-        "'3:cpu,cpuacct:/a/b', sys/fs/cgroup/cpu/a"
-    })
-    void aLimitOnAnAncestorGroupIsFound(String line, String limited, @TempDir Path root)
-            throws IOException {
+    @CsvSource({"0::/lxc/covey.service, sys/fs/cgroup/lxc", "'3:cpu,cpuacct:/a/b', sys/fs/cgroup/cpu/a"})
+    void aLimitOnAnAncestorGroupIsFound(String line, String limited, @TempDir Path root) throws IOException {
+        Files.writeString(Files.createDirectories(root.resolve("proc/self")).resolve("cgroup"), "4:cpuset:/\n" + line);
         Files.writeString(
-                Files.createDirectories(root.resolve("proc/self")).resolve("cgroup"),
-                "4:cpuset:/\n" + line);
-        Files.writeString(
-                Files.createDirectories(root.resolve(limited)).resolve("cpu.stat"),
-                "nr_periods 9\nnr_throttled 7\n");
+                Files.createDirectories(root.resolve(limited)).resolve("cpu.stat"), "nr_periods 9\nnr_throttled 7\n");
 
         assertThat(ResourceWaits.read(root).throttledPeriods()).isEqualTo(7);
     }

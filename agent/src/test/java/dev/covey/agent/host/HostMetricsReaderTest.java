@@ -13,7 +13,8 @@ final class HostMetricsReaderTest {
 
     private static final long SECOND = 1_000_000_000;
 
-    @TempDir Path proc;
+    @TempDir
+    Path proc;
 
     @Test
     void ratesAreDifferencesOfTwoReadings() throws IOException {
@@ -51,8 +52,7 @@ final class HostMetricsReaderTest {
     private void write(String cpu, long received, long sent) throws IOException {
         Files.createDirectories(proc.resolve("net"));
         Files.writeString(proc.resolve("stat"), cpu + "\ncpu0 1 1 1 1\n");
-        Files.writeString(
-                proc.resolve("meminfo"), "MemTotal: 4000 kB\nMemFree: 1 kB\nMemAvailable: 1000 kB");
+        Files.writeString(proc.resolve("meminfo"), "MemTotal: 4000 kB\nMemFree: 1 kB\nMemAvailable: 1000 kB");
         String line = "%s: %d 1 0 0 0 0 0 0 %d 1 0 0 0 0 0 0\n";
         Files.writeString(
                 proc.resolve("net/dev"),

@@ -24,13 +24,10 @@ final class SocketDiagTest {
                 Socket oneHere = server.accept();
                 Socket two = new Socket(dial, server.getLocalPort());
                 Socket twoHere = server.accept()) {
-            assertThat(diag.listOnPort(server.getLocalPort()))
-                    .containsExactlyInAnyOrder(flow(oneHere), flow(twoHere));
+            assertThat(diag.listOnPort(server.getLocalPort())).containsExactlyInAnyOrder(flow(oneHere), flow(twoHere));
 
             SocketDiag.Outcome outcome = diag.destroy(flow(oneHere));
-            assumeTrue(
-                    outcome == SocketDiag.Outcome.ENDED,
-                    "this kernel or user may not end connections: " + outcome);
+            assumeTrue(outcome == SocketDiag.Outcome.ENDED, "this kernel or user may not end connections: " + outcome);
 
             assertThatThrownBy(() -> one.getInputStream().read()).hasMessageContaining("reset");
             twoHere.getOutputStream().write(7);
@@ -47,7 +44,6 @@ final class SocketDiagTest {
 
     private static TcpFlow flow(Socket here) {
         return new TcpFlow(
-                (InetSocketAddress) here.getLocalSocketAddress(),
-                (InetSocketAddress) here.getRemoteSocketAddress());
+                (InetSocketAddress) here.getLocalSocketAddress(), (InetSocketAddress) here.getRemoteSocketAddress());
     }
 }

@@ -38,11 +38,10 @@ final class InstanceLoadSamplerTest {
     private InstanceLoadSampler gauge(Path proc, int port) {
         InstanceLoadSampler sampler =
                 new InstanceLoadSampler(new ControlGroups(root), new ContentionReader(proc), clock);
-        var instance =
-                InstanceItem.newBuilder()
-                        .setId("a")
-                        .setCpuMillis(1000)
-                        .addPorts(PortItem.newBuilder().setInside(port));
+        var instance = InstanceItem.newBuilder()
+                .setId("a")
+                .setCpuMillis(1000)
+                .addPorts(PortItem.newBuilder().setInside(port));
         sampler.watch(
                 InstanceEngine.Workload.CONTAINERS,
                 Map.of("a", instance.build()),
@@ -63,8 +62,7 @@ final class InstanceLoadSamplerTest {
         "stolen from, 20, 0, 0, 75, 0.8",
         "idle on a busy machine, 1, 0, 20, 50, 0.025"
     })
-    void waitingForACpuCountsAsDemand(
-            String name, int used, int throttled, int pressure, int stolen, double demand)
+    void waitingForACpuCountsAsDemand(String name, int used, int throttled, int pressure, int stolen, double demand)
             throws IOException {
         write("cgroup.controllers", "cpu");
         write("libpod-conmon-c0ffee.scope/memory.current", 1);
@@ -76,24 +74,17 @@ final class InstanceLoadSamplerTest {
                     "libpod-c0ffee.scope/cpu.stat",
                     "usage_usec %d\nnr_throttled %d\nthrottled_usec %d"
                             .formatted(used * percent, second * 10, throttled * percent));
-            write(
-                    "libpod-c0ffee.scope/cpu.pressure",
-                    "some avg10=0.00 total=" + pressure * percent);
-            write(
-                    "stat",
-                    "cpu  %d 0 0 0 0 0 0 %d 0 0"
-                            .formatted((100 - stolen) * second, stolen * second));
+            write("libpod-c0ffee.scope/cpu.pressure", "some avg10=0.00 total=" + pressure * percent);
+            write("stat", "cpu  %d 0 0 0 0 0 0 %d 0 0".formatted((100 - stolen) * second, stolen * second));
             passSecond(sampler);
         }
-        assertThat(sampler.read().getFirst().getCpuDemand())
-                .as(name)
-                .isCloseTo(demand, within(0.01));
+        assertThat(sampler.read().getFirst().getCpuDemand()).as(name).isCloseTo(demand, within(0.01));
     }
 
     @ParameterizedTest
     @CsvSource({"R, 1", "S, 0.09"})
-    void withoutPressurePerGroupThatOfTheMachineCountsWhileThreadsAreRunnable(
-            String state, double demand) throws IOException {
+    void withoutPressurePerGroupThatOfTheMachineCountsWhileThreadsAreRunnable(String state, double demand)
+            throws IOException {
         groupOfVersionOne(7);
         write("7/task/7/stat", "7 (odd) R name) " + state + " 1");
         write("pressure/cpu", "some avg10=98.50 total=1");

@@ -156,25 +156,23 @@ final class InstanceReconcilerTest {
     void begin(@TempDir Path directory) {
         assertThat(desired.acceptEpoch(new Epoch(1, 1))).isTrue();
         marks = new InstanceMarks(MasterAddressBook.TextStorage.file(directory.resolve("marks")));
-        reconciler =
-                new InstanceReconciler(
-                        desired,
-                        new InstanceReconciler.Ports(
-                                engine,
-                                engine,
-                                Capacity::getDefaultInstance,
-                                () -> inTouch,
-                                restarts,
-                                leases,
-                                new InstanceLoadSampler(
-                                        new ControlGroups(directory), Clock.system()),
-                                disks,
-                                new ExitInspector(oomKills, () -> now / 1_000_000),
-                                marks,
-                                new BootSequence(),
-                                Runnable::run),
-                        report,
-                        MasterAddressBook.TextStorage.file(directory.resolve("instances")));
+        reconciler = new InstanceReconciler(
+                desired,
+                new InstanceReconciler.Ports(
+                        engine,
+                        engine,
+                        Capacity::getDefaultInstance,
+                        () -> inTouch,
+                        restarts,
+                        leases,
+                        new InstanceLoadSampler(new ControlGroups(directory), Clock.system()),
+                        disks,
+                        new ExitInspector(oomKills, () -> now / 1_000_000),
+                        marks,
+                        new BootSequence(),
+                        Runnable::run),
+                report,
+                MasterAddressBook.TextStorage.file(directory.resolve("instances")));
     }
 
     private void want(Item... items) {
@@ -197,12 +195,11 @@ final class InstanceReconcilerTest {
     private static Item item(boolean running) {
         return Item.newBuilder()
                 .setKey("instance/a")
-                .setInstance(
-                        InstanceItem.newBuilder()
-                                .setId("a")
-                                .setName("a")
-                                .setImage("i")
-                                .setRunning(running))
+                .setInstance(InstanceItem.newBuilder()
+                        .setId("a")
+                        .setName("a")
+                        .setImage("i")
+                        .setRunning(running))
                 .build();
     }
 
@@ -250,10 +247,9 @@ final class InstanceReconcilerTest {
     void whoWritesTooMuchIsStoppedForAWhile() {
         engine.delivered = true;
         Item item = item(true);
-        want(
-                item.toBuilder()
-                        .setInstance(item.getInstance().toBuilder().setDiskBytes(5_000_000))
-                        .build());
+        want(item.toBuilder()
+                .setInstance(item.getInstance().toBuilder().setDiskBytes(5_000_000))
+                .build());
         step();
         engine.written = 5_000_000;
         disks.step(now);
@@ -337,11 +333,10 @@ final class InstanceReconcilerTest {
         engine.delivered = true;
         want(item(true));
         step();
-        want(
-                Item.newBuilder()
-                        .setKey("instance/a")
-                        .setInstance(InstanceItem.newBuilder().setId("a").setTrouble("No key."))
-                        .build());
+        want(Item.newBuilder()
+                .setKey("instance/a")
+                .setInstance(InstanceItem.newBuilder().setId("a").setTrouble("No key."))
+                .build());
         for (int i = 0; i < 20; i++) {
             step();
         }
@@ -378,9 +373,7 @@ final class InstanceReconcilerTest {
         marks.set(migrating(2, MigrationItem.Phase.COPYING).getInstance(), InstanceMarks.Mark.SENT);
         // The first is what an agent may find on its disk after a crash.
         for (Item undecided :
-                List.of(
-                        migrating(1, MigrationItem.Phase.ENDED),
-                        migrating(2, MigrationItem.Phase.COPYING))) {
+                List.of(migrating(1, MigrationItem.Phase.ENDED), migrating(2, MigrationItem.Phase.COPYING))) {
             want(undecided);
             step();
             assertThat(engine.runs()).isFalse();
@@ -459,12 +452,9 @@ final class InstanceReconcilerTest {
         step();
         assertThat(report.current().getItems(0).hasExit()).isFalse();
 
-        assertThat(end(new InstanceEngine.Container(id, false, 7)))
-                .isEqualTo("EXITED: It exited (exit code 7).");
+        assertThat(end(new InstanceEngine.Container(id, false, 7))).isEqualTo("EXITED: It exited (exit code 7).");
         oomKills.add(kill.formatted("MEMCG", id));
-        assertThat(end(killed))
-                .startsWith("OUT_OF_MEMORY")
-                .endsWith("limit of 64 MiB (exit code 137).");
+        assertThat(end(killed)).startsWith("OUT_OF_MEMORY").endsWith("limit of 64 MiB (exit code 137).");
         assertThat(end(killed)).isEqualTo("SIGNAL: It was killed by SIGKILL (exit code 137).");
         oomKills.add(kill.formatted("NONE", id));
         assertThat(end(killed)).contains("its worker ran out of memory");
@@ -520,14 +510,12 @@ final class InstanceReconcilerTest {
 
     @Test
     void aRunningContainerIsNotRestartedWhenNewMastersAddLimits() {
-        InstanceEngine.Container old =
-                new InstanceEngine.Container("of-the-previous-version", true, 0);
+        InstanceEngine.Container old = new InstanceEngine.Container("of-the-previous-version", true, 0);
         engine.containers.put("a", old);
         Item item = item(true);
-        want(
-                item.toBuilder()
-                        .setInstance(item.getInstance().toBuilder().setMaxProcesses(9))
-                        .build());
+        want(item.toBuilder()
+                .setInstance(item.getInstance().toBuilder().setMaxProcesses(9))
+                .build());
         assertThat(step()).isEqualTo("active");
         assertThat(engine.containers).containsEntry("a", old);
     }

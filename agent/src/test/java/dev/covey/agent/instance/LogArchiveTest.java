@@ -44,9 +44,7 @@ final class LogArchiveTest {
     @Test
     void sizeAndNumberOfLogsAreBounded() throws IOException {
         for (int i = 0; i < LogArchive.MAX_LOGS; i++) {
-            Files.setLastModifiedTime(
-                    Files.createFile(directory.resolve(i + ".log")),
-                    FileTime.from(clock.instant()));
+            Files.setLastModifiedTime(Files.createFile(directory.resolve(i + ".log")), FileTime.from(clock.instant()));
             clock.advance(Duration.ofSeconds(1));
         }
         save("a", "x".repeat(1 << 20), "end");

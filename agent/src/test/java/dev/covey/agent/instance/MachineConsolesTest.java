@@ -47,25 +47,18 @@ final class MachineConsolesTest {
         tasks.close();
     }
 
-    private record Viewer(
-            BlockingBidiStream<NodeRequestInput, NodeReply> master, FutureTask<Integer> exit) {}
+    private record Viewer(BlockingBidiStream<NodeRequestInput, NodeReply> master, FutureTask<Integer> exit) {}
 
     private Viewer open(boolean vnc) {
         var master = new BlockingBidiStream<NodeRequestInput, NodeReply>(new DiscardingCall());
-        NodeRequest request =
-                NodeRequest.newBuilder()
-                        .setInstance("vm")
-                        .setOpenConsole(OpenConsole.newBuilder().setVnc(vnc))
-                        .build();
-        var viewer =
-                new Viewer(
-                        master,
-                        new FutureTask<>(
-                                () ->
-                                        consoles.run(
-                                                request,
-                                                new NodeReplyStream(
-                                                        new DirectReplyChannel("id", master)))));
+        NodeRequest request = NodeRequest.newBuilder()
+                .setInstance("vm")
+                .setOpenConsole(OpenConsole.newBuilder().setVnc(vnc))
+                .build();
+        var viewer = new Viewer(
+                master,
+                new FutureTask<>(
+                        () -> consoles.run(request, new NodeReplyStream(new DirectReplyChannel("id", master)))));
         viewers.add(viewer);
         tasks.execute(viewer.exit());
         return viewer;
@@ -87,7 +80,9 @@ final class MachineConsolesTest {
     void aViewerCanLeaveAGuestThatReadsNoInput() throws Exception {
         Viewer viewer = open(false);
         try (SocketChannel port = qemu.accept()) {
-            viewer.master().observer().onNext(MessageBytes.inputMessage(new byte[8 << 20]).build());
+            viewer.master()
+                    .observer()
+                    .onNext(MessageBytes.inputMessage(new byte[8 << 20]).build());
             assertThat(port.read(ByteBuffer.allocate(1))).isOne();
             viewer.master().lost();
             assertThatThrownBy(viewer.exit()::get).hasMessageContaining("disconnected");

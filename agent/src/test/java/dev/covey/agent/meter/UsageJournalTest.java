@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class UsageJournalTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void onlyWhatCountersGrewByIsCounted() throws IOException {
@@ -32,8 +33,7 @@ final class UsageJournalTest {
             journal.count(reading("a", 1, 15, 400));
             journal.seal();
             assertThat(journal.sealed())
-                    .containsExactly(
-                            batch("a", 1, false, 1, 10, 100), batch("a", 2, false, 1, 5, 300));
+                    .containsExactly(batch("a", 1, false, 1, 10, 100), batch("a", 2, false, 1, 5, 300));
         }
     }
 
@@ -61,8 +61,7 @@ final class UsageJournalTest {
             journal.seal();
             journal.count(reading("b", 1, 8, 8));
             journal.seal();
-            assertThat(journal.sealed())
-                    .containsExactly(batch("b", 1, true, 1, 7, 7), batch("b", 2, false, 1, 1, 1));
+            assertThat(journal.sealed()).containsExactly(batch("b", 1, true, 1, 7, 7), batch("b", 2, false, 1, 1, 1));
         }
     }
 
@@ -161,7 +160,9 @@ final class UsageJournalTest {
                 // The core is alive: what was cut off is read again.
                 journal.count(reading("a", 1, 60, 0));
                 journal.seal();
-                long uncommitted = journal.sealed().stream().mapToLong(UsageJournalTest::up).sum();
+                long uncommitted = journal.sealed().stream()
+                        .mapToLong(UsageJournalTest::up)
+                        .sum();
                 boolean committed = journal.sealed().getFirst().getSeq() > 1;
                 assertThat(uncommitted).as("cut at %d", length).isEqualTo(committed ? 50 : 60);
             }
@@ -237,8 +238,7 @@ final class UsageJournalTest {
                 boolean same = batch.getCoreEpoch().equals(mark.getCoreEpoch());
                 long expected = same ? mark.getSeq() + 1 : 1;
                 if (batch.getSeq() == expected) {
-                    batch.getBytesList()
-                            .forEach(row -> master.merge(row.getNumber(), row.getUp(), Long::sum));
+                    batch.getBytesList().forEach(row -> master.merge(row.getNumber(), row.getUp(), Long::sum));
                     mark = mark(batch.getCoreEpoch(), batch.getSeq());
                 }
             }
@@ -264,19 +264,16 @@ final class UsageJournalTest {
         return UsageMark.newBuilder().setCoreEpoch(core).setSeq(seq).build();
     }
 
-    private static UsageBatch batch(
-            String core, long seq, boolean gap, long user, long up, long down) {
+    private static UsageBatch batch(String core, long seq, boolean gap, long user, long up, long down) {
         return UsageBatch.newBuilder()
                 .setCoreEpoch(core)
                 .setSeq(seq)
                 .setGap(gap)
-                .addAllBytes(
-                        List.of(
-                                UserBytes.newBuilder()
-                                        .setNumber(user)
-                                        .setUp(up)
-                                        .setDown(down)
-                                        .build()))
+                .addAllBytes(List.of(UserBytes.newBuilder()
+                        .setNumber(user)
+                        .setUp(up)
+                        .setDown(down)
+                        .build()))
                 .build();
     }
 

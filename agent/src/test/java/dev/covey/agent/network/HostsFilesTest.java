@@ -50,8 +50,7 @@ final class HostsFilesTest {
 
     @Test
     void programsThatAreNotRootCanReadIt() throws Exception {
-        assertThat(Files.getPosixFilePermissions(files.file(BRIDGE)))
-                .contains(PosixFilePermission.OTHERS_READ);
+        assertThat(Files.getPosixFilePermissions(files.file(BRIDGE))).contains(PosixFilePermission.OTHERS_READ);
     }
 
     @Test

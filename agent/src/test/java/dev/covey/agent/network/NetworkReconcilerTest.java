@@ -31,28 +31,21 @@ final class NetworkReconcilerTest {
     }
 
     @Test
-    void withoutTunnelsInstancesOfOneWorkerStillKnowEachOther(@TempDir Path directory)
-            throws Exception {
+    void withoutTunnelsInstancesOfOneWorkerStillKnowEachOther(@TempDir Path directory) throws Exception {
         DesiredState desired = new DesiredState();
         assertThat(desired.acceptEpoch(new Epoch(1, 1))).isTrue();
-        SegmentItem.Builder segment =
-                SegmentItem.newBuilder()
-                        .setNetwork("back")
-                        .addNeighbours(
-                                NeighbourItem.newBuilder().setName("db").setAddress("10.200.0.2"));
+        SegmentItem.Builder segment = SegmentItem.newBuilder()
+                .setNetwork("back")
+                .addNeighbours(NeighbourItem.newBuilder().setName("db").setAddress("10.200.0.2"));
         Item item = Item.newBuilder().setKey("segment/s").setSegment(segment).build();
-        assertThat(
-                        desired.replace(
-                                Map.of(item.getKey(), item), SetHash.EMPTY.xor(SetHash.of(item))))
+        assertThat(desired.replace(Map.of(item.getKey(), item), SetHash.EMPTY.xor(SetHash.of(item))))
                 .isTrue();
         HostsFiles files = new HostsFiles("node", directory);
         StatusReporter report = new StatusReporter();
 
         var _ = new NetworkReconciler(desired, new NoTunnels(), files, report).step(0);
 
-        assertThat(files.file(BridgeNames.name("node", "back")))
-                .content()
-                .contains("10.200.0.2 db");
+        assertThat(files.file(BridgeNames.name("node", "back"))).content().contains("10.200.0.2 db");
         assertThat(report.current().getWarningsList()).containsExactly("There is no wg.");
     }
 }

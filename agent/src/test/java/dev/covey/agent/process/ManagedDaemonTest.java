@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ManagedDaemonTest {
-    @TempDir Path parent;
+    @TempDir
+    Path parent;
 
     @AfterEach
     void stop() throws IOException {
@@ -28,8 +29,7 @@ final class ManagedDaemonTest {
     void aDaemonHasItsOwnUserAndOnlyBindsLowPorts() throws Exception {
         String status = output("one", "cat /proc/self/status");
         assertThat(status)
-                .contains(
-                        "NoNewPrivs:\t1", "CapEff:\t0000000000000400", "CapBnd:\t0000000000000400")
+                .contains("NoNewPrivs:\t1", "CapEff:\t0000000000000400", "CapBnd:\t0000000000000400")
                 .doesNotContain("Uid:\t0", "Gid:\t0");
         assertThat(output("one", "id -u")).isNotEqualTo(output("two", "id -u"));
     }
@@ -39,8 +39,7 @@ final class ManagedDaemonTest {
         Files.writeString(parent.resolve("secret"), "");
         SecretFile.ensurePrivateDirectory(parent.resolve("a b"));
         SecretFile.write(parent.resolve("a b/config"), "readable");
-        assertThat(output("a b", "cat ../config && touch own && ls ../.."))
-                .isEqualTo("readablea b\n");
+        assertThat(output("a b", "cat ../config && touch own && ls ../..")).isEqualTo("readablea b\n");
         assertThat(output("a b", "touch ../x /x /tmp/x /etc/x /usr/x").lines())
                 .hasSize(5)
                 .allMatch(line -> line.endsWith("Read-only file system"));

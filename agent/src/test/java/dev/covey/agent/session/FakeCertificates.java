@@ -14,7 +14,9 @@ final class FakeCertificates implements AgentCertificates {
     boolean keysDue;
     HeldCertificates held = HeldCertificates.getDefaultInstance();
     Optional<String> keys = Optional.empty();
-    @Nullable String chain;
+
+    @Nullable
+    String chain;
 
     @Override
     public boolean renewalDue() {
@@ -32,8 +34,7 @@ final class FakeCertificates implements AgentCertificates {
     }
 
     @Override
-    public void renewed(
-            List<byte[]> newChain, List<byte[]> authorities, Optional<byte[]> masterKeys) {
+    public void renewed(List<byte[]> newChain, List<byte[]> authorities, Optional<byte[]> masterKeys) {
         keys = masterKeys.map(box -> ByteString.copyFrom(box).toStringUtf8());
         keysDue = keysDue && keys.isEmpty();
         chain = ByteString.copyFrom(newChain.getFirst()).toStringUtf8();
@@ -52,7 +53,6 @@ final class FakeCertificates implements AgentCertificates {
 
     @Override
     public boolean verify(String heading, byte[] content, byte[] signature) {
-        return heading.equals(MastersList.HEADING)
-                && Arrays.equals(signature, FakeMasters.SIGNATURE);
+        return heading.equals(MastersList.HEADING) && Arrays.equals(signature, FakeMasters.SIGNATURE);
     }
 }

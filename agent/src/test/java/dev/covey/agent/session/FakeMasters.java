@@ -74,8 +74,7 @@ final class FakeMasters implements MasterDialer {
     /** Refuses everybody with a list of masters. */
     static BiConsumer<Caller, FromAgent> standby(Supplier<Masters> list) {
         Refused.Builder refused = Refused.newBuilder().setCode("not_active");
-        return (caller, _) ->
-                caller.say(FromMaster.newBuilder().setRefused(refused.setMasters(list.get())));
+        return (caller, _) -> caller.say(FromMaster.newBuilder().setRefused(refused.setMasters(list.get())));
     }
 
     Caller caller(String master) {
@@ -117,10 +116,7 @@ final class FakeMasters implements MasterDialer {
         Masters.Builder list = Masters.newBuilder().setRevision(revision);
         for (String id : ids) {
             list.addMasters(
-                    Master.newBuilder()
-                            .setId(id)
-                            .addAddresses("192.0.2.1:8444")
-                            .setActive(id.equals(ids[0])));
+                    Master.newBuilder().setId(id).addAddresses("192.0.2.1:8444").setActive(id.equals(ids[0])));
         }
         return MastersList.signed(list.build(), SIGNATURE);
     }
@@ -132,11 +128,6 @@ final class FakeMasters implements MasterDialer {
     /** The agent that talks to them. */
     static MasterSessionHandler.AgentInfo agent(FakeClock clock) {
         return new MasterSessionHandler.AgentInfo(
-                "1.2.3",
-                "boot",
-                List::of,
-                Metrics::getDefaultInstance,
-                clock,
-                new SeededIdGenerator(7));
+                "1.2.3", "boot", List::of, Metrics::getDefaultInstance, clock, new SeededIdGenerator(7));
     }
 }

@@ -44,7 +44,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class MasterConnectorTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private final FakeClock clock = new FakeClock();
     private final FakeMasters masters = new FakeMasters();
@@ -113,8 +114,7 @@ final class MasterConnectorTest {
         masters.script("m2", welcoming(1, 2));
         pass(Duration.ofSeconds(3));
         assertThat(masters.dialled).containsExactly("m1", "m2");
-        assertThat(connector.status())
-                .isEqualTo(new MasterConnector.ConnectionStatus(true, "m2", ""));
+        assertThat(connector.status()).isEqualTo(new MasterConnector.ConnectionStatus(true, "m2", ""));
     }
 
     @Test
@@ -164,9 +164,7 @@ final class MasterConnectorTest {
         masters.hangUp("m1");
         for (String master : List.of("m2", "m3")) {
             masters.script(
-                    master,
-                    FakeMasters.standby(
-                            () -> FakeMasters.list(revision.incrementAndGet(), "m1", "m2", "m3")));
+                    master, FakeMasters.standby(() -> FakeMasters.list(revision.incrementAndGet(), "m1", "m2", "m3")));
         }
         pass(Duration.ofSeconds(10));
         assertThat(masters.dialled).startsWith("m1", "m2", "m3").hasSizeLessThan(60);
@@ -191,14 +189,11 @@ final class MasterConnectorTest {
                 .isTrue();
         masters.script(
                 "m1",
-                (caller, _) ->
-                        caller.say(
-                                FromMaster.newBuilder()
-                                        .setRefused(
-                                                Refused.newBuilder()
-                                                        .setCode("removed")
-                                                        .setMessage("The node was removed.")
-                                                        .setForEver(true))));
+                (caller, _) -> caller.say(FromMaster.newBuilder()
+                        .setRefused(Refused.newBuilder()
+                                .setCode("removed")
+                                .setMessage("The node was removed.")
+                                .setForEver(true))));
         pass(Duration.ofMinutes(10));
         assertThat(removals).containsExactly("The node was removed.");
         assertThat(masters.dialled).containsExactly("m1");
@@ -276,12 +271,10 @@ final class MasterConnectorTest {
         pass(Duration.ofSeconds(30));
         FakeMasters.Caller m1 = masters.caller("m1");
         assertThat(m1.heard(MessageCase.RENEWAL)).hasSize(1);
-        m1.say(
-                FromMaster.newBuilder()
-                        .setRenewed(
-                                Renewed.newBuilder()
-                                        .addChain(ByteString.copyFromUtf8("new"))
-                                        .addAuthorities(ByteString.copyFromUtf8("ca"))));
+        m1.say(FromMaster.newBuilder()
+                .setRenewed(Renewed.newBuilder()
+                        .addChain(ByteString.copyFromUtf8("new"))
+                        .addAuthorities(ByteString.copyFromUtf8("ca"))));
         pass(Duration.ofSeconds(1));
         assertThat(certificates.chain).isEqualTo("new");
         assertThat(masters.dialled).hasSize(1);
@@ -309,18 +302,17 @@ final class MasterConnectorTest {
     private MasterConnector fresh() {
         MasterAddressBook book = new MasterAddressBook(file(), certificates, Optional.empty());
         MasterSessionHandler.AgentInfo info = FakeMasters.agent(clock);
-        MasterSessionHandler.Dependencies dependencies =
-                new MasterSessionHandler.Dependencies(
-                        info,
-                        desired,
-                        report,
-                        usage,
-                        certificates,
-                        (master, member) -> {},
-                        NodeRequestListener.NONE,
-                        time,
-                        new SingletonLeases(clock::nanos, new FakeWatchdog()),
-                        Optional.empty());
+        MasterSessionHandler.Dependencies dependencies = new MasterSessionHandler.Dependencies(
+                info,
+                desired,
+                report,
+                usage,
+                certificates,
+                (master, member) -> {},
+                NodeRequestListener.NONE,
+                time,
+                new SingletonLeases(clock::nanos, new FakeWatchdog()),
+                Optional.empty());
         return new MasterConnector(masters, book, dependencies, (_, why) -> removals.add(why));
     }
 
@@ -334,44 +326,42 @@ final class MasterConnectorTest {
     }
 
     private BiConsumer<FakeMasters.Caller, FromAgent> welcoming(long incarnation, long term) {
-        EpochMark epoch = EpochMark.newBuilder().setIncarnation(incarnation).setTerm(term).build();
+        EpochMark epoch =
+                EpochMark.newBuilder().setIncarnation(incarnation).setTerm(term).build();
         return (caller, message) -> {
             long now = 1_000_000 + clock.nanos() / 1_000_000;
             switch (message.getMessageCase()) {
                 case REGISTER ->
-                        caller.say(
-                                FromMaster.newBuilder()
-                                        .setWelcome(
-                                                Welcome.newBuilder()
-                                                        .setEpoch(epoch)
-                                                        .setHeartbeatMillis(1_000)
-                                                        .setClusterMillis(now)));
+                    caller.say(FromMaster.newBuilder()
+                            .setWelcome(Welcome.newBuilder()
+                                    .setEpoch(epoch)
+                                    .setHeartbeatMillis(1_000)
+                                    .setClusterMillis(now)));
                 case HEARTBEAT ->
-                        caller.say(
-                                FromMaster.newBuilder()
-                                        .setHeartbeat(
-                                                HeartbeatSeen.newBuilder()
-                                                        .setSeq(message.getHeartbeat().getSeq())
-                                                        .setClusterMillis(now)));
+                    caller.say(FromMaster.newBuilder()
+                            .setHeartbeat(HeartbeatSeen.newBuilder()
+                                    .setSeq(message.getHeartbeat().getSeq())
+                                    .setClusterMillis(now)));
                 default -> {}
             }
         };
     }
 
     private static FromMaster.Builder full(long term, boolean more, Item... items) {
-        return FromMaster.newBuilder().setAssignments(set(term, items).setFull(true).setMore(more));
+        return FromMaster.newBuilder()
+                .setAssignments(set(term, items).setFull(true).setMore(more));
     }
 
     private static FromMaster result(Item... items) {
         return FromMaster.newBuilder()
-                .setAssignments(Assignments.newBuilder().setResultsIn(hash(items).bytes()))
+                .setAssignments(
+                        Assignments.newBuilder().setResultsIn(hash(items).bytes()))
                 .build();
     }
 
     private static FromMaster.Builder delta(long term, SetHash from, SetHash to, Item... items) {
         return FromMaster.newBuilder()
-                .setAssignments(
-                        set(term, items).setAppliesTo(from.bytes()).setResultsIn(to.bytes()));
+                .setAssignments(set(term, items).setAppliesTo(from.bytes()).setResultsIn(to.bytes()));
     }
 
     private static Assignments.Builder set(long term, Item... items) {

@@ -32,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class RoleAssignmentListenerTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private final FakeClock clock = new FakeClock();
     private final FakeMasters masters = new FakeMasters();
@@ -43,18 +44,17 @@ final class RoleAssignmentListenerTest {
         Path file = directory.resolve("masters.json");
         SecretFile.write(file, MastersList.text(FakeMasters.list(1, "m1")));
         MasterSessionHandler.AgentInfo info = FakeMasters.agent(clock);
-        MasterSessionHandler.Dependencies dependencies =
-                new MasterSessionHandler.Dependencies(
-                        info,
-                        new DesiredState(),
-                        new StatusReporter(),
-                        new FakeUsageOutbox(),
-                        certificates,
-                        (master, member) -> offices.add(master + "/" + member),
-                        NodeRequestListener.NONE,
-                        new ClusterTimeEstimate(clock),
-                        new SingletonLeases(clock::nanos, new FakeWatchdog()),
-                        Optional.empty());
+        MasterSessionHandler.Dependencies dependencies = new MasterSessionHandler.Dependencies(
+                info,
+                new DesiredState(),
+                new StatusReporter(),
+                new FakeUsageOutbox(),
+                certificates,
+                (master, member) -> offices.add(master + "/" + member),
+                NodeRequestListener.NONE,
+                new ClusterTimeEstimate(clock),
+                new SingletonLeases(clock::nanos, new FakeWatchdog()),
+                Optional.empty());
         MasterAddressBook book = new MasterAddressBook(file, certificates, Optional.empty());
         return new MasterConnector(masters, book, dependencies, (_, _) -> {});
     }
@@ -69,18 +69,12 @@ final class RoleAssignmentListenerTest {
     private static void welcome(FakeMasters.Caller caller, FromAgent message) {
         switch (message.getMessageCase()) {
             case REGISTER -> {
-                EpochMark epoch = EpochMark.newBuilder().setIncarnation(1).setTerm(1).build();
-                caller.say(
-                        FromMaster.newBuilder()
-                                .setWelcome(
-                                        Welcome.newBuilder()
-                                                .setEpoch(epoch)
-                                                .setHeartbeatMillis(1000)));
+                EpochMark epoch =
+                        EpochMark.newBuilder().setIncarnation(1).setTerm(1).build();
+                caller.say(FromMaster.newBuilder()
+                        .setWelcome(Welcome.newBuilder().setEpoch(epoch).setHeartbeatMillis(1000)));
             }
-            case HEARTBEAT ->
-                    caller.say(
-                            FromMaster.newBuilder()
-                                    .setHeartbeat(HeartbeatSeen.getDefaultInstance()));
+            case HEARTBEAT -> caller.say(FromMaster.newBuilder().setHeartbeat(HeartbeatSeen.getDefaultInstance()));
             default -> {}
         }
     }
@@ -104,10 +98,9 @@ final class RoleAssignmentListenerTest {
                 .extracting(m -> m.getRenewal().getMasterKeys())
                 .containsExactly(true, true);
 
-        Renewed.Builder keys =
-                Renewed.newBuilder()
-                        .addChain(ByteString.copyFromUtf8("new"))
-                        .setMasterKeys(ByteString.copyFromUtf8("keys"));
+        Renewed.Builder keys = Renewed.newBuilder()
+                .addChain(ByteString.copyFromUtf8("new"))
+                .setMasterKeys(ByteString.copyFromUtf8("keys"));
         m1.say(FromMaster.newBuilder().setRenewed(keys));
         pass(connector, Duration.ofMinutes(2));
         assertThat(certificates.keys).contains("keys");
@@ -145,8 +138,7 @@ final class RoleAssignmentListenerTest {
     void aRefusedCopyKeepsTheReasonAndStaysAway() {
         Refused.Builder refused =
                 Refused.newBuilder().setCode(RefusalCodes.DUPLICATE_NODE).setMessage("A copy.");
-        masters.script(
-                "m1", (caller, _) -> caller.say(FromMaster.newBuilder().setRefused(refused)));
+        masters.script("m1", (caller, _) -> caller.say(FromMaster.newBuilder().setRefused(refused)));
         MasterConnector connector = session();
         pass(connector, Duration.ofMinutes(10));
         assertThat(connector.duplicate()).contains("A copy.");

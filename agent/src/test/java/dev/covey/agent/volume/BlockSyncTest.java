@@ -81,8 +81,7 @@ final class BlockSyncTest {
     }
 
     /** Returns what the sender returns, once the receiver has ended too. */
-    private long send(Path source, BlockSync.Progress progress, Receiver receiver)
-            throws IOException {
+    private long send(Path source, BlockSync.Progress progress, Receiver receiver) throws IOException {
         CompletableFuture<Boolean> ended = new CompletableFuture<>();
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Socket client = new Socket(server.getInetAddress(), server.getLocalPort())) {
@@ -117,15 +116,10 @@ final class BlockSyncTest {
     void onlyBlocksThatDifferAreSentAndZerosAreNot() throws IOException {
         Path source = disk("source", 0, 3, 69);
         Path target = disk("target", 0, 5);
-        long sent =
-                send(
-                        source,
-                        (_, _) -> {},
-                        channel -> {
-                            BlockSync.receive(
-                                    target, BlockSync.acceptSize(channel, SIZE, SIZE), channel);
-                            channel.reply("");
-                        });
+        long sent = send(source, (_, _) -> {}, channel -> {
+            BlockSync.receive(target, BlockSync.acceptSize(channel, SIZE, SIZE), channel);
+            channel.reply("");
+        });
         assertThat(sent).isEqualTo(2L * BLOCK);
         assertThat(Files.mismatch(source, target)).isEqualTo(-1);
     }
@@ -134,18 +128,12 @@ final class BlockSyncTest {
     void aBlockThatIsStoredWronglyFailsTheChecksum() throws IOException {
         Path source = disk("source", 3);
         try (FileChannel base = FileChannel.open(disk("target"))) {
-            Receiver faulty =
-                    channel ->
-                            BlockSync.receive(
-                                    base,
-                                    BlockSync.acceptSize(channel, SIZE, SIZE),
-                                    channel,
-                                    (_, block) -> {
-                                        block[7]++;
-                                        return BlockSync.hash(block);
-                                    });
-            assertThatThrownBy(() -> send(source, (_, _) -> {}, faulty))
-                    .hasMessageContaining("checksum");
+            Receiver faulty = channel ->
+                    BlockSync.receive(base, BlockSync.acceptSize(channel, SIZE, SIZE), channel, (_, block) -> {
+                        block[7]++;
+                        return BlockSync.hash(block);
+                    });
+            assertThatThrownBy(() -> send(source, (_, _) -> {}, faulty)).hasMessageContaining("checksum");
         }
     }
 
@@ -163,23 +151,17 @@ final class BlockSyncTest {
     }
 
     private VolumeStore prepared(VolumeItem volume) {
-        VolumeStore store =
-                new VolumeStore(
-                        "node",
-                        directory.resolve("volumes"),
-                        new HostPrograms("/usr/bin:/bin"),
-                        IdGenerator.secure());
-        store.prepare(
-                volume,
-                new ImageFetcher() {
-                    @Override
-                    public Optional<Path> get(String digest, long bytes) {
-                        return Optional.empty();
-                    }
+        VolumeStore store = new VolumeStore(
+                "node", directory.resolve("volumes"), new HostPrograms("/usr/bin:/bin"), IdGenerator.secure());
+        store.prepare(volume, new ImageFetcher() {
+            @Override
+            public Optional<Path> get(String digest, long bytes) {
+                return Optional.empty();
+            }
 
-                    @Override
-                    public void keepOnly(Set<String> digests) {}
-                });
+            @Override
+            public void keepOnly(Set<String> digests) {}
+        });
         return store;
     }
 
@@ -189,25 +171,24 @@ final class BlockSyncTest {
 
     @Test
     void aReplicaChangesOnlyByACompleteUpdateFromItsVolumesWorker() throws IOException {
-        Item item =
-                Item.newBuilder()
-                        .setKey("replica/v")
-                        .setVolume(volume().setPrimaryNode("primary"))
-                        .build();
+        Item item = Item.newBuilder()
+                .setKey("replica/v")
+                .setVolume(volume().setPrimaryNode("primary"))
+                .build();
         DesiredState desired = new DesiredState();
-        assertThat(desired.replace(Map.of(item.getKey(), item), SetHash.of(item))).isTrue();
+        assertThat(desired.replace(Map.of(item.getKey(), item), SetHash.of(item)))
+                .isTrue();
         VolumeStore store = prepared(item.getVolume());
-        var replicator =
-                new VolumeReplicator(
-                        desired,
-                        store,
-                        new TransferClient(
-                                _ -> {
-                                    throw new AssertionError("a replica sends nothing");
-                                },
-                                Clock.system()),
-                        () -> 1000,
-                        tasks);
+        var replicator = new VolumeReplicator(
+                desired,
+                store,
+                new TransferClient(
+                        _ -> {
+                            throw new AssertionError("a replica sends nothing");
+                        },
+                        Clock.system()),
+                () -> 1000,
+                tasks);
         Receiver primary = new ReplicaReceiver(replicator, "primary");
         Path first = disk("first", 1, 68);
         Path second = disk("second", 2, 69);
@@ -217,25 +198,20 @@ final class BlockSyncTest {
                 .asString(StandardCharsets.UTF_8)
                 .isEqualTo("boot entries");
 
-        assertThatThrownBy(
-                        () ->
-                                send(
-                                        second,
-                                        (_, _) -> {},
-                                        new ReplicaReceiver(replicator, "stranger")))
+        assertThatThrownBy(() -> send(second, (_, _) -> {}, new ReplicaReceiver(replicator, "stranger")))
                 .hasMessageContaining("expects no replica");
-        assertThatThrownBy(
-                        () ->
-                                send(
-                                        second,
-                                        (examined, _) -> {
-                                            if (examined > 66L * BLOCK) {
-                                                throw new IOException("power failure");
-                                            }
-                                        },
-                                        primary))
+        assertThatThrownBy(() -> send(
+                        second,
+                        (examined, _) -> {
+                            if (examined > 66L * BLOCK) {
+                                throw new IOException("power failure");
+                            }
+                        },
+                        primary))
                 .hasMessage("power failure");
-        assertThat(Files.mismatch(first, replica)).as("after an interrupted update").isEqualTo(-1);
+        assertThat(Files.mismatch(first, replica))
+                .as("after an interrupted update")
+                .isEqualTo(-1);
 
         send(second, (_, _) -> {}, primary);
         assertThat(Files.mismatch(second, replica)).isEqualTo(-1);
@@ -265,19 +241,18 @@ final class BlockSyncTest {
         VolumeStore store = prepared(volume);
         store.snapshot(List.of(volume), "s1");
         assertThat(prepared(volume).backend(volume).snapshots("v-0")).containsExactly("s1");
-        store.register(
-                new VolumeUser() {
-                    @Override
-                    public boolean hasOpen(VolumeItem asked) {
-                        return true;
-                    }
+        store.register(new VolumeUser() {
+            @Override
+            public boolean hasOpen(VolumeItem asked) {
+                return true;
+            }
 
-                    @Override
-                    public void snapshot(List<VolumeItem> volumes, String id) throws IOException {
-                        store.emptySnapshot(volume, id);
-                        throw new IllegalStateException("crash");
-                    }
-                });
+            @Override
+            public void snapshot(List<VolumeItem> volumes, String id) throws IOException {
+                store.emptySnapshot(volume, id);
+                throw new IllegalStateException("crash");
+            }
+        });
 
         assertThatThrownBy(() -> store.snapshot(List.of(volume), "s2")).hasMessage("crash");
 
@@ -288,8 +263,7 @@ final class BlockSyncTest {
     void missingDataIsNeverReplacedByAnEmptyDisk() {
         VolumeItem volume = volume().setCreate(false).build();
         VolumeStore store = prepared(volume);
-        assertThatThrownBy(() -> store.whyNotReady(List.of(volume)))
-                .hasMessageContaining("missing");
+        assertThatThrownBy(() -> store.whyNotReady(List.of(volume))).hasMessageContaining("missing");
         assertThat(store.path(volume)).doesNotExist();
     }
 }

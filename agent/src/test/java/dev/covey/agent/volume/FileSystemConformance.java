@@ -27,10 +27,13 @@ abstract class FileSystemConformance extends VolumeBackendConformance {
         PROGRAMS.output("mkfs." + type, "-q", image);
         String target = Files.createDirectory(scratch.resolve("pool")).toString();
         Assumptions.assumeTrue(
-                PROGRAMS.tryRun("mount", "-o", "loop", image, target),
-                "needs loop devices and a kernel with " + type);
+                PROGRAMS.tryRun("mount", "-o", "loop", image, target), "needs loop devices and a kernel with " + type);
         mountPoint = target;
-        return PoolItem.newBuilder().setId("pool").setDriver(driver).setSource(target).build();
+        return PoolItem.newBuilder()
+                .setId("pool")
+                .setDriver(driver)
+                .setSource(target)
+                .build();
     }
 
     @Override

@@ -60,11 +60,7 @@ final class LvmThinConformance extends VolumeBackendConformance {
 
     @Test
     void theHostDoesNotSeeTheVolumeGroupOfAGuest() throws IOException {
-        backend()
-                .create(
-                        copy,
-                        4 * SIZE,
-                        disk -> PROGRAMS.output("vgcreate", SCAN, "inner", disk.toString()));
+        backend().create(copy, 4 * SIZE, disk -> PROGRAMS.output("vgcreate", SCAN, "inner", disk.toString()));
 
         assertThat(PROGRAMS.output("vgs", SCAN)).contains("inner");
         assertThat(PROGRAMS.output("vgs")).doesNotContain("inner");

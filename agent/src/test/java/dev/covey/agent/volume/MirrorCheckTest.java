@@ -60,14 +60,13 @@ final class MirrorCheckTest {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Socket client = new Socket(server.getInetAddress(), server.getLocalPort());
                 Socket accepted = server.accept()) {
-            tasks.executeHeavy(
-                    () -> {
-                        try (TransferChannel channel = new TransferChannel(accepted, accepted)) {
-                            MirrorCheck.serve(mirror, channel);
-                        } catch (IOException e) {
-                            throw new UncheckedIOException(e);
-                        }
-                    });
+            tasks.executeHeavy(() -> {
+                try (TransferChannel channel = new TransferChannel(accepted, accepted)) {
+                    MirrorCheck.serve(mirror, channel);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
             MirrorCheck check = new MirrorCheck(disk, SIZE, new TransferChannel(client, client));
             check.begin((_, _) -> {});
             beforeThePause.run();
@@ -85,12 +84,7 @@ final class MirrorCheckTest {
 
     @Test
     void oneWrongByteIsFoundAnywhere() throws IOException {
-        for (long offset :
-                List.of(
-                        0L,
-                        64L * DiskFiles.BLOCK_BYTES - 1,
-                        64L * DiskFiles.BLOCK_BYTES,
-                        SIZE - 1L)) {
+        for (long offset : List.of(0L, 64L * DiskFiles.BLOCK_BYTES - 1, 64L * DiskFiles.BLOCK_BYTES, SIZE - 1L)) {
             write(mirror, offset, "x");
             assertThat(matches(() -> {})).as("at %d", offset).isFalse();
             write(mirror, offset, "\0");

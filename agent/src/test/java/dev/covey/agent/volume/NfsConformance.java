@@ -7,8 +7,7 @@ import java.nio.file.Path;
 /** Runs the suite on NFS 4.2, exported from XFS. {@link StorageGuestTest} starts it in a guest. */
 final class NfsConformance extends VolumeBackendConformance {
 
-    private static final String SERVER =
-            """
+    private static final String SERVER = """
             set -e
             ip link set lo up
             mount -t tmpfs none /var/lib && mkdir -p /var/lib/nfs/v4recovery /run/export /run/nas

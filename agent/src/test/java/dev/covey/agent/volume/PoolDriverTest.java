@@ -15,9 +15,11 @@ import org.junit.jupiter.api.Test;
 final class PoolDriverTest {
 
     private static VolumeBackend open(String driver, String source) {
-        return new VolumeStore(
-                        "node", Path.of("unused"), new HostPrograms(""), IdGenerator.secure())
-                .backend(PoolItem.newBuilder().setDriver(driver).setSource(source).build());
+        return new VolumeStore("node", Path.of("unused"), new HostPrograms(""), IdGenerator.secure())
+                .backend(PoolItem.newBuilder()
+                        .setDriver(driver)
+                        .setSource(source)
+                        .build());
     }
 
     @Test
@@ -25,8 +27,7 @@ final class PoolDriverTest {
         assertThat(open(EnumNames.of(PoolSpec.Driver.LVM_THIN), "pve/data").path("v-0"))
                 .hasParentRaw(Path.of("/dev/pve"));
         assertThat(open(EnumNames.of(PoolSpec.Driver.ZFS), "tank/covey").path("v-0"))
-                .hasParentRaw(
-                        Path.of("/dev/zvol/tank/covey", BlockDevices.prefix("node") + "disks"));
+                .hasParentRaw(Path.of("/dev/zvol/tank/covey", BlockDevices.prefix("node") + "disks"));
     }
 
     @Test

@@ -46,21 +46,20 @@ final class StorageGuestTest {
                         && System.getProperty("os.arch").equals("amd64"),
                 "needs root and QEMU on Debian 12 for amd64");
 
-        String console =
-                programs.output(
-                        "bash",
-                        System.getProperty("covey.root") + "/tools/test/storage-guest",
-                        System.getProperty("java.home") + "/bin/java",
-                        "@" + System.getProperty("covey.root") + "/tools/test/jvm.options",
-                        "-Xmx400m",
-                        "-XX:-UsePerfData",
-                        "-Djava.io.tmpdir=/run/tmp",
-                        "--class-path=" + System.getProperty("java.class.path"),
-                        "org.junit.platform.console.ConsoleLauncher",
-                        "execute",
-                        "--disable-ansi-colors",
-                        "--details-theme=ascii",
-                        "--select-class=" + suite.getName());
+        String console = programs.output(
+                "bash",
+                System.getProperty("covey.root") + "/tools/test/storage-guest",
+                System.getProperty("java.home") + "/bin/java",
+                "@" + System.getProperty("covey.root") + "/tools/test/jvm.options",
+                "-Xmx400m",
+                "-XX:-UsePerfData",
+                "-Djava.io.tmpdir=/run/tmp",
+                "--class-path=" + System.getProperty("java.class.path"),
+                "org.junit.platform.console.ConsoleLauncher",
+                "execute",
+                "--disable-ansi-colors",
+                "--details-theme=ascii",
+                "--select-class=" + suite.getName());
 
         assertThat(console)
                 .containsPattern(" [1-9]\\d* tests successful")

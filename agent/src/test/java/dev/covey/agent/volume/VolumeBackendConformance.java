@@ -114,17 +114,15 @@ abstract class VolumeBackendConformance {
 
     private VolumeStore tryToPrepare(VolumeItem volume, Path image) {
         VolumeStore store = store(node);
-        store.prepare(
-                volume,
-                new ImageFetcher() {
-                    @Override
-                    public Optional<Path> get(String digest, long bytes) {
-                        return Optional.of(image);
-                    }
+        store.prepare(volume, new ImageFetcher() {
+            @Override
+            public Optional<Path> get(String digest, long bytes) {
+                return Optional.of(image);
+            }
 
-                    @Override
-                    public void keepOnly(Set<String> digests) {}
-                });
+            @Override
+            public void keepOnly(Set<String> digests) {}
+        });
         return store;
     }
 
@@ -161,25 +159,22 @@ abstract class VolumeBackendConformance {
     @Test
     void aDiskExistsOnlyOnceItsContentIsComplete() throws IOException {
         VolumeBackend backend = backend();
-        VolumeBackend.Content failing =
-                disk -> {
-                    write(disk, "half");
-                    assertThat(backend.exists(copy)).isFalse();
-                    throw new IOException("The image is broken.");
-                };
+        VolumeBackend.Content failing = disk -> {
+            write(disk, "half");
+            assertThat(backend.exists(copy)).isFalse();
+            throw new IOException("The image is broken.");
+        };
 
-        assertThatThrownBy(() -> backend.create(copy, SIZE, failing))
-                .hasMessageContaining("broken");
+        assertThatThrownBy(() -> backend.create(copy, SIZE, failing)).hasMessageContaining("broken");
         assertThat(listPool()).doesNotContain(copy);
     }
 
     @Test
     void whatACrashLeftIsReplacedOrDeleted() throws IOException {
-        VolumeBackend.Content crashing =
-                disk -> {
-                    write(disk, "half of it");
-                    throw new IllegalStateException("crash");
-                };
+        VolumeBackend.Content crashing = disk -> {
+            write(disk, "half of it");
+            throw new IllegalStateException("crash");
+        };
         assertThatThrownBy(() -> backend().create(copy, SIZE, crashing)).hasMessage("crash");
         backend().delete(copy);
         assertThat(listPool()).doesNotContain(copy);
@@ -308,20 +303,11 @@ abstract class VolumeBackendConformance {
                 .create(
                         copy,
                         16 * SIZE,
-                        disk ->
-                                PROGRAMS.output(
-                                        "dd",
-                                        "if=/dev/urandom",
-                                        "of=" + disk,
-                                        "bs=1M",
-                                        "count=64",
-                                        "conv=notrunc,nocreat"));
+                        disk -> PROGRAMS.output(
+                                "dd", "if=/dev/urandom", "of=" + disk, "bs=1M", "count=64", "conv=notrunc,nocreat"));
 
         await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(
-                        () ->
-                                assertThat(backend().usedPercent())
-                                        .isBetween(before + 1, before + 20));
+                .untilAsserted(() -> assertThat(backend().usedPercent()).isBetween(before + 1, before + 20));
         backend().delete(copy);
     }
 
@@ -330,24 +316,14 @@ abstract class VolumeBackendConformance {
         Assumptions.assumeTrue(PROGRAMS.find("qemu-img").isPresent(), "needs qemu-img");
         Path raw = Files.writeString(directory.resolve("image.raw"), "a system");
         Path image = directory.resolve("image.qcow2");
-        PROGRAMS.output(
-                "qemu-img",
-                "convert",
-                "-f",
-                "raw",
-                "-O",
-                "qcow2",
-                raw.toString(),
-                image.toString());
-        VolumeItem volume = volume(SIZE).toBuilder().setImage("digest").setLayout("qcow2").build();
+        PROGRAMS.output("qemu-img", "convert", "-f", "raw", "-O", "qcow2", raw.toString(), image.toString());
+        VolumeItem volume =
+                volume(SIZE).toBuilder().setImage("digest").setLayout("qcow2").build();
 
         Path truncated =
-                Files.write(
-                        directory.resolve("truncated.qcow2"),
-                        Arrays.copyOf(Files.readAllBytes(image), 4 << 16));
+                Files.write(directory.resolve("truncated.qcow2"), Arrays.copyOf(Files.readAllBytes(image), 4 << 16));
 
-        assertThat(tryToPrepare(volume, truncated).failure(volume).orElse(""))
-                .contains("incomplete");
+        assertThat(tryToPrepare(volume, truncated).failure(volume).orElse("")).contains("incomplete");
         assertThat(read(prepared(volume, image).path(volume))).isEqualTo("a system");
     }
 
@@ -362,12 +338,8 @@ abstract class VolumeBackendConformance {
         Path container = Files.createDirectory(directory.resolve("container"));
         mounts.whileMounted(
                 List.of(volume),
-                () ->
-                        PROGRAMS.output(
-                                "mount",
-                                "--bind",
-                                mounts.mountPoint(volume).toString(),
-                                container.toString()));
+                () -> PROGRAMS.output(
+                        "mount", "--bind", mounts.mountPoint(volume).toString(), container.toString()));
         try {
             assertThat(store.isOpen(volume)).isTrue();
             Files.writeString(container.resolve("file"), "before");

@@ -11,8 +11,7 @@ final class ZfsConformance extends VolumeBackendConformance {
     PoolItem createPool(Path scratch) throws IOException {
         StorageGuestTest.requireGuest();
         DiskFiles.extend(Path.of("/run/tank"), 1L << 30);
-        PROGRAMS.output(
-                "zpool", "create", "-m", "none", "-o", "cachefile=none", "tank", "/run/tank");
+        PROGRAMS.output("zpool", "create", "-m", "none", "-o", "cachefile=none", "tank", "/run/tank");
         PROGRAMS.output("zfs", "create", "tank/guests");
         return PoolItem.newBuilder()
                 .setId("pool")

@@ -24,7 +24,9 @@ final class LeashScriptTest {
     private static final String ONE = "a1".repeat(32);
     private static final String OTHER = "b2".repeat(32);
 
-    @TempDir Path root;
+    @TempDir
+    Path root;
+
     private final List<Process> started = new ArrayList<>();
 
     @BeforeEach
@@ -72,13 +74,12 @@ final class LeashScriptTest {
     }
 
     private Process leash() throws IOException {
-        Process leash =
-                run(
-                        "/bin/sh",
-                        root.resolve("leash/leash.sh").toString(),
-                        root.resolve("leash").toString(),
-                        root.resolve("home").toString(),
-                        root.resolve("proc").toString());
+        Process leash = run(
+                "/bin/sh",
+                root.resolve("leash/leash.sh").toString(),
+                root.resolve("leash").toString(),
+                root.resolve("home").toString(),
+                root.resolve("proc").toString());
         await().atMost(BOUND).until(() -> Files.exists(root.resolve("leash/seen")));
         return leash;
     }
@@ -102,11 +103,7 @@ final class LeashScriptTest {
         Process polite = contained("libpod-" + ONE + ".scope", "sleep", "600");
         Process conmon = contained("libpod-conmon-" + ONE + ".scope", "sleep", "600");
         Process stubborn =
-                contained(
-                        "docker-" + OTHER + ".scope",
-                        "/bin/sh",
-                        "-c",
-                        "trap '' TERM; while :; do sleep 1; done");
+                contained("docker-" + OTHER + ".scope", "/bin/sh", "-c", "trap '' TERM; while :; do sleep 1; done");
         Process stranger = contained("cron.service", "sleep", "600");
         replace("leash/feed", "1\n" + line(ONE) + line(OTHER));
         leash();

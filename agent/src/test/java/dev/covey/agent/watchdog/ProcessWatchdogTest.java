@@ -21,7 +21,9 @@ final class ProcessWatchdogTest {
     private static final String CONTAINER = "c3".repeat(32);
     private static final Duration BOUND = Duration.ofSeconds(30);
 
-    @TempDir Path root;
+    @TempDir
+    Path root;
+
     private final BootClock clock = new BootClock(Path.of("/proc/uptime"));
 
     private ProcessWatchdog leash(List<String> launcher) throws IOException {
@@ -30,12 +32,10 @@ final class ProcessWatchdogTest {
 
     private Optional<ProcessHandle> process() {
         return ProcessHandle.allProcesses()
-                .filter(
-                        process ->
-                                process.info()
-                                        .commandLine()
-                                        .filter(line -> line.contains(root + "/node/leash"))
-                                        .isPresent())
+                .filter(process -> process.info()
+                        .commandLine()
+                        .filter(line -> line.contains(root + "/node/leash"))
+                        .isPresent())
                 .findFirst();
     }
 
@@ -48,7 +48,9 @@ final class ProcessWatchdogTest {
         long until = clock.getAsLong() + Duration.ofSeconds(8).toNanos();
         leash.updateLeases(Map.of("a", until));
         ProcessWatchdog next = leash(ProcessWatchdog.DETACHED);
-        assertThat(next.leaseDeadlines()).as("what an agent before was permitted").containsKey("a");
+        assertThat(next.leaseDeadlines())
+                .as("what an agent before was permitted")
+                .containsKey("a");
         next.watch("a", CONTAINER);
         assertThat(process().orElseThrow().pid()).isEqualTo(process);
         next.unwatch(Set.of("a"));
@@ -62,12 +64,10 @@ final class ProcessWatchdogTest {
         leash.watch("a", CONTAINER);
         assertThat(process().orElseThrow().destroyForcibly()).isTrue();
         await().atMost(BOUND).until(() -> process().isEmpty());
-        await().atMost(BOUND)
-                .until(
-                        () -> {
-                            leash.watch("a", CONTAINER);
-                            return process().isPresent();
-                        });
+        await().atMost(BOUND).until(() -> {
+            leash.watch("a", CONTAINER);
+            return process().isPresent();
+        });
         leash.unwatch(Set.of("a"));
         await().atMost(BOUND).until(() -> process().isEmpty());
     }

@@ -61,9 +61,7 @@ final class FakeVpn implements VpnDriver {
     @Override
     public Map<String, Served> served() {
         Map<String, Served> served = new HashMap<>();
-        inbounds.forEach(
-                (id, inbound) ->
-                        served.put(id, new Served(inbound.fingerprint(), Map.copyOf(of(id)))));
+        inbounds.forEach((id, inbound) -> served.put(id, new Served(inbound.fingerprint(), Map.copyOf(of(id)))));
         return served;
     }
 

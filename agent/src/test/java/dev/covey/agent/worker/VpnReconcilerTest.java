@@ -45,11 +45,10 @@ final class VpnReconcilerTest {
         want(user(1), user(2, "r1"), user(3, "r2", "r9"));
         step();
         assertThat(vpn.users)
-                .isEqualTo(
-                        Map.of(
-                                "a", Map.of(1L, "c1", 2L, "c2"),
-                                "b", Map.of(1L, "c1", 3L, "c3"),
-                                "c", Map.of(1L, "c1")));
+                .isEqualTo(Map.of(
+                        "a", Map.of(1L, "c1", 2L, "c2"),
+                        "b", Map.of(1L, "c1", 3L, "c3"),
+                        "c", Map.of(1L, "c1")));
         assertThat(states()).containsValues("active").doesNotContainValue("failed");
     }
 
@@ -204,15 +203,7 @@ final class VpnReconcilerTest {
                         .build());
         step();
         assertThat(vpn.takeCalls()).containsExactly("open b []");
-        assertThat(states())
-                .isEqualTo(
-                        Map.of(
-                                "inbound/a",
-                                "failed",
-                                "inbound/b",
-                                "active",
-                                "inbound/c",
-                                "failed"));
+        assertThat(states()).isEqualTo(Map.of("inbound/a", "failed", "inbound/b", "active", "inbound/c", "failed"));
         assertThat(status("inbound/a").getWhy()).contains("carrierPigeon");
         assertThat(status("inbound/c").getWhy()).doesNotContain("short");
     }
@@ -350,8 +341,7 @@ final class VpnReconcilerTest {
         }
 
         @Override
-        public void save(DesiredState.Changes changes, ClusterTimeEstimate.Mark now)
-                throws IOException {
+        public void save(DesiredState.Changes changes, ClusterTimeEstimate.Mark now) throws IOException {
             if (failing) {
                 throw new IOException("the disk is full");
             }

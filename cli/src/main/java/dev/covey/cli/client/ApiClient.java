@@ -21,9 +21,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The command line's client for the REST API of one master. Every write carries a request id, so
- * that it is applied once although it is sent a second time when the connection breaks; a write
- * without an answer is never taken for one that was not done. For one thread at a time.
+ * The command line's client for the REST API of one master. Every write carries a request id, so that it is applied
+ * once although it is sent a second time when the connection breaks; a write without an answer is never taken for one
+ * that was not done. For one thread at a time.
  */
 public final class ApiClient {
 
@@ -58,10 +58,7 @@ public final class ApiClient {
         this.cluster = cluster;
     }
 
-    /**
-     * Returns a client that addresses a linked cluster through the same master, or this client for
-     * null.
-     */
+    /** Returns a client that addresses a linked cluster through the same master, or this client for null. */
     public ApiClient forCluster(@Nullable String nameOrId) {
         return nameOrId == null ? this : withPath(cluster(nameOrId));
     }
@@ -70,15 +67,11 @@ public final class ApiClient {
         return new ApiClient(target, locator, path);
     }
 
-    /**
-     * Returns the API path of the cluster with this name or id; fails if the master does not list
-     * it.
-     */
+    /** Returns the API path of the cluster with this name or id; fails if the master does not list it. */
     public String cluster(String nameOrId) {
         for (JsonNode each : list(CLUSTERS).path("items")) {
             String id = each.path("id").asString("");
-            if (id.equals(nameOrId)
-                    || each.path("name").asString("").equals(DisplayNames.normalized(nameOrId))) {
+            if (id.equals(nameOrId) || each.path("name").asString("").equals(DisplayNames.normalized(nameOrId))) {
                 // With --cluster, the alias would lead to that cluster instead of the named one.
                 // Only the id decides; the name stays out of the path because it may be "self".
                 return each.path("self").asBoolean(false) && cluster.equals(SELF)
@@ -88,13 +81,10 @@ public final class ApiClient {
         }
         throw new CliException(
                 ExitCode.NOT_FOUND,
-                "There is no cluster '%s' here. See 'covey cluster list'."
-                        .formatted(CellFormatter.quoted(nameOrId)));
+                "There is no cluster '%s' here. See 'covey cluster list'.".formatted(CellFormatter.quoted(nameOrId)));
     }
 
-    /**
-     * Rewrites a path for the selected cluster. Rejects paths that are not proxied, such as tokens.
-     */
+    /** Rewrites a path for the selected cluster. Rejects paths that are not proxied, such as tokens. */
     private String at(String path) {
         boolean below = path.matches(SELF + "([/?:].*)?");
         if (cluster.equals(SELF) || (path.startsWith(CLUSTERS) && !below)) {

@@ -61,27 +61,22 @@ public record ApiTarget(String server, String token, Optional<Path> caFile, Opti
     }
 
     /** Values from options and environment variables; null where not set. */
-    public record Overrides(@Nullable String server, @Nullable String token, Path dataDirectory) {}
+    public record Overrides(
+            @Nullable String server, @Nullable String token, Path dataDirectory) {}
 
-    /**
-     * Finds the target: options and environment first, then the node on this machine, then the
-     * current context.
-     */
+    /** Finds the target: options and environment first, then the node on this machine, then the current context. */
     public static ApiTarget find(Overrides overrides, LoginContexts contexts) {
         Optional<ApiTarget> local = local(overrides.dataDirectory());
         Optional<ApiTarget> context = contexts.current();
         if (overrides.server() != null) {
             String server = base(overrides.server());
-            Optional<ApiTarget> known =
-                    local.or(() -> context).filter(t -> t.server.equals(server));
-            String token =
-                    overrides.token() != null
-                            ? overrides.token()
-                            : known.map(ApiTarget::token).orElse("");
+            Optional<ApiTarget> known = local.or(() -> context).filter(t -> t.server.equals(server));
+            String token = overrides.token() != null
+                    ? overrides.token()
+                    : known.map(ApiTarget::token).orElse("");
             return new ApiTarget(server, token, known.or(() -> local).flatMap(ApiTarget::caFile));
         }
-        ApiTarget found =
-                local.or(() -> context).orElseThrow(() -> noTargetError(overrides.dataDirectory()));
+        ApiTarget found = local.or(() -> context).orElseThrow(() -> noTargetError(overrides.dataDirectory()));
         return overrides.token() == null
                 ? found
                 : new ApiTarget(found.server, overrides.token(), found.caFile, found.socket);
@@ -116,9 +111,7 @@ public record ApiTarget(String server, String token, Optional<Path> caFile, Opti
         }
     }
 
-    /**
-     * Reads field by field, because record binding would add tens of milliseconds to every command.
-     */
+    /** Reads field by field, because record binding would add tens of milliseconds to every command. */
     static ApiTarget read(JsonNode saved) {
         String ca = saved.path("caFile").asString("");
         return new ApiTarget(
@@ -132,8 +125,7 @@ public record ApiTarget(String server, String token, Optional<Path> caFile, Opti
         if (Files.exists(notice)) {
             return new CliException(
                     ExitCode.UNAVAILABLE,
-                    "This machine's cluster was deleted. %s says how to restore it."
-                            .formatted(notice));
+                    "This machine's cluster was deleted. %s says how to restore it.".formatted(notice));
         }
         for (String marker : List.of("removed", "left-outside")) {
             if (Files.exists(dataDirectory.resolve(marker))) {
@@ -147,13 +139,13 @@ public record ApiTarget(String server, String token, Optional<Path> caFile, Opti
             return new CliException(
                     ExitCode.UNAVAILABLE,
                     "Expected a master to talk to, but this node is not a master or is not running."
-                        + " Run the command on a master, or use 'covey login'. 'covey status' and"
-                        + " 'covey doctor' work here.");
+                            + " Run the command on a master, or use 'covey login'. 'covey status' and"
+                            + " 'covey doctor' work here.");
         }
         return new CliException(
                 ExitCode.UNAVAILABLE,
                 "Expected a master to talk to, but none runs from this data directory and no"
-                    + " context is set. Start one with 'covey up', or give --server and --token, or"
-                    + " use 'covey login'.");
+                        + " context is set. Start one with 'covey up', or give --server and --token, or"
+                        + " use 'covey login'.");
     }
 }

@@ -7,7 +7,8 @@ import tools.jackson.databind.JsonNode;
 /** Ends a command with an error message and an exit code. */
 public final class CliException extends RuntimeException {
 
-    @Serial private static final long serialVersionUID = 1;
+    @Serial
+    private static final long serialVersionUID = 1;
 
     private final ExitCode exit;
     private final transient Optional<JsonNode> problem;

@@ -36,8 +36,8 @@ public final class EventStreamReader implements AutoCloseable {
     }
 
     /**
-     * Returns the next event; empty at the end of the stream or once the condition is false. The
-     * condition is checked before each line, and masters send one every few seconds.
+     * Returns the next event; empty at the end of the stream or once the condition is false. The condition is checked
+     * before each line, and masters send one every few seconds.
      */
     public Optional<Event> next(BooleanSupplier goesOn) throws IOException {
         String name = "message";

@@ -15,16 +15,18 @@ import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 
 /**
- * An HTTP/1.1 connection to a master: over its Unix socket if the target has one that accepts,
- * otherwise over TLS. For one thread.
+ * An HTTP/1.1 connection to a master: over its Unix socket if the target has one that accepts, otherwise over TLS. For
+ * one thread.
  */
 final class HttpConnection implements AutoCloseable {
 
     /** Long enough for event streams, too: masters send a keep-alive line every few seconds. */
     private static final int READ_MILLIS = 60_000;
 
-    private static final Http1Config LIMITS =
-            Http1Config.custom().setMaxLineLength(16 << 10).setMaxHeaderCount(100).build();
+    private static final Http1Config LIMITS = Http1Config.custom()
+            .setMaxLineLength(16 << 10)
+            .setMaxHeaderCount(100)
+            .build();
 
     private final DefaultBHttpClientConnection http = new DefaultBHttpClientConnection(LIMITS);
     private final Socket socket;
@@ -72,10 +74,7 @@ final class HttpConnection implements AutoCloseable {
             http.flush();
             ClassicHttpResponse response = http.receiveResponseHeader();
             Header stale = response.getFirstHeader("Covey-Stale-Seconds");
-            return new Response(
-                    response.getCode(),
-                    Optional.ofNullable(stale).map(Header::getValue),
-                    body(response));
+            return new Response(response.getCode(), Optional.ofNullable(stale).map(Header::getValue), body(response));
         } catch (HttpException e) {
             throw new IOException("the response is not HTTP", e);
         }

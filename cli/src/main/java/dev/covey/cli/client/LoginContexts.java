@@ -25,10 +25,7 @@ public final class LoginContexts {
     /** Returns the store of the current user. */
     public static LoginContexts ofUser() {
         String config = System.getenv("XDG_CONFIG_HOME");
-        Path base =
-                config == null
-                        ? Path.of(System.getProperty("user.home"), ".config")
-                        : Path.of(config);
+        Path base = config == null ? Path.of(System.getProperty("user.home"), ".config") : Path.of(config);
         return new LoginContexts(base.resolve("covey"));
     }
 
@@ -39,8 +36,7 @@ public final class LoginContexts {
 
     private Optional<JsonNode> saved() {
         try {
-            return Optional.of(
-                    Json.readTree(Files.readAllBytes(directory.resolve("context.json"))));
+            return Optional.of(Json.readTree(Files.readAllBytes(directory.resolve("context.json"))));
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -49,7 +45,10 @@ public final class LoginContexts {
     /** Returns the locator for a target. The saved login follows its masters when they move. */
     public MasterLocator locator(ApiTarget target) {
         return saved().filter(saved -> ApiTarget.read(saved).equals(target))
-                .map(saved -> saved.path("nodes").valueStream().map(JsonNode::asString).toList())
+                .map(saved -> saved.path("nodes")
+                        .valueStream()
+                        .map(JsonNode::asString)
+                        .toList())
                 .map(nodes -> new MasterLocator(nodes, this::follow))
                 .orElse(MasterLocator.NONE);
     }
@@ -63,17 +62,19 @@ public final class LoginContexts {
     }
 
     /**
-     * Saves a target. With the cluster's CA, it also asks the master for the current CAs and for
-     * the nodes that can say where the masters are.
+     * Saves a target. With the cluster's CA, it also asks the master for the current CAs and for the nodes that can say
+     * where the masters are.
      */
     public void save(ApiTarget target) throws IOException {
-        String authorities =
-                target.caFile().isEmpty() ? "" : Files.readString(target.caFile().get());
+        String authorities = target.caFile().isEmpty()
+                ? ""
+                : Files.readString(target.caFile().get());
         List<String> nodes = new ArrayList<>();
         try {
             if (!authorities.isEmpty()) {
-                JsonNode found =
-                        new ApiClient(target).get(ApiClient.CLUSTERS + "/self/discovery").json();
+                JsonNode found = new ApiClient(target)
+                        .get(ApiClient.CLUSTERS + "/self/discovery")
+                        .json();
                 nodes.addAll(MasterLocator.urls(found.path("masters")));
                 nodes.addAll(MasterLocator.urls(found.path("nodes")));
                 authorities = found.path("authorities").asString(authorities);
@@ -84,8 +85,7 @@ public final class LoginContexts {
         save(target.server(), target.token(), authorities, nodes);
     }
 
-    private void save(String server, String token, String authorities, List<String> nodes)
-            throws IOException {
+    private void save(String server, String token, String authorities, List<String> nodes) throws IOException {
         DurableFiles.createPrivateDirectories(directory);
         Path ca = directory.resolve("authorities.crt");
         DurableFiles.write(ca, Json.utf8(authorities));

@@ -15,9 +15,8 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Finds a cluster's masters when the usual server is gone or has become a worker. It asks nodes
- * with only the token's hash, and needs the cluster's CA, because a node's answer is only a hint.
- * Blocks.
+ * Finds a cluster's masters when the usual server is gone or has become a worker. It asks nodes with only the token's
+ * hash, and needs the cluster's CA, because a node's answer is only a hint. Blocks.
  *
  * @param known base URLs of the cluster's nodes
  * @param onMoved receives the master that was found
@@ -32,23 +31,18 @@ public record MasterLocator(List<String> known, Consumer<ApiTarget> onMoved) {
 
     /** Returns a master that accepts connections, after the target has failed. */
     Optional<ApiTarget> locate(ApiTarget target, IOException failure) {
-        if (target.caFile().isEmpty()
-                || target.socket().isPresent()
-                || !BearerTokens.isApi(target.token())) {
+        if (target.caFile().isEmpty() || target.socket().isPresent() || !BearerTokens.isApi(target.token())) {
             return Optional.empty();
         }
         Stream<String> formerMaster =
-                Stream.of(target.server())
-                        .filter(_ -> failure instanceof SSLPeerUnverifiedException);
-        Optional<ApiTarget> found =
-                Stream.concat(
-                                formerMaster,
-                                known.stream().filter(url -> !url.equals(target.server())))
-                        .flatMap(url -> ask(target.at(url)).stream())
-                        .distinct()
-                        .map(target::at)
-                        .filter(MasterLocator::isMaster)
-                        .findFirst();
+                Stream.of(target.server()).filter(_ -> failure instanceof SSLPeerUnverifiedException);
+        Optional<ApiTarget> found = Stream.concat(
+                        formerMaster, known.stream().filter(url -> !url.equals(target.server())))
+                .flatMap(url -> ask(target.at(url)).stream())
+                .distinct()
+                .map(target::at)
+                .filter(MasterLocator::isMaster)
+                .findFirst();
         found.ifPresent(onMoved);
         return found;
     }
@@ -63,25 +57,15 @@ public record MasterLocator(List<String> known, Consumer<ApiTarget> onMoved) {
     }
 
     private static List<String> ask(ApiTarget node) {
-        var request =
-                new HttpConnection.Request(
-                        "POST",
-                        ClusterAddresses.LOCATE_PATH,
-                        Map.of(
-                                "Host",
-                                node.host() + ":" + node.port(),
-                                "Content-Type",
-                                "application/json"),
-                        Json.bytes(
-                                Json.object()
-                                        .put("credentialHash", BearerTokens.hash(node.token()))));
+        var request = new HttpConnection.Request(
+                "POST",
+                ClusterAddresses.LOCATE_PATH,
+                Map.of("Host", node.host() + ":" + node.port(), "Content-Type", "application/json"),
+                Json.bytes(Json.object().put("credentialHash", BearerTokens.hash(node.token()))));
         try (HttpConnection connection =
-                new HttpConnection(
-                        TlsDialer.dialAnyNode(
-                                node.host(), node.port(), node.caFile(), TIMEOUT_MILLIS))) {
-            return urls(
-                    Json.readTree(connection.send(request).body().readNBytes(LARGEST))
-                            .path("masters"));
+                new HttpConnection(TlsDialer.dialAnyNode(node.host(), node.port(), node.caFile(), TIMEOUT_MILLIS))) {
+            return urls(Json.readTree(connection.send(request).body().readNBytes(LARGEST))
+                    .path("masters"));
         } catch (IOException | ProblemException e) {
             return List.of();
         }
@@ -89,9 +73,7 @@ public record MasterLocator(List<String> known, Consumer<ApiTarget> onMoved) {
 
     private static boolean isMaster(ApiTarget target) {
         try (var _ =
-                new HttpConnection(
-                        TlsDialer.dial(
-                                target.host(), target.port(), target.caFile(), TIMEOUT_MILLIS))) {
+                new HttpConnection(TlsDialer.dial(target.host(), target.port(), target.caFile(), TIMEOUT_MILLIS))) {
             return true;
         } catch (IOException e) {
             return false;

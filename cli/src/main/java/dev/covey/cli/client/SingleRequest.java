@@ -13,17 +13,12 @@ public final class SingleRequest {
 
     /** Returns the reply, whatever its status, and closes the socket. The token may be empty. */
     public static ApiReply get(Socket socket, String path, String token) throws IOException {
-        Map<String, String> headers =
-                token.isEmpty()
-                        ? Map.of("Host", "localhost")
-                        : Map.of("Host", "localhost", "Authorization", "Bearer " + token);
+        Map<String, String> headers = token.isEmpty()
+                ? Map.of("Host", "localhost")
+                : Map.of("Host", "localhost", "Authorization", "Bearer " + token);
         try (HttpConnection connection = new HttpConnection(socket)) {
-            var response =
-                    connection.send(new HttpConnection.Request("GET", path, headers, new byte[0]));
-            return new ApiReply(
-                    response.status(),
-                    response.body().readNBytes(LARGEST),
-                    response.staleSeconds());
+            var response = connection.send(new HttpConnection.Request("GET", path, headers, new byte[0]));
+            return new ApiReply(response.status(), response.body().readNBytes(LARGEST), response.staleSeconds());
         }
     }
 }

@@ -20,9 +20,9 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * Opens TLS connections to a master. With the cluster's CA file it accepts any master's certificate
- * that this CA signed, whatever its name, because nodes change names and addresses. Without one it
- * uses the machine's trust store and verifies the host name.
+ * Opens TLS connections to a master. With the cluster's CA file it accepts any master's certificate that this CA
+ * signed, whatever its name, because nodes change names and addresses. Without one it uses the machine's trust store
+ * and verifies the host name.
  */
 final class TlsDialer {
 
@@ -34,8 +34,7 @@ final class TlsDialer {
     private TlsDialer() {}
 
     /** Connects and completes the handshake, so a failure here means that no request was sent. */
-    static Socket dial(String host, int port, Optional<Path> caFile, int readMillis)
-            throws IOException {
+    static Socket dial(String host, int port, Optional<Path> caFile, int readMillis) throws IOException {
         SSLSocket tls = dialAnyNode(host, port, caFile, readMillis);
         try {
             requireMaster(tls);
@@ -48,21 +47,16 @@ final class TlsDialer {
     }
 
     /** Like {@link #dial}, but also accepts a worker, which must get no token. */
-    static SSLSocket dialAnyNode(String host, int port, Optional<Path> caFile, int readMillis)
-            throws IOException {
-        SSLSocketFactory factory =
-                caFile.map(
-                                file ->
-                                        TlsContexts.externalClient(certificates(file))
-                                                .getSocketFactory())
-                        .orElseGet(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
+    static SSLSocket dialAnyNode(String host, int port, Optional<Path> caFile, int readMillis) throws IOException {
+        SSLSocketFactory factory = caFile.map(
+                        file -> TlsContexts.externalClient(certificates(file)).getSocketFactory())
+                .orElseGet(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
         Socket tcp = connect(host, port, Math.min(CONNECT_MILLIS, readMillis));
         try {
             tcp.setTcpNoDelay(true);
             tcp.setSoTimeout(readMillis);
             SSLSocket tls = (SSLSocket) factory.createSocket(tcp, host, port, true);
-            tls.setSSLParameters(
-                    caFile.isPresent() ? TlsContexts.clusterClient() : verifyingName(tls));
+            tls.setSSLParameters(caFile.isPresent() ? TlsContexts.clusterClient() : verifyingName(tls));
             tls.startHandshake();
             return tls;
         } catch (IOException e) {
@@ -74,7 +68,9 @@ final class TlsDialer {
     /** Workers listen on the same port with a certificate of the same CA, and must get no token. */
     private static void requireMaster(SSLSocket tls) throws SSLPeerUnverifiedException {
         X509Certificate leaf = (X509Certificate) tls.getSession().getPeerCertificates()[0];
-        if (PeerName.of(leaf).filter(name -> name.kind() != PeerName.Kind.SERVER).isPresent()) {
+        if (PeerName.of(leaf)
+                .filter(name -> name.kind() != PeerName.Kind.SERVER)
+                .isPresent()) {
             throw new SSLPeerUnverifiedException("the node at this address is not a master");
         }
     }
@@ -92,9 +88,7 @@ final class TlsDialer {
             boolean last = i == addresses.length - 1;
             Socket socket = new Socket();
             try {
-                socket.connect(
-                        new InetSocketAddress(addresses[i], port),
-                        last ? timeoutMillis : FAILOVER_MILLIS);
+                socket.connect(new InetSocketAddress(addresses[i], port), last ? timeoutMillis : FAILOVER_MILLIS);
                 return socket;
             } catch (IOException e) {
                 socket.close();

@@ -15,9 +15,8 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 
 /**
- * Adapts a Unix domain socket to the {@link Socket} that the HTTP library needs. The JDK offers
- * these sockets only as channels, which have no time-outs (JEP 380). Supports the streams and
- * {@link #close} only; for one thread.
+ * Adapts a Unix domain socket to the {@link Socket} that the HTTP library needs. The JDK offers these sockets only as
+ * channels, which have no time-outs (JEP 380). Supports the streams and {@link #close} only; for one thread.
  */
 public final class UnixSocket extends Socket {
 

@@ -4,7 +4,6 @@ import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
-import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,44 +23,38 @@ public final class AccountCommands {
 
         @Command(name = "list", description = "Lists administrators.")
         void list(@Mixin GlobalOptions options) {
-            TextTable table =
-                    new TextTable(
-                            TableColumn.at("NAME", "/name"),
-                            TableColumn.at("ROLE", "/role"),
-                            TableColumn.time("SINCE", "/createdAt"));
-            options.output()
-                    .list(options.client().list(ALL), table, "There are no administrators.");
+            TextTable table = new TextTable(
+                    TableColumn.at("NAME", "/name"),
+                    TableColumn.at("ROLE", "/role"),
+                    TableColumn.time("SINCE", "/createdAt"));
+            options.output().list(options.client().list(ALL), table, "There are no administrators.");
         }
 
-        @Command(
-                name = "create",
-                description = "Creates an administrator and prints an initial password.")
+        @Command(name = "create", description = "Creates an administrator and prints an initial password.")
         void create(
                 @Mixin GlobalOptions options,
-                @Parameters(paramLabel = "NAME", description = "Name of the new resource.")
-                        String name,
+                @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
                 @Option(
                                 names = "--role",
                                 paramLabel = "ROLE",
                                 defaultValue = "admin",
                                 description = "Role: admin (default) or viewer.")
                         String role) {
-            var made =
-                    options.client().post(ALL, ApiRequests.body("name", name, "role", role)).json();
+            var made = options.client()
+                    .post(ALL, ApiRequests.body("name", name, "role", role))
+                    .json();
             password(options, made, name);
         }
 
         @Command(name = "reset", description = "Resets an administrator's password.")
         void reset(
                 @Mixin GlobalOptions options,
-                @Parameters(paramLabel = "ADMIN", description = "The administrator's name.")
-                        String name) {
+                @Parameters(paramLabel = "ADMIN", description = "The administrator's name.") String name) {
             String path = ALL + "/" + ApiClient.encodeSegment(name) + ":reset";
             password(options, options.client().post(path, ApiRequests.body()).json(), name);
         }
 
-        private static void password(
-                GlobalOptions options, tools.jackson.databind.JsonNode made, String name) {
+        private static void password(GlobalOptions options, tools.jackson.databind.JsonNode made, String name) {
             if (options.output().isMachineReadable()) {
                 options.output().document(made);
                 return;
@@ -74,8 +67,7 @@ public final class AccountCommands {
         void delete(
                 @Mixin GlobalOptions options,
                 @Mixin ConfirmOption confirm,
-                @Parameters(paramLabel = "ADMIN", description = "The administrator's name.")
-                        String name) {
+                @Parameters(paramLabel = "ADMIN", description = "The administrator's name.") String name) {
             confirm.ask("Delete administrator '" + name + "'");
             options.client().delete(ALL + "/" + ApiClient.encodeSegment(name));
             options.output().deleted(name, "Administrator '" + name + "' deleted.");
@@ -88,39 +80,32 @@ public final class AccountCommands {
 
         private static final String ALL = "/v1/tokens";
 
-        
-
         @Command(name = "list", description = "Lists tokens.")
         void list(@Mixin GlobalOptions options) {
-            TextTable table =
-                    new TextTable(
-                            TableColumn.at("NAME", "/name"),
-                            TableColumn.at("ROLE", "/role"),
-                            TableColumn.at("BY", "/createdBy"),
-                            TableColumn.time("EXPIRES", "/expiresAt"));
+            TextTable table = new TextTable(
+                    TableColumn.at("NAME", "/name"),
+                    TableColumn.at("ROLE", "/role"),
+                    TableColumn.at("BY", "/createdBy"),
+                    TableColumn.time("EXPIRES", "/expiresAt"));
             options.output().list(options.client().list(ALL), table, "There are no tokens.");
         }
 
         @Command(name = "create", description = "Creates a token. It is printed only once.")
         void create(
                 @Mixin GlobalOptions options,
-                @Parameters(paramLabel = "NAME", description = "Name of the new resource.")
-                        String name,
-                @Option(
-                                names = "--role",
-                                paramLabel = "ROLE",
-                                required = true,
-                                description = "Role: admin or viewer.")
+                @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
+                @Option(names = "--role", paramLabel = "ROLE", required = true, description = "Role: admin or viewer.")
                         String role,
                 @Option(
                                 names = "--expires",
                                 paramLabel = "WHEN",
-                                description =
-                                        "Expiry date, or a duration such as 90d. Defaults to"
-                                                + " never.")
-                        @Nullable String expires) {
-            String at =
-                    expires == null ? null : ApiRequests.parseInstant(expires, ApiRequests.clusterTime(options)).toString();
+                                description = "Expiry date, or a duration such as 90d. Defaults to" + " never.")
+                        @Nullable
+                        String expires) {
+            String at = expires == null
+                    ? null
+                    : ApiRequests.parseInstant(expires, ApiRequests.clusterTime(options))
+                            .toString();
             var body = ApiRequests.body("name", name, "role", role, "expiresAt", at);
             var made = options.client().post(ALL, body).json();
             if (options.output().isMachineReadable()) {
@@ -146,24 +131,23 @@ public final class AccountCommands {
     @Command(name = "audit", description = "Shows the audit log.")
     public static final class Audit implements Runnable {
 
-        @Mixin GlobalOptions connection = new GlobalOptions();
-        @Mixin TailOption last = new TailOption();
+        @Mixin
+        GlobalOptions connection = new GlobalOptions();
+
+        @Mixin
+        TailOption last = new TailOption();
 
         @Override
         public void run() {
-            TextTable table =
-                    new TextTable(
-                            TableColumn.time("AT", "/createdAt"),
-                            TableColumn.at("WHO", "/actor"),
-                            TableColumn.at("ACTION", "/action"),
-                            TableColumn.at("SUBJECT", "/subject"),
-                            TableColumn.at("DETAIL", "/detail"));
+            TextTable table = new TextTable(
+                    TableColumn.time("AT", "/createdAt"),
+                    TableColumn.at("WHO", "/actor"),
+                    TableColumn.at("ACTION", "/action"),
+                    TableColumn.at("SUBJECT", "/subject"),
+                    TableColumn.at("DETAIL", "/detail"));
             connection
                     .output()
-                    .list(
-                            connection.client().list("/v1/audit", last.items()),
-                            table,
-                            "The audit log is empty.");
+                    .list(connection.client().list("/v1/audit", last.items()), table, "The audit log is empty.");
         }
     }
 }

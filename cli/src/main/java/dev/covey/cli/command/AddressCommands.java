@@ -28,8 +28,7 @@ public final class AddressCommands {
         JsonNode address = options.client().get(ApiRequests.cluster()).json().path("address");
         if (address.isMissingNode()) {
             throw new CliException(
-                    ExitCode.NOT_FOUND,
-                    "The cluster has no stable address. See 'covey address set --help'.");
+                    ExitCode.NOT_FOUND, "The cluster has no stable address. See 'covey address set --help'.");
         }
         options.output().show(address);
     }
@@ -37,8 +36,7 @@ public final class AddressCommands {
     @Command(
             name = "set",
             description =
-                    "Sets a virtual IP, DNS name, DNS zone or load balancer. Omitted settings are"
-                            + " unchanged.")
+                    "Sets a virtual IP, DNS name, DNS zone or load balancer. Omitted settings are" + " unchanged.")
     void set(@Mixin GlobalOptions options, @Mixin SetOptions setOptions) {
         Map<String, ObjectNode> bodies = setOptions.bodies();
         if (bodies.isEmpty()) {
@@ -48,10 +46,7 @@ public final class AddressCommands {
         for (Map.Entry<String, ObjectNode> each : bodies.entrySet()) {
             answer = options.client().put(path(each.getKey()), each.getValue()).json();
         }
-        options.output()
-                .done(
-                        answer.path("address"),
-                        "Address saved. Check its status with 'covey address show'.");
+        options.output().done(answer.path("address"), "Address saved. Check its status with 'covey address show'.");
     }
 
     private static String path(String kind) {
@@ -64,67 +59,66 @@ public final class AddressCommands {
         @Option(
                 names = "--virtual-ip",
                 paramLabel = "ADDRESS",
-                description =
-                        "A free IPv4 address in the masters' network. The active master holds it.")
-        @Nullable String virtualIp;
+                description = "A free IPv4 address in the masters' network. The active master holds it.")
+        @Nullable
+        String virtualIp;
 
         @Option(
                 names = "--interface",
                 paramLabel = "NAME",
-                description =
-                        "Network interface for the virtual IP. Defaults to the one on the same"
-                                + " subnet.")
-        @Nullable String networkInterface;
+                description = "Network interface for the virtual IP. Defaults to the one on the same" + " subnet.")
+        @Nullable
+        String networkInterface;
 
         @Option(
                 names = "--dns-name",
                 paramLabel = "NAME",
                 description = "DNS name that Covey keeps pointed at the masters.")
-        @Nullable String dnsName;
+        @Nullable
+        String dnsName;
 
         @Option(
                 names = "--dns-server",
                 paramLabel = "HOST[:PORT]",
                 description = "The primary DNS server of the name's zone.")
-        @Nullable String dnsServer;
+        @Nullable
+        String dnsServer;
 
         @Option(
                 names = "--tsig-key-file",
                 paramLabel = "FILE",
                 description = "TSIG key for dynamic updates, in the format of tsig-keygen.")
-        @Nullable Path keyFile;
+        @Nullable
+        Path keyFile;
 
-        @Option(
-                names = "--dns-zone",
-                paramLabel = "NAME",
-                description = "DNS zone for the masters to serve.")
-        @Nullable String dnsZone;
+        @Option(names = "--dns-zone", paramLabel = "NAME", description = "DNS zone for the masters to serve.")
+        @Nullable
+        String dnsZone;
 
         @Option(
                 names = "--dns-port",
                 paramLabel = "PORT",
                 description = "Port on which masters serve --dns-zone. Defaults to 53.")
-        @Nullable Integer dnsPort;
+        @Nullable
+        Integer dnsPort;
 
         @Option(
                 names = "--balancer",
                 paramLabel = "HOST[:PORT]",
                 description = "Address of a load balancer in front of the masters.")
-        @Nullable String balancer;
+        @Nullable
+        String balancer;
 
         /** Returns the request bodies by address kind. */
         Map<String, ObjectNode> bodies() {
             Map<String, ObjectNode> bodies = new LinkedHashMap<>();
             if (virtualIp != null) {
-                bodies.put(
-                        VIRTUAL_IP,
-                        ApiRequests.body("address", virtualIp, "interface", networkInterface));
+                bodies.put(VIRTUAL_IP, ApiRequests.body("address", virtualIp, "interface", networkInterface));
             }
             if (dnsName != null) {
                 if (dnsServer == null || keyFile == null) {
                     throw new CliException(
-                            ExitCode.USAGE,
-                            "Expected --dns-server and --tsig-key-file with --dns-name.");
+                            ExitCode.USAGE, "Expected --dns-server and --tsig-key-file with --dns-name.");
                 }
                 ObjectNode body = TsigKeyFile.read(keyFile);
                 bodies.put(DNS_NAME, body.put("name", dnsName).put("server", dnsServer));
@@ -139,13 +133,8 @@ public final class AddressCommands {
         }
     }
 
-    @Command(
-            name = "delete",
-            description = "Removes a stable address. Existing DNS records are not deleted.")
-    void delete(
-            @Mixin GlobalOptions options,
-            @Mixin ConfirmOption confirm,
-            @Mixin DeleteOptions deleteOptions) {
+    @Command(name = "delete", description = "Removes a stable address. Existing DNS records are not deleted.")
+    void delete(@Mixin GlobalOptions options, @Mixin ConfirmOption confirm, @Mixin DeleteOptions deleteOptions) {
         Map<String, Boolean> all = new LinkedHashMap<>();
         all.put(VIRTUAL_IP, deleteOptions.virtualIp);
         all.put(DNS_NAME, deleteOptions.dnsName);
@@ -155,12 +144,11 @@ public final class AddressCommands {
             throw new CliException(ExitCode.USAGE, NOTHING);
         }
         confirm.ask("Remove this cluster address");
-        all.forEach(
-                (kind, chosen) -> {
-                    if (chosen) {
-                        options.client().delete(path(kind));
-                    }
-                });
+        all.forEach((kind, chosen) -> {
+            if (chosen) {
+                options.client().delete(path(kind));
+            }
+        });
         options.output().deleted("address", "Address removed.");
     }
 

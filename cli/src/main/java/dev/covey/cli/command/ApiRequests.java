@@ -26,9 +26,7 @@ final class ApiRequests {
 
     private static final String CLUSTER = "/v1/clusters/self";
     private static final Pattern SIZE =
-            Pattern.compile(
-                    "([0-9]{1,15}(?:\\.[0-9]{1,3})?) ?(?:([KMGTP])(i?))?B?",
-                    Pattern.CASE_INSENSITIVE);
+            Pattern.compile("([0-9]{1,15}(?:\\.[0-9]{1,3})?) ?(?:([KMGTP])(i?))?B?", Pattern.CASE_INSENSITIVE);
     private static final Pattern SPAN = Pattern.compile("([0-9]{1,9})([smhd])");
 
     private static final BigDecimal LARGEST_SIZE = new BigDecimal("1e18");
@@ -68,18 +66,13 @@ final class ApiRequests {
         return body;
     }
 
-    /**
-     * Reads a size in bytes, such as {@code 10GB}, {@code 1.5T} (powers of 1000) or {@code 500MiB}
-     * (of 1024).
-     */
+    /** Reads a size in bytes, such as {@code 10GB}, {@code 1.5T} (powers of 1000) or {@code 500MiB} (of 1024). */
     static long size(String text) {
         Matcher matcher = SIZE.matcher(text.strip());
         if (matcher.matches()) {
             String unit = Objects.requireNonNullElse(matcher.group(2), "").toUpperCase(Locale.ROOT);
-            BigDecimal step =
-                    BigDecimal.valueOf("i".equalsIgnoreCase(matcher.group(3)) ? 1024 : 1000);
-            BigDecimal bytes =
-                    new BigDecimal(matcher.group(1)).multiply(step.pow(" KMGTP".indexOf(unit)));
+            BigDecimal step = BigDecimal.valueOf("i".equalsIgnoreCase(matcher.group(3)) ? 1024 : 1000);
+            BigDecimal bytes = new BigDecimal(matcher.group(1)).multiply(step.pow(" KMGTP".indexOf(unit)));
             if (bytes.compareTo(LARGEST_SIZE) <= 0) {
                 return bytes.longValue();
             }
@@ -130,16 +123,16 @@ final class ApiRequests {
 
     /** Reads cluster time when asked. Expiry is judged by it, so durations must count from it. */
     static InstantSource clusterTime(GlobalOptions options) {
-        return () -> Instant.parse(options.client().get(of("time")).json().path("clusterTime").asString());
+        return () -> Instant.parse(
+                options.client().get(of("time")).json().path("clusterTime").asString());
     }
 
     /** Reads a date such as {@code 2031-01-31}, an instant, or a duration from now. */
     static Instant parseInstant(String text, InstantSource clock) {
         try {
-            Instant at =
-                    SPAN.matcher(text).matches()
-                            ? clock.instant().plus(parseDuration(text))
-                            : Instant.parse(text.length() == 10 ? text + "T00:00:00Z" : text);
+            Instant at = SPAN.matcher(text).matches()
+                    ? clock.instant().plus(parseDuration(text))
+                    : Instant.parse(text.length() == 10 ? text + "T00:00:00Z" : text);
             if (at.isBefore(LAST_DATE)) {
                 return at;
             }
@@ -151,7 +144,6 @@ final class ApiRequests {
 
     private static CliException usage(String expected, String found) {
         return new CliException(
-                ExitCode.USAGE,
-                "Expected %s, but found '%s'.".formatted(expected, CellFormatter.quoted(found)));
+                ExitCode.USAGE, "Expected %s, but found '%s'.".formatted(expected, CellFormatter.quoted(found)));
     }
 }

@@ -32,8 +32,7 @@ public final class BackupCommands {
     @Command(
             name = "schedule",
             description = {
-                "Sets the backup destination, interval and passphrase. Omitted settings are"
-                        + " unchanged.",
+                "Sets the backup destination, interval and passphrase. Omitted settings are" + " unchanged.",
                 "You need the passphrase to restore a backup. Store it outside the cluster."
             })
     void schedule(
@@ -43,32 +42,27 @@ public final class BackupCommands {
             @Option(
                             names = "--to",
                             paramLabel = "PLACE",
-                            description =
-                                    "Destination: a directory on the active master, or"
-                                            + " s3://BUCKET/PREFIX.")
-                    @Nullable String to,
+                            description = "Destination: a directory on the active master, or" + " s3://BUCKET/PREFIX.")
+                    @Nullable
+                    String to,
             @Option(
                             names = "--every",
                             paramLabel = "TIME",
-                            description =
-                                    "Interval, such as 6h. Defaults to 1d; 0h disables scheduled"
-                                            + " backups.")
-                    @Nullable String every,
-            @Option(
-                            names = "--keep",
-                            paramLabel = "N",
-                            description = "Number of backups to keep. Defaults to 7.")
-                    @Nullable Integer keep) {
-        ObjectNode body =
-                ApiRequests.body(
-                        "to",
-                        to,
-                        "everyHours",
-                        every == null ? null : hours(every),
-                        "keep",
-                        keep,
-                        "passphrase",
-                        passphrase.given().orElse(null));
+                            description = "Interval, such as 6h. Defaults to 1d; 0h disables scheduled" + " backups.")
+                    @Nullable
+                    String every,
+            @Option(names = "--keep", paramLabel = "N", description = "Number of backups to keep. Defaults to 7.")
+                    @Nullable
+                    Integer keep) {
+        ObjectNode body = ApiRequests.body(
+                "to",
+                to,
+                "everyHours",
+                every == null ? null : hours(every),
+                "keep",
+                keep,
+                "passphrase",
+                passphrase.given().orElse(null));
         if (bucket.asked() || (to != null && to.startsWith(BUCKET))) {
             body.setAll(bucket.body());
         }
@@ -79,9 +73,7 @@ public final class BackupCommands {
     static int hours(String every) {
         Duration period = ApiRequests.parseDuration(every);
         if (period.toMinutesPart() != 0 || period.toSecondsPart() != 0) {
-            throw new CliException(
-                    ExitCode.USAGE,
-                    "Expected an interval of whole hours or days, such as 6h or 1d.");
+            throw new CliException(ExitCode.USAGE, "Expected an interval of whole hours or days, such as 6h or 1d.");
         }
         return Math.clamp(period.toHours(), 0, Integer.MAX_VALUE);
     }
@@ -90,13 +82,11 @@ public final class BackupCommands {
     void save(
             @Mixin GlobalOptions options,
             @Mixin OperationFollower follow,
-            @Option(
-                            names = "--to",
-                            paramLabel = "PLACE",
-                            description = "Destination for this backup only.")
-                    @Nullable String to) {
-        JsonNode started =
-                options.client().post(ApiRequests.of(ALL), ApiRequests.body("to", to)).json();
+            @Option(names = "--to", paramLabel = "PLACE", description = "Destination for this backup only.") @Nullable
+                    String to) {
+        JsonNode started = options.client()
+                .post(ApiRequests.of(ALL), ApiRequests.body("to", to))
+                .json();
         follow.await(options, started, clock);
     }
 
@@ -104,11 +94,10 @@ public final class BackupCommands {
     void list(@Mixin GlobalOptions options) {
         JsonNode answer = options.client().get(ApiRequests.of(ALL)).json();
         OutputPrinter output = options.output();
-        TextTable table =
-                new TextTable(
-                        TableColumn.time("SAVED", "/savedAt"),
-                        TableColumn.bytes("SIZE", "/bytes"),
-                        TableColumn.at("FILE", "/name"));
+        TextTable table = new TextTable(
+                TableColumn.time("SAVED", "/savedAt"),
+                TableColumn.bytes("SIZE", "/bytes"),
+                TableColumn.at("FILE", "/name"));
         output.list(answer, table, "There are no backups.");
         if (output.isMachineReadable()) {
             return;
@@ -124,9 +113,7 @@ public final class BackupCommands {
         if (!answer.has("to")) {
             return "No destination is set. Set one with 'covey backup schedule --to ...'.";
         }
-        String next =
-                answer.has("nextAt") ? CellFormatter.time(answer.path("nextAt")) : "on demand";
-        return "Destination: %s. Next backup: %s."
-                .formatted(CellFormatter.text(answer.path("to")), next);
+        String next = answer.has("nextAt") ? CellFormatter.time(answer.path("nextAt")) : "on demand";
+        return "Destination: %s. Next backup: %s.".formatted(CellFormatter.text(answer.path("to")), next);
     }
 }

@@ -9,27 +9,28 @@ import tools.jackson.databind.node.ObjectNode;
 /** Command-line options for an S3 bucket. The variables are those of AWS's own tools. */
 public final class BucketOptions {
 
-    @Option(
-            names = "--endpoint",
-            paramLabel = "URL",
-            description = "S3 endpoint URL. Defaults to AWS.")
-    @Nullable String endpoint;
+    @Option(names = "--endpoint", paramLabel = "URL", description = "S3 endpoint URL. Defaults to AWS.")
+    @Nullable
+    String endpoint;
 
     @Option(names = "--region", description = "S3 region. Defaults to us-east-1.")
-    @Nullable String region;
+    @Nullable
+    String region;
 
     @Option(
             names = "--access-key",
             paramLabel = "ID",
             defaultValue = "${env:AWS_ACCESS_KEY_ID:-" + Option.NULL_VALUE + "}",
             description = "Access key id. Defaults to $AWS_ACCESS_KEY_ID.")
-    @Nullable String accessKey;
+    @Nullable
+    String accessKey;
 
     @Option(
             names = "--secret-key-file",
             paramLabel = "FILE",
             description = "File that contains the secret key. Defaults to $AWS_SECRET_ACCESS_KEY.")
-    @Nullable Path secretKey;
+    @Nullable
+    Path secretKey;
 
     /** Returns whether a bucket option was passed explicitly, not just through the environment. */
     boolean asked() {

@@ -30,14 +30,13 @@ public final class CertCommands {
 
     @Command(name = "list", description = "Lists certificates and their expiry dates.")
     void list(@Mixin GlobalOptions options) {
-        TextTable table =
-                new TextTable(
-                        TableColumn.at("FOR", "/use"),
-                        new TableColumn("NAME", CertCommands::name),
-                        TableColumn.time("ISSUED", "/issuedAt"),
-                        TableColumn.time("EXPIRES", "/expiresAt"),
-                        TableColumn.at("STATE", "/state"),
-                        new TableColumn("KEY", CertCommands::key));
+        TextTable table = new TextTable(
+                TableColumn.at("FOR", "/use"),
+                new TableColumn("NAME", CertCommands::name),
+                TableColumn.time("ISSUED", "/issuedAt"),
+                TableColumn.time("EXPIRES", "/expiresAt"),
+                TableColumn.at("STATE", "/state"),
+                new TableColumn("KEY", CertCommands::key));
         options.output()
                 .list(
                         options.client().get(ApiRequests.of(ALL)).json(),
@@ -48,9 +47,7 @@ public final class CertCommands {
     /** Returns the certificate's name, or a short fingerprint for a CA, which has none. */
     private static String name(JsonNode item) {
         String name = CellFormatter.text(item.path("name"));
-        return name.isEmpty()
-                ? CellFormatter.text(item.path("fingerprint")).substring(0, BRIEF)
-                : name;
+        return name.isEmpty() ? CellFormatter.text(item.path("fingerprint")).substring(0, BRIEF) : name;
     }
 
     private static String key(JsonNode item) {
@@ -72,16 +69,14 @@ public final class CertCommands {
         }
         if (!acme.agree) {
             throw new CliException(
-                    ExitCode.USAGE,
-                    "Expected --agree: the ACME server requires you to accept its terms.");
+                    ExitCode.USAGE, "Expected --agree: the ACME server requires you to accept its terms.");
         }
         ObjectNode body = ApiRequests.body("directory", acme.directory, "email", acme.email);
-        JsonNode cluster =
-                options.client().put(ApiRequests.of(ALL) + "/acme", body.put("agree", true)).json();
+        JsonNode cluster = options.client()
+                .put(ApiRequests.of(ALL) + "/acme", body.put("agree", true))
+                .json();
         options.output()
-                .done(
-                        cluster.path("acme"),
-                        "The certificate is ordered. Follow the progress with 'covey operations'.");
+                .done(cluster.path("acme"), "The certificate is ordered. Follow the progress with 'covey operations'.");
     }
 
     /** The options of {@code covey cert acme}. */
@@ -90,17 +85,16 @@ public final class CertCommands {
         @Option(names = "--agree", description = "Accept the ACME server's terms of service.")
         boolean agree;
 
-        @Option(
-                names = "--email",
-                paramLabel = "ADDRESS",
-                description = "Contact email address for the ACME account.")
-        @Nullable String email;
+        @Option(names = "--email", paramLabel = "ADDRESS", description = "Contact email address for the ACME account.")
+        @Nullable
+        String email;
 
         @Option(
                 names = "--directory",
                 paramLabel = "URL",
                 description = "ACME directory URL. Defaults to Let's Encrypt.")
-        @Nullable String directory;
+        @Nullable
+        String directory;
 
         @Option(names = "--off", description = "Switch back to the cluster's own certificate.")
         boolean off;
@@ -112,25 +106,19 @@ public final class CertCommands {
     void rotate(
             @Mixin GlobalOptions options,
             @Mixin OperationFollower follow,
-            @Parameters(paramLabel = "NODE", arity = "0..1", description = "The node's name or id.")
-                    @Nullable String node,
-            @Option(names = "--all", description = "Rotate the certificates of all nodes.")
-                    boolean all,
-            @Option(
-                            names = "--ca",
-                            description =
-                                    "Rotate the cluster CA. This invalidates existing join"
-                                            + " strings.")
+            @Parameters(paramLabel = "NODE", arity = "0..1", description = "The node's name or id.") @Nullable
+                    String node,
+            @Option(names = "--all", description = "Rotate the certificates of all nodes.") boolean all,
+            @Option(names = "--ca", description = "Rotate the cluster CA. This invalidates existing join" + " strings.")
                     boolean authority) {
         int chosen = (node == null ? 0 : 1) + (all ? 1 : 0) + (authority ? 1 : 0);
         if (chosen != 1) {
             throw new CliException(
-                    ExitCode.USAGE,
-                    "Expected one of NODE, --all and --ca, but found %d of them."
-                            .formatted(chosen));
+                    ExitCode.USAGE, "Expected one of NODE, --all and --ca, but found %d of them.".formatted(chosen));
         }
         ObjectNode body = ApiRequests.body("what", authority ? "authority" : "nodes", "node", node);
-        JsonNode started = options.client().post(ApiRequests.of(ALL) + ":rotate", body).json();
+        JsonNode started =
+                options.client().post(ApiRequests.of(ALL) + ":rotate", body).json();
         follow.await(options, started, clock);
     }
 }

@@ -20,22 +20,19 @@ public final class CloudCommands {
 
     @Command(name = "list", description = "Lists clouds.")
     void list(@Mixin GlobalOptions options) {
-        TextTable table =
-                new TextTable(
-                        TableColumn.at("NAME", "/name"),
-                        TableColumn.at("AT", "/authUrl"),
-                        TableColumn.at("REGION", "/region"),
-                        TableColumn.at("PROJECT", "/project"),
-                        TableColumn.at("NETWORK", "/network"));
-        options.output()
-                .list(options.client().list(ApiRequests.of(ALL)), table, "There are no clouds.");
+        TextTable table = new TextTable(
+                TableColumn.at("NAME", "/name"),
+                TableColumn.at("AT", "/authUrl"),
+                TableColumn.at("REGION", "/region"),
+                TableColumn.at("PROJECT", "/project"),
+                TableColumn.at("NETWORK", "/network"));
+        options.output().list(options.client().list(ApiRequests.of(ALL)), table, "There are no clouds.");
     }
 
     @Command(
             name = "add",
-            description =
-                    "Verifies credentials and adds a cloud. Omitted options default to the OS_*"
-                            + " variables of an openrc file.")
+            description = "Verifies credentials and adds a cloud. Omitted options default to the OS_*"
+                    + " variables of an openrc file.")
     void add(
             @Mixin GlobalOptions options,
             @Mixin CloudLoginOptions login,
@@ -49,24 +46,16 @@ public final class CloudCommands {
             @Option(
                             names = "--public-network",
                             paramLabel = "NAME-OR-ID",
-                            description =
-                                    "External network for public addresses. Defaults to none.")
-                    @Nullable String publicNetwork,
+                            description = "External network for public addresses. Defaults to none.")
+                    @Nullable
+                    String publicNetwork,
             @Option(
                             names = "--dns-zone",
                             paramLabel = "ZONE",
                             description = "DNS zone for cluster names, such as example.org.")
-                    @Nullable String dnsZone) {
-        var body =
-                login.body(
-                        "name",
-                        name,
-                        "network",
-                        network,
-                        "publicNetwork",
-                        publicNetwork,
-                        "dnsZone",
-                        dnsZone);
+                    @Nullable
+                    String dnsZone) {
+        var body = login.body("name", name, "network", network, "publicNetwork", publicNetwork, "dnsZone", dnsZone);
         options.output()
                 .done(
                         options.client().post(ApiRequests.of(ALL), body).json(),
@@ -77,15 +66,15 @@ public final class CloudCommands {
     @Command(name = "show", description = "Shows a cloud and its available resources.")
     void show(
             @Mixin GlobalOptions options,
-            @Parameters(paramLabel = "CLOUD", description = "The cloud's name or id.")
-                    String name) {
-        ObjectNode cloud = (ObjectNode) options.client().get(ApiRequests.of(ALL, name)).json();
-        JsonNode offer = options.client().get(ApiRequests.of(ALL, name) + "/offer").json();
-        offer.forEachEntry(
-                (kind, items) -> {
-                    ArrayNode names = cloud.putArray(kind);
-                    items.forEach(item -> names.add(item.path("name")));
-                });
+            @Parameters(paramLabel = "CLOUD", description = "The cloud's name or id.") String name) {
+        ObjectNode cloud =
+                (ObjectNode) options.client().get(ApiRequests.of(ALL, name)).json();
+        JsonNode offer =
+                options.client().get(ApiRequests.of(ALL, name) + "/offer").json();
+        offer.forEachEntry((kind, items) -> {
+            ArrayNode names = cloud.putArray(kind);
+            items.forEach(item -> names.add(item.path("name")));
+        });
         options.output().show(cloud);
     }
 
@@ -93,8 +82,7 @@ public final class CloudCommands {
     void delete(
             @Mixin GlobalOptions options,
             @Mixin ConfirmOption confirm,
-            @Parameters(paramLabel = "CLOUD", description = "The cloud's name or id.")
-                    String name) {
+            @Parameters(paramLabel = "CLOUD", description = "The cloud's name or id.") String name) {
         confirm.ask("Remove cloud '" + name + "'");
         options.client().delete(ApiRequests.of(ALL, name));
         options.output().deleted(name, "Cloud '" + name + "' is removed.");

@@ -35,18 +35,16 @@ public final class ClusterCommands {
 
     @Command(name = "list", description = "Lists clusters, starting with this one.")
     void list(@Mixin GlobalOptions options) {
-        TextTable table =
-                new TextTable(
-                        TableColumn.at("NAME", "/name"),
-                        TableColumn.at("STATE", "/status/state"),
-                        TableColumn.at("MASTERS", "/counts/masters"),
-                        TableColumn.at("WORKERS", "/counts/workers"),
-                        TableColumn.at("USERS", "/counts/users"),
-                        TableColumn.at("ONLINE", "/counts/online"),
-                        new TableColumn("SEEN", ClusterCommands::seen),
-                        TableColumn.at("ID", "/id"));
-        options.output()
-                .list(options.client().list(ApiClient.CLUSTERS), table, "There are no clusters.");
+        TextTable table = new TextTable(
+                TableColumn.at("NAME", "/name"),
+                TableColumn.at("STATE", "/status/state"),
+                TableColumn.at("MASTERS", "/counts/masters"),
+                TableColumn.at("WORKERS", "/counts/workers"),
+                TableColumn.at("USERS", "/counts/users"),
+                TableColumn.at("ONLINE", "/counts/online"),
+                new TableColumn("SEEN", ClusterCommands::seen),
+                TableColumn.at("ID", "/id"));
+        options.output().list(options.client().list(ApiClient.CLUSTERS), table, "There are no clusters.");
     }
 
     private static String seen(JsonNode cluster) {
@@ -64,7 +62,8 @@ public final class ClusterCommands {
                             paramLabel = "CLUSTER",
                             arity = "0..1",
                             description = "The cluster's name or id. Defaults to this cluster.")
-                    @Nullable String cluster) {
+                    @Nullable
+                    String cluster) {
         ApiClient client = options.client();
         String path = cluster == null ? ApiRequests.cluster() : client.cluster(cluster);
         options.output().show(client.get(path).json());
@@ -72,69 +71,53 @@ public final class ClusterCommands {
 
     @Command(
             name = "create",
-            description =
-                    "Creates an elastic cluster. Its instances run behind a load balancer, on your"
-                            + " workers or in a cloud, and scale with load.")
+            description = "Creates an elastic cluster. Its instances run behind a load balancer, on your"
+                    + " workers or in a cloud, and scale with load.")
     void create(
             @Mixin GlobalOptions options,
             @Mixin OperationFollower follow,
             @Mixin ElasticOptions elastic,
-            @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new resource.")
-                    String name,
-            @Option(
-                            names = "--image",
-                            required = true,
-                            paramLabel = "IMAGE",
-                            description = "Image for the instances.")
+            @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new resource.") String name,
+            @Option(names = "--image", required = true, paramLabel = "IMAGE", description = "Image for the instances.")
                     String image,
-            @Option(
-                            names = "--cloud",
-                            paramLabel = "CLOUD",
-                            description = "Cloud to run in. Defaults to your workers.")
-                    @Nullable String cloud,
+            @Option(names = "--cloud", paramLabel = "CLOUD", description = "Cloud to run in. Defaults to your workers.")
+                    @Nullable
+                    String cloud,
             @Parameters(
                             index = "1..*",
                             paramLabel = "COMMAND",
-                            description =
-                                    "Command to run in each instance. Defaults to the image's"
-                                            + " command.")
-                    @Nullable List<String> command) {
-        ObjectNode body =
-                elastic.body("name", name, "image", image, "cloud", cloud, "command", command);
+                            description = "Command to run in each instance. Defaults to the image's" + " command.")
+                    @Nullable
+                    List<String> command) {
+        ObjectNode body = elastic.body("name", name, "image", image, "cloud", cloud, "command", command);
         body.set("rollout", elastic.rollout(null, null));
         follow.await(options, options.client().post(ApiClient.CLUSTERS, body).json(), clock);
     }
 
     @Command(
             name = "rollout",
-            description =
-                    "Starts a rolling update of an elastic cluster. If the new instances do not"
-                            + " become healthy, the update is rolled back.")
+            description = "Starts a rolling update of an elastic cluster. If the new instances do not"
+                    + " become healthy, the update is rolled back.")
     void rollout(
             @Mixin GlobalOptions options,
             @Mixin OperationFollower follow,
             @Mixin ElasticOptions elastic,
-            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.")
-                    String cluster,
+            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster,
             @Option(
                             names = "--image",
                             paramLabel = "IMAGE",
-                            description =
-                                    "Image for the new instances. Defaults to the configured"
-                                            + " image.")
-                    @Nullable String image,
-            @Option(
-                            names = "--lazy",
-                            description =
-                                    "Keep existing instances; only new ones use the new image.")
+                            description = "Image for the new instances. Defaults to the configured" + " image.")
+                    @Nullable
+                    String image,
+            @Option(names = "--lazy", description = "Keep existing instances; only new ones use the new image.")
                     boolean lazy,
             @Option(
                             names = "--canary",
                             paramLabel = "N",
-                            description =
-                                    "Replace this many instances, then pause until you repeat the"
-                                            + " command without this option.")
-                    @Nullable Integer canary) {
+                            description = "Replace this many instances, then pause until you repeat the"
+                                    + " command without this option.")
+                    @Nullable
+                    Integer canary) {
         ObjectNode body = elastic.body("image", image);
         body.set("rollout", elastic.rollout(lazy ? "lazy" : "rolling", canary));
         ApiClient client = options.client();
@@ -149,21 +132,12 @@ public final class ClusterCommands {
     @Command(name = "scale", description = "Sets a fixed size or resumes autoscaling.")
     void scale(
             @Mixin GlobalOptions options,
-            @Parameters(
-                            index = "0",
-                            paramLabel = "CLUSTER",
-                            description = "The cluster's name or id.")
-                    String cluster,
-            @Parameters(
-                            index = "1",
-                            paramLabel = "N|auto",
-                            description = "Number of instances, or 'auto'.")
+            @Parameters(index = "0", paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster,
+            @Parameters(index = "1", paramLabel = "N|auto", description = "Number of instances, or 'auto'.")
                     String size) {
         if (!size.matches("[1-9][0-9]{0,2}|auto")) {
             throw new CliException(
-                    ExitCode.USAGE,
-                    "Expected a number or auto, but found '%s'."
-                            .formatted(CellFormatter.quoted(size)));
+                    ExitCode.USAGE, "Expected a number or auto, but found '%s'.".formatted(CellFormatter.quoted(size)));
         }
         int fixed = size.equals("auto") ? 0 : Integer.parseInt(size);
         ApiClient client = options.client();
@@ -179,21 +153,18 @@ public final class ClusterCommands {
 
     @Command(
             name = "simulate",
-            description =
-                    "Simulates autoscaling under a given load. You can try other settings too;"
-                            + " nothing is changed.")
+            description = "Simulates autoscaling under a given load. You can try other settings too;"
+                    + " nothing is changed.")
     void simulate(
             @Mixin GlobalOptions options,
             @Mixin ElasticOptions elastic,
-            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.")
-                    String cluster,
+            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster,
             @Option(
                             names = "--load",
                             required = true,
                             paramLabel = "MINUTE:WORK",
-                            description =
-                                    "Total load from the given minute on: requests per second,"
-                                            + " connections, or fully busy instances for CPU.")
+                            description = "Total load from the given minute on: requests per second,"
+                                    + " connections, or fully busy instances for CPU.")
                     List<String> load,
             @Option(
                             names = "--minutes",
@@ -205,12 +176,12 @@ public final class ClusterCommands {
         ArrayNode list = body.putArray("load");
         load.forEach(each -> list.add(demand(each)));
         ApiClient client = options.client();
-        JsonNode played = client.post(client.cluster(cluster) + ":simulate", body).json();
-        TextTable table =
-                new TextTable(
-                        new TableColumn("AT", change -> minute(change.path("seconds").asLong(0))),
-                        TableColumn.at("INSTANCES", "/size"),
-                        TableColumn.at("WHY", "/why"));
+        JsonNode played =
+                client.post(client.cluster(cluster) + ":simulate", body).json();
+        TextTable table = new TextTable(
+                new TableColumn("AT", change -> minute(change.path("seconds").asLong(0))),
+                TableColumn.at("INSTANCES", "/size"),
+                TableColumn.at("WHY", "/why"));
         options.output()
                 .list(
                         Json.object().set("items", played.path("changes")),
@@ -222,8 +193,7 @@ public final class ClusterCommands {
         if (!text.matches("[0-9]{1,5}:[0-9]{1,9}(\\.[0-9]{1,6})?")) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "Expected --load to be like 10:2.5, but found '%s'."
-                            .formatted(CellFormatter.quoted(text)));
+                    "Expected --load to be like 10:2.5, but found '%s'.".formatted(CellFormatter.quoted(text)));
         }
         int colon = text.indexOf(':');
         return Json.object()
@@ -235,54 +205,36 @@ public final class ClusterCommands {
         return "%d:%02d".formatted(seconds / 60, seconds % 60);
     }
 
-    @Command(
-            name = "link",
-            description = "Links an existing cluster to this one. It keeps running independently.")
-    void link(
-            @Mixin GlobalOptions options,
-            @Mixin OperationFollower follow,
-            @Mixin ClusterLinkOptions link) {
-        follow.await(options, options.client().post(ApiClient.CLUSTERS, link.body()).json(), clock);
+    @Command(name = "link", description = "Links an existing cluster to this one. It keeps running independently.")
+    void link(@Mixin GlobalOptions options, @Mixin OperationFollower follow, @Mixin ClusterLinkOptions link) {
+        follow.await(
+                options, options.client().post(ApiClient.CLUSTERS, link.body()).json(), clock);
     }
 
     @Command(
             name = "connect",
             description =
-                    "Creates a cluster on a server over SSH and links it. It runs independently of"
-                            + " this one.")
+                    "Creates a cluster on a server over SSH and links it. It runs independently of" + " this one.")
     void connect(
             @Mixin GlobalOptions options,
             @Mixin OperationFollower follow,
             @Mixin SshTargetOptions target,
-            @Option(
-                            names = "--name",
-                            paramLabel = "NAME",
-                            required = true,
-                            description = "The new cluster's name.")
+            @Option(names = "--name", paramLabel = "NAME", required = true, description = "The new cluster's name.")
                     String name) {
-        JsonNode started =
-                target.send(options.client(), ApiClient.CLUSTERS, ApiRequests.body("name", name));
+        JsonNode started = target.send(options.client(), ApiClient.CLUSTERS, ApiRequests.body("name", name));
         follow.await(options, started, clock);
     }
 
-    @Command(
-            name = "unlink",
-            description = "Unlinks a cluster. It keeps running and stays listed as archived.")
+    @Command(name = "unlink", description = "Unlinks a cluster. It keeps running and stays listed as archived.")
     void unlink(
             @Mixin GlobalOptions options,
             @Mixin ConfirmOption confirm,
-            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.")
-                    String cluster,
-            @Option(
-                            names = "--plan",
-                            description = "Show what would happen without changing anything.")
-                    boolean plan,
-            @Option(names = "--forget", description = "Also remove the archived entry.")
-                    boolean forget) {
+            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster,
+            @Option(names = "--plan", description = "Show what would happen without changing anything.") boolean plan,
+            @Option(names = "--forget", description = "Also remove the archived entry.") boolean forget) {
         String of = options.client().cluster(cluster);
         if (!options.client().get(of).json().has("link")) {
-            throw new CliException(
-                    ExitCode.CONFLICT, "Cluster '%s' is not a linked cluster.".formatted(cluster));
+            throw new CliException(ExitCode.CONFLICT, "Cluster '%s' is not a linked cluster.".formatted(cluster));
         }
         String path = of + "?unlink=true&forget=" + forget;
         if (plan) {
@@ -307,38 +259,33 @@ public final class ClusterCommands {
                             paramLabel = "CLUSTER",
                             arity = "0..1",
                             description = "The cluster's name or id. Defaults to this cluster.")
-                    @Nullable String cluster,
-            @Option(names = "--name", paramLabel = "NAME", description = "New name.")
-                    @Nullable String name,
-            @Option(
-                            names = "--profile-title",
-                            paramLabel = "TEXT",
-                            description = "Profile title shown in users' apps.")
-                    @Nullable String profileTitle,
-            @Option(
-                            names = "--support-url",
-                            paramLabel = "URL",
-                            description = "Support URL shown to users.")
-                    @Nullable String supportUrl,
+                    @Nullable
+                    String cluster,
+            @Option(names = "--name", paramLabel = "NAME", description = "New name.") @Nullable String name,
+            @Option(names = "--profile-title", paramLabel = "TEXT", description = "Profile title shown in users' apps.")
+                    @Nullable
+                    String profileTitle,
+            @Option(names = "--support-url", paramLabel = "URL", description = "Support URL shown to users.") @Nullable
+                    String supportUrl,
             @Option(
                             names = "--election-timeout",
                             paramLabel = "TIME",
-                            description =
-                                    "How long the active master can be unresponsive before another"
-                                            + " takes over, up to 30s. Defaults to 2s.")
-                    @Nullable String electionTimeout,
+                            description = "How long the active master can be unresponsive before another"
+                                    + " takes over, up to 30s. Defaults to 2s.")
+                    @Nullable
+                    String electionTimeout,
             @Option(
                             names = "--node-timeout",
                             paramLabel = "TIME",
                             description =
-                                    "How long a node can be silent before it is lost, up to 5m."
-                                            + " Defaults to 12s.")
-                    @Nullable String nodeTimeout) {
-        ObjectNode body =
-                elastic.body("name", name, "profileTitle", profileTitle, "supportUrl", supportUrl);
+                                    "How long a node can be silent before it is lost, up to 5m." + " Defaults to 12s.")
+                    @Nullable
+                    String nodeTimeout) {
+        ObjectNode body = elastic.body("name", name, "profileTitle", profileTitle, "supportUrl", supportUrl);
         if (electionTimeout != null) {
             body.put(
-                    "electionTimeoutMillis", ApiRequests.parseDuration(electionTimeout).toMillis());
+                    "electionTimeoutMillis",
+                    ApiRequests.parseDuration(electionTimeout).toMillis());
         }
         if (nodeTimeout != null) {
             body.put("nodeTimeoutMillis", ApiRequests.parseDuration(nodeTimeout).toMillis());

@@ -27,8 +27,11 @@ import tools.jackson.databind.JsonNode;
         })
 final class ClusterDeleteCommand implements Runnable {
 
-    @Mixin GlobalOptions options = new GlobalOptions();
-    @Mixin ConfirmOption confirm = new ConfirmOption();
+    @Mixin
+    GlobalOptions options = new GlobalOptions();
+
+    @Mixin
+    ConfirmOption confirm = new ConfirmOption();
 
     @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.")
     String name = "";
@@ -80,8 +83,7 @@ final class ClusterDeleteCommand implements Runnable {
     }
 
     private static List<String> describe(JsonNode plan) {
-        TextTable table =
-                new TextTable(TableColumn.at("KIND", "/kind"), TableColumn.at("NAME", "/name"));
+        TextTable table = new TextTable(TableColumn.at("KIND", "/kind"), TableColumn.at("NAME", "/name"));
         List<String> lines = new ArrayList<>(table.lines(plan.path("removes")));
         lines.add("");
         plan.path("effects").forEach(effect -> lines.add(CellFormatter.text(effect)));

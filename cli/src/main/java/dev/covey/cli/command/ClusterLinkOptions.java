@@ -18,8 +18,7 @@ final class ClusterLinkOptions {
             paramLabel = "URL",
             arity = "1..8",
             description =
-                    "URLs of the cluster's masters, such as https://203.0.113.5:8443. They are"
-                            + " tried in order.")
+                    "URLs of the cluster's masters, such as https://203.0.113.5:8443. They are" + " tried in order.")
     List<String> addresses = List.of();
 
     @Option(
@@ -32,31 +31,29 @@ final class ClusterLinkOptions {
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description =
-                    "File with an API token of the other cluster on its first line, or - for"
-                            + " standard input. Alternatively, set "
-                            + VARIABLE
-                            + ".")
-    @Nullable Path token;
+            description = "File with an API token of the other cluster on its first line, or - for"
+                    + " standard input. Alternatively, set "
+                    + VARIABLE
+                    + ".")
+    @Nullable
+    Path token;
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
             description = "Local name for the cluster. Defaults to its own name.")
-    @Nullable String name;
+    @Nullable
+    String name;
 
     ObjectNode body() {
-        String secret =
-                SecretSource.read(token, VARIABLE)
-                        .orElseThrow(
-                                () ->
-                                        new CliException(
-                                                ExitCode.USAGE,
-                                                "Expected a token of the other cluster in"
-                                                        + " --token-file or "
-                                                        + VARIABLE
-                                                        + ". Create one there with 'covey token"
-                                                        + " create'."));
+        String secret = SecretSource.read(token, VARIABLE)
+                .orElseThrow(() -> new CliException(
+                        ExitCode.USAGE,
+                        "Expected a token of the other cluster in"
+                                + " --token-file or "
+                                + VARIABLE
+                                + ". Create one there with 'covey token"
+                                + " create'."));
         ObjectNode body = ApiRequests.body("name", name);
         ObjectNode link = body.putObject("link");
         link.put("address", addresses.getFirst());

@@ -20,19 +20,17 @@ public final class CompletionCommand implements Runnable {
 
     private static final List<String> SHELLS = List.of("bash", "zsh", "fish");
 
-    @Spec @Nullable CommandSpec spec;
+    @Spec
+    @Nullable
+    CommandSpec spec;
 
-    @Parameters(
-            paramLabel = "SHELL",
-            arity = "0..1",
-            description = "Shell: bash (default), zsh or fish.")
+    @Parameters(paramLabel = "SHELL", arity = "0..1", description = "Shell: bash (default), zsh or fish.")
     String shell = "bash";
 
     @Override
     public void run() {
         if (!SHELLS.contains(shell)) {
-            throw new CliException(
-                    ExitCode.USAGE, "Expected bash, zsh or fish, but found '" + shell + "'.");
+            throw new CliException(ExitCode.USAGE, "Expected bash, zsh or fish, but found '" + shell + "'.");
         }
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         String file = "completion." + shell;
@@ -45,16 +43,14 @@ public final class CompletionCommand implements Runnable {
         }
     }
 
-    @Command(
-            name = "next",
-            hidden = true,
-            description = "Prints completion candidates for the shell scripts.")
+    @Command(name = "next", hidden = true, description = "Prints completion candidates for the shell scripts.")
     void next(
             @Parameters(
                             paramLabel = "WORD",
                             arity = "0..*",
                             description = "Words typed so far. The last one is incomplete.")
-                    @Nullable List<String> words) {
+                    @Nullable
+                    List<String> words) {
         CommandSpec own = Objects.requireNonNull(spec);
         PrintWriter out = own.commandLine().getOut();
         CompletionParser so = new CompletionParser(own.root(), words == null ? List.of("") : words);

@@ -23,25 +23,24 @@ final class CompletionParser {
     private static final int MOST = 200;
 
     /** The API collection that supplies names for each parameter label. */
-    private static final Map<String, String> NAMES =
-            Map.ofEntries(
-                    Map.entry("CLUSTER", ApiClient.CLUSTERS),
-                    Map.entry("NODE", ApiRequests.of("nodes")),
-                    Map.entry("INBOUND", ApiRequests.of("inbounds")),
-                    Map.entry("ROUTE", ApiRequests.of("routes")),
-                    Map.entry("IMAGE", ApiRequests.of("images")),
-                    Map.entry("CLOUD", ApiRequests.of("clouds")),
-                    Map.entry("FLAVOR", ApiRequests.of("flavors")),
-                    Map.entry("KEYPAIR", ApiRequests.of("keypairs")),
-                    Map.entry("NETWORK", ApiRequests.of("networks")),
-                    Map.entry("INSTANCE", ApiRequests.of("instances")),
-                    Map.entry("VOLUME", ApiRequests.of("volumes")),
-                    Map.entry("REPOSITORY", ApiRequests.of(RepositoryCommands.ALL)),
-                    Map.entry("POOL", ApiRequests.of("pools")),
-                    Map.entry("USER", ApiRequests.of("users")),
-                    Map.entry("OPERATION", ApiRequests.of("operations")),
-                    Map.entry("ADMIN", "/v1/admins"),
-                    Map.entry("TOKEN", "/v1/tokens"));
+    private static final Map<String, String> NAMES = Map.ofEntries(
+            Map.entry("CLUSTER", ApiClient.CLUSTERS),
+            Map.entry("NODE", ApiRequests.of("nodes")),
+            Map.entry("INBOUND", ApiRequests.of("inbounds")),
+            Map.entry("ROUTE", ApiRequests.of("routes")),
+            Map.entry("IMAGE", ApiRequests.of("images")),
+            Map.entry("CLOUD", ApiRequests.of("clouds")),
+            Map.entry("FLAVOR", ApiRequests.of("flavors")),
+            Map.entry("KEYPAIR", ApiRequests.of("keypairs")),
+            Map.entry("NETWORK", ApiRequests.of("networks")),
+            Map.entry("INSTANCE", ApiRequests.of("instances")),
+            Map.entry("VOLUME", ApiRequests.of("volumes")),
+            Map.entry("REPOSITORY", ApiRequests.of(RepositoryCommands.ALL)),
+            Map.entry("POOL", ApiRequests.of("pools")),
+            Map.entry("USER", ApiRequests.of("users")),
+            Map.entry("OPERATION", ApiRequests.of("operations")),
+            Map.entry("ADMIN", "/v1/admins"),
+            Map.entry("TOKEN", "/v1/tokens"));
 
     /** Lists that come in one piece, and cannot be searched. */
     private static final List<String> UNPAGED = List.of(ConfigFileClient.FILES, ApiRequests.of(RepositoryCommands.ALL));
@@ -138,15 +137,7 @@ final class CompletionParser {
                     .toList();
         }
         return switch (label) {
-            case "ROLE" ->
-                    List.of(
-                            "admin",
-                            "viewer",
-                            "worker",
-                            "master",
-                            "master,worker",
-                            "witness",
-                            "observer");
+            case "ROLE" -> List.of("admin", "viewer", "worker", "master", "master,worker", "witness", "observer");
             case "PATH" -> place.isPositional() ? names(ConfigFileClient.FILES) : List.of();
             case "SHELL" -> List.of("bash", "zsh", "fish");
             default -> NAMES.containsKey(label) ? names(NAMES.get(label)) : List.of();
@@ -156,23 +147,16 @@ final class CompletionParser {
     /** Fetches resource names. Ignores errors, because completion must stay silent. */
     private List<String> names(String path) {
         try {
-            ApiTarget.Overrides overrides =
-                    new ApiTarget.Overrides(
-                            values.getOrDefault("--server", System.getenv("COVEY_SERVER")),
-                            values.getOrDefault("--token", System.getenv("COVEY_TOKEN")),
-                            Path.of(directory()));
-            ApiClient client =
-                    new ApiClient(ApiTarget.find(overrides, LoginContexts.ofUser()))
-                            .forCluster(values.get("--cluster"));
+            ApiTarget.Overrides overrides = new ApiTarget.Overrides(
+                    values.getOrDefault("--server", System.getenv("COVEY_SERVER")),
+                    values.getOrDefault("--token", System.getenv("COVEY_TOKEN")),
+                    Path.of(directory()));
+            ApiClient client = new ApiClient(ApiTarget.find(overrides, LoginContexts.ofUser()))
+                    .forCluster(values.get("--cluster"));
             List<String> names = new ArrayList<>();
             (UNPAGED.contains(path) ? client.list(path) : client.list(path + ApiRequests.query("q", last), MOST))
                     .path("items")
-                    .forEach(
-                            item ->
-                                    names.add(
-                                            CellFormatter.text(
-                                                    item.path(
-                                                            item.has("name") ? "name" : "path"))));
+                    .forEach(item -> names.add(CellFormatter.text(item.path(item.has("name") ? "name" : "path"))));
             return names;
         } catch (CliException e) {
             return List.of();

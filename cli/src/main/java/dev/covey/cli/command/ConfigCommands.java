@@ -26,16 +26,13 @@ import tools.jackson.databind.JsonNode;
 public final class ConfigCommands {
     static final String PATH = "Path below " + ConfigPaths.MOUNT_POINT + ".";
 
-    private static final TableColumn MODE =
-            new TableColumn(
-                    "MODE", entry -> "%03o".formatted(entry.at("/attributes/mode").asInt(0)));
-    private static final TableColumn SIZE =
-            new TableColumn(
-                    "SIZE",
-                    entry ->
-                            entry.path("type").asString("").equals("file")
-                                    ? CellFormatter.bytes(entry.path("sizeBytes"))
-                                    : CellFormatter.text(entry.path("type")));
+    private static final TableColumn MODE = new TableColumn(
+            "MODE", entry -> "%03o".formatted(entry.at("/attributes/mode").asInt(0)));
+    private static final TableColumn SIZE = new TableColumn(
+            "SIZE",
+            entry -> entry.path("type").asString("").equals("file")
+                    ? CellFormatter.bytes(entry.path("sizeBytes"))
+                    : CellFormatter.text(entry.path("type")));
     private static final TableColumn VERSION = TableColumn.at("VERSION", "/version");
     private static final TableColumn CHANGED = TableColumn.time("CHANGED", "/author/at");
     private static final TableColumn BY = TableColumn.at("BY", "/author/actor");
@@ -43,13 +40,11 @@ public final class ConfigCommands {
     @Command(name = "ls", description = "Lists files and directories recursively.")
     void list(
             @Mixin GlobalOptions options,
-            @Parameters(paramLabel = "PATH", arity = "0..1", defaultValue = "/", description = PATH)
-                    String path) {
+            @Parameters(paramLabel = "PATH", arity = "0..1", defaultValue = "/", description = PATH) String path) {
         options.output()
                 .list(
                         ConfigFileClient.of(options, path).list(),
-                        new TextTable(
-                                TableColumn.at("PATH", "/path"), MODE, SIZE, VERSION, CHANGED, BY),
+                        new TextTable(TableColumn.at("PATH", "/path"), MODE, SIZE, VERSION, CHANGED, BY),
                         "There are no files. Add one with 'covey config put'.");
     }
 
@@ -61,7 +56,8 @@ public final class ConfigCommands {
                             names = "--version",
                             paramLabel = "N",
                             description = "Version to print. Defaults to the current one.")
-                    @Nullable Long version) {
+                    @Nullable
+                    Long version) {
         JsonNode file = ConfigFileClient.of(options, path).read(version);
         if (options.output().isMachineReadable()) {
             options.output().document(file);
@@ -69,9 +65,7 @@ public final class ConfigCommands {
         }
         System.out.writeBytes(ConfigFileClient.content(file));
         if (System.out.checkError()) {
-            throw new CliException(
-                    ExitCode.FAILED,
-                    "Expected to write the file to standard output, but that failed.");
+            throw new CliException(ExitCode.FAILED, "Expected to write the file to standard output, but that failed.");
         }
     }
 
@@ -89,10 +83,9 @@ public final class ConfigCommands {
             @Option(
                             names = "--mode",
                             paramLabel = "OCTAL",
-                            description =
-                                    "Permissions. New files get 644, or 600 if only masters may"
-                                            + " read them.")
-                    @Nullable String mode) {
+                            description = "Permissions. New files get 644, or 600 if only masters may" + " read them.")
+                    @Nullable
+                    String mode) {
         FieldChecks.that(
                 mode == null || mode.matches("0?[0-7]{3}"),
                 "--mode",
@@ -114,19 +107,13 @@ public final class ConfigCommands {
                 "Edits a file in $EDITOR.",
                 "The file is saved only if it passes its check and nobody else has changed it."
             })
-    void edit(
-            @Mixin GlobalOptions options,
-            @Parameters(paramLabel = "PATH", description = PATH) String path)
+    void edit(@Mixin GlobalOptions options, @Parameters(paramLabel = "PATH", description = PATH) String path)
             throws InterruptedException {
         ConfigFileClient file = ConfigFileClient.of(options, path);
         try {
-            report(
-                    options,
-                    file,
-                    new ConfigFileTools(file, options.output()).edit() ? "Saved" : "No changes to");
+            report(options, file, new ConfigFileTools(file, options.output()).edit() ? "Saved" : "No changes to");
         } catch (IOException e) {
-            throw new CliException(
-                    ExitCode.FAILED, "Expected to edit a temporary copy, but: " + e.getMessage());
+            throw new CliException(ExitCode.FAILED, "Expected to edit a temporary copy, but: " + e.getMessage());
         }
     }
 
@@ -142,19 +129,11 @@ public final class ConfigCommands {
     }
 
     @Command(name = "history", description = "Shows who changed a file, when and from where.")
-    void history(
-            @Mixin GlobalOptions options,
-            @Parameters(paramLabel = "PATH", description = PATH) String path) {
+    void history(@Mixin GlobalOptions options, @Parameters(paramLabel = "PATH", description = PATH) String path) {
         options.output()
                 .list(
                         ConfigFileClient.of(options, path).history(),
-                        new TextTable(
-                                VERSION,
-                                CHANGED,
-                                BY,
-                                TableColumn.at("FROM", "/author/source"),
-                                MODE,
-                                SIZE),
+                        new TextTable(VERSION, CHANGED, BY, TableColumn.at("FROM", "/author/source"), MODE, SIZE),
                         "There are no versions.");
     }
 
@@ -162,25 +141,20 @@ public final class ConfigCommands {
     void diff(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "PATH", description = PATH) String path,
-            @Option(
-                            names = "--from",
-                            paramLabel = "N",
-                            description = "Old version. Defaults to the previous content.")
-                    @Nullable Long from,
-            @Option(
-                            names = "--to",
-                            paramLabel = "N",
-                            description = "New version. Defaults to the current one.")
-                    @Nullable Long to)
+            @Option(names = "--from", paramLabel = "N", description = "Old version. Defaults to the previous content.")
+                    @Nullable
+                    Long from,
+            @Option(names = "--to", paramLabel = "N", description = "New version. Defaults to the current one.")
+                    @Nullable
+                    Long to)
             throws InterruptedException {
         ConfigFileClient file = ConfigFileClient.of(options, path);
         OutputPrinter output = options.output();
         try {
-            String diff =
-                    new ConfigFileTools(file, output)
-                            .diff(
-                                    file.read(from == null ? "previous" : from),
-                                    to == null ? file.readIfExists() : file.read(to));
+            String diff = new ConfigFileTools(file, output)
+                    .diff(
+                            file.read(from == null ? "previous" : from),
+                            to == null ? file.readIfExists() : file.read(to));
             if (output.isMachineReadable()) {
                 output.document(Json.object().put("path", file.path()).put("diff", diff));
             } else {
@@ -188,8 +162,7 @@ public final class ConfigCommands {
                 output.lines(diff.replaceAll("[\\p{Cc}&&[^\t\n]]", "?").lines().toList());
             }
         } catch (IOException e) {
-            throw new CliException(
-                    ExitCode.FAILED, "Expected to run 'diff', but: " + e.getMessage());
+            throw new CliException(ExitCode.FAILED, "Expected to run 'diff', but: " + e.getMessage());
         }
     }
 
@@ -201,15 +174,14 @@ public final class ConfigCommands {
                             names = "--to",
                             paramLabel = "N",
                             description = "Version to restore. Defaults to the previous content.")
-                    @Nullable Long version) {
+                    @Nullable
+                    Long version) {
         ConfigFileClient file = ConfigFileClient.of(options, path);
         file.write("revert", "version", version);
         report(options, file, "Reverted");
     }
 
-    @Command(
-            name = "results",
-            description = "Shows the result of each on-change command on each node.")
+    @Command(name = "results", description = "Shows the result of each on-change command on each node.")
     void results(@Mixin GlobalOptions options) {
         JsonNode results = options.client().get(ConfigRuleCommands.RULES).json().path("results");
         options.output()
@@ -217,7 +189,9 @@ public final class ConfigCommands {
                         Json.object()
                                 .set(
                                         "items",
-                                        results.isArray() ? results : Json.object().arrayNode()),
+                                        results.isArray()
+                                                ? results
+                                                : Json.object().arrayNode()),
                         new TextTable(
                                 ConfigRuleCommands.PATH,
                                 TableColumn.at("NODE", "/node"),
@@ -226,11 +200,9 @@ public final class ConfigCommands {
                                 TableColumn.time("FINISHED", "/finishedAt"),
                                 new TableColumn(
                                         "OUTPUT",
-                                        result ->
-                                                CellFormatter.safe(
-                                                        result.path("output")
-                                                                .asString("")
-                                                                .replace('\n', ' ')))),
+                                        result -> CellFormatter.safe(result.path("output")
+                                                .asString("")
+                                                .replace('\n', ' ')))),
                         "No file has an on-change command.");
     }
 

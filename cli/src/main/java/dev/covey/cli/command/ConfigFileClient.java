@@ -55,7 +55,8 @@ record ConfigFileClient(ApiClient client, String path) {
     }
 
     private JsonNode get(String part, String parameters) {
-        return client.get(FILES + part + ApiRequests.query("path", path) + parameters).json();
+        return client.get(FILES + part + ApiRequests.query("path", path) + parameters)
+                .json();
     }
 
     void write(String action, @Nullable Object... fields) {
@@ -69,17 +70,13 @@ record ConfigFileClient(ApiClient client, String path) {
 
     /** Reads a local file, or standard input for {@code -}, and returns it in base64. */
     static String encode(Path file) {
-        try (InputStream in =
-                file.toString().equals("-") ? System.in : Files.newInputStream(file)) {
+        try (InputStream in = file.toString().equals("-") ? System.in : Files.newInputStream(file)) {
             return Base64.getEncoder()
-                    .encodeToString(
-                            ConfigWriteRequest.checkSize(
-                                    in.readNBytes(ConfigEntry.MAX_FILE_BYTES + 1)));
+                    .encodeToString(ConfigWriteRequest.checkSize(in.readNBytes(ConfigEntry.MAX_FILE_BYTES + 1)));
         } catch (IOException e) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "Expected '%s' to be a readable file."
-                            .formatted(CellFormatter.quoted(file.toString())));
+                    "Expected '%s' to be a readable file.".formatted(CellFormatter.quoted(file.toString())));
         }
     }
 }

@@ -22,10 +22,9 @@ record ConfigFileTools(ConfigFileClient file, OutputPrinter output) {
         String editor = editor();
         JsonNode original = file.readIfExists();
         Path directory = Files.createTempDirectory("covey-edit-");
-        Path copy =
-                Files.write(
-                        directory.resolve(ConfigPaths.name(ConfigPaths.check(file.path()))),
-                        ConfigFileClient.content(original));
+        Path copy = Files.write(
+                directory.resolve(ConfigPaths.name(ConfigPaths.check(file.path()))),
+                ConfigFileClient.content(original));
         try {
             String edited = runEditor(editor, copy);
             boolean changed = !edited.equals(original.path("content").asString(""));
@@ -55,12 +54,11 @@ record ConfigFileTools(ConfigFileClient file, OutputPrinter output) {
         } catch (CliException e) {
             Optional<Console> console = UserTerminal.find();
             if (e.code().equals("check_failed") && console.isPresent()) {
-                String answer =
-                        console.get()
-                                .readLine(
-                                        "%s%nEdit again? [Y/n] ",
-                                        CellFormatter.safe(
-                                                String.valueOf(e.getMessage()).replace('\n', ' ')));
+                String answer = console.get()
+                        .readLine(
+                                "%s%nEdit again? [Y/n] ",
+                                CellFormatter.safe(
+                                        String.valueOf(e.getMessage()).replace('\n', ' ')));
                 if (answer != null && answer.matches("(?i)|y|yes")) {
                     return false;
                 }
@@ -75,26 +73,19 @@ record ConfigFileTools(ConfigFileClient file, OutputPrinter output) {
                 .filter(value -> !value.isBlank())
                 .findFirst()
                 .or(() -> UserTerminal.find().map(_ -> "vi"))
-                .orElseThrow(
-                        () ->
-                                new CliException(
-                                        ExitCode.USAGE,
-                                        "Expected a terminal or $EDITOR. In a script, use 'covey"
-                                                + " config put'."));
+                .orElseThrow(() -> new CliException(
+                        ExitCode.USAGE, "Expected a terminal or $EDITOR. In a script, use 'covey" + " config put'."));
     }
 
-    private static String runEditor(String editor, Path copy)
-            throws IOException, InterruptedException {
-        int exit =
-                new ProcessBuilder("/bin/sh", "-c", editor + " \"$1\"", "sh", copy.toString())
-                        .inheritIO()
-                        .start()
-                        .waitFor();
+    private static String runEditor(String editor, Path copy) throws IOException, InterruptedException {
+        int exit = new ProcessBuilder("/bin/sh", "-c", editor + " \"$1\"", "sh", copy.toString())
+                .inheritIO()
+                .start()
+                .waitFor();
         if (exit != 0) {
             throw new CliException(
                     ExitCode.FAILED,
-                    "Expected the editor to succeed, but it exited with %d. Nothing was saved."
-                            .formatted(exit));
+                    "Expected the editor to succeed, but it exited with %d. Nothing was saved.".formatted(exit));
         }
         return ConfigFileClient.encode(copy);
     }
@@ -106,18 +97,10 @@ record ConfigFileTools(ConfigFileClient file, OutputPrinter output) {
         try {
             Files.write(left, ConfigFileClient.content(from));
             Files.write(right, ConfigFileClient.content(to));
-            Process diff =
-                    new ProcessBuilder(
-                                    "diff",
-                                    "-u",
-                                    "-L",
-                                    label(from),
-                                    "-L",
-                                    label(to),
-                                    left.toString(),
-                                    right.toString())
-                            .redirectErrorStream(true)
-                            .start();
+            Process diff = new ProcessBuilder(
+                            "diff", "-u", "-L", label(from), "-L", label(to), left.toString(), right.toString())
+                    .redirectErrorStream(true)
+                    .start();
             String text = new String(diff.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (diff.waitFor() > 1) {
                 throw new IOException(text);

@@ -15,9 +15,8 @@ import tools.jackson.databind.JsonNode;
 @Command(name = "rule", description = "Manages access, checks and on-change commands by path.")
 final class ConfigRuleCommands {
     static final String RULES = ApiRequests.of("config-rules");
-    static final TableColumn PATH =
-            new TableColumn(
-                    "PATH", rule -> "/" + CellFormatter.safe(rule.path("path").asString("")));
+    static final TableColumn PATH = new TableColumn(
+            "PATH", rule -> "/" + CellFormatter.safe(rule.path("path").asString("")));
 
     enum Audience {
         ALL,
@@ -37,8 +36,7 @@ final class ConfigRuleCommands {
                                 TableColumn.at("CHECK", "/check"),
                                 TableColumn.at("ON CHANGE", "/onChange"),
                                 TableColumn.at("NODES", "/nodes")),
-                        "There are no rules. Every node can read and write everything except"
-                                + " private/.");
+                        "There are no rules. Every node can read and write everything except" + " private/.");
     }
 
     @Command(
@@ -54,62 +52,57 @@ final class ConfigRuleCommands {
                             names = "--readers",
                             paramLabel = "all|masters",
                             description = "Nodes that see the files. Defaults to all.")
-                    @Nullable Audience readers,
+                    @Nullable
+                    Audience readers,
             @Option(
                             names = "--writers",
                             paramLabel = "all|masters",
                             description = "Nodes that may change the files. Defaults to masters.")
-                    @Nullable Audience writers,
+                    @Nullable
+                    Audience writers,
             @Option(
                             names = "--suffix",
                             paramLabel = "TEXT",
-                            description =
-                                    "Limit both commands to names with this ending, such as .cfg.")
-                    @Nullable String suffix,
+                            description = "Limit both commands to names with this ending, such as .cfg.")
+                    @Nullable
+                    String suffix,
             @Option(
                             names = "--check",
                             paramLabel = "COMMAND",
-                            description =
-                                    "Shell command that must accept $FILE before it is saved. Runs"
-                                            + " as root on the active master.")
-                    @Nullable String check,
+                            description = "Shell command that must accept $FILE before it is saved. Runs"
+                                    + " as root on the active master.")
+                    @Nullable
+                    String check,
             @Option(
                             names = "--on-change",
                             paramLabel = "COMMAND",
-                            description =
-                                    "Shell command that nodes run as root, now and after each"
-                                            + " change.")
-                    @Nullable String onChange,
+                            description = "Shell command that nodes run as root, now and after each" + " change.")
+                    @Nullable
+                    String onChange,
             @Option(
                             names = "--nodes",
                             paramLabel = "NODE",
-                            description =
-                                    "Where --on-change runs: node names, masters, workers or"
-                                            + " LABEL=VALUE. Defaults to all nodes.")
-                    @Nullable List<String> nodes) {
-        JsonNode rule =
-                ApiRequests.body(
-                        "path",
-                        ConfigFileClient.relative(path),
-                        "readers",
-                        readers,
-                        "writers",
-                        writers,
-                        "suffix",
-                        suffix,
-                        "check",
-                        check,
-                        "onChange",
-                        onChange,
-                        "nodes",
-                        new NameArguments(options, "nodes").split(nodes));
+                            description = "Where --on-change runs: node names, masters, workers or"
+                                    + " LABEL=VALUE. Defaults to all nodes.")
+                    @Nullable
+                    List<String> nodes) {
+        JsonNode rule = ApiRequests.body(
+                "path",
+                ConfigFileClient.relative(path),
+                "readers",
+                readers,
+                "writers",
+                writers,
+                "suffix",
+                suffix,
+                "check",
+                check,
+                "onChange",
+                onChange,
+                "nodes",
+                new NameArguments(options, "nodes").split(nodes));
         options.client().post(RULES, rule);
-        options.output()
-                .done(
-                        rule,
-                        onChange == null
-                                ? "Rule saved."
-                                : "Rule saved. See 'covey config results'.");
+        options.output().done(rule, onChange == null ? "Rule saved." : "Rule saved. See 'covey config results'.");
     }
 
     @Command(name = "delete", description = "Deletes a rule and keeps its files.")
@@ -117,9 +110,7 @@ final class ConfigRuleCommands {
             @Mixin GlobalOptions options,
             @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "PATH", description = ConfigCommands.PATH) String path) {
-        confirm.ask(
-                "Delete the rule for '%s' and lift its restrictions"
-                        .formatted(CellFormatter.quoted(path)));
+        confirm.ask("Delete the rule for '%s' and lift its restrictions".formatted(CellFormatter.quoted(path)));
         options.client().delete(RULES + ApiRequests.query("path", ConfigFileClient.relative(path)));
         options.output().deleted(path, "Rule deleted.");
     }

@@ -5,9 +5,7 @@ import dev.covey.cli.client.ExitCode;
 import java.io.Console;
 import picocli.CommandLine.Option;
 
-/**
- * Asks the user to confirm a destructive command. Without a terminal, it requires {@code --yes}.
- */
+/** Asks the user to confirm a destructive command. Without a terminal, it requires {@code --yes}. */
 final class ConfirmOption {
 
     @Option(
@@ -20,15 +18,8 @@ final class ConfirmOption {
         if (yes) {
             return;
         }
-        Console console =
-                UserTerminal.find()
-                        .orElseThrow(
-                                () ->
-                                        new CliException(
-                                                ExitCode.USAGE,
-                                                "Expected --yes to confirm this: "
-                                                        + what
-                                                        + "."));
+        Console console = UserTerminal.find()
+                .orElseThrow(() -> new CliException(ExitCode.USAGE, "Expected --yes to confirm this: " + what + "."));
         String answer = console.readLine("%s? [y/N] ", what);
         if (answer == null || !answer.strip().equalsIgnoreCase("y")) {
             throw new CliException(ExitCode.FAILED, "Nothing was done.");

@@ -9,29 +9,21 @@ final class CopyTargetOptions {
     @Option(
             names = "--on",
             paramLabel = "NODE",
-            description =
-                    "Worker for the new instance. Defaults to one that has the data or the most"
-                            + " room.")
-    @Nullable String node;
+            description = "Worker for the new instance. Defaults to one that has the data or the most" + " room.")
+    @Nullable
+    String node;
 
     @Option(
             names = "--pool",
             paramLabel = "POOL",
             description = "Pool for its volumes. Defaults to their old pool if the worker has it.")
-    @Nullable String pool;
+    @Nullable
+    String pool;
 
     @Option(names = "--stopped", description = "Do not start the new instance.")
     boolean stopped;
 
     ObjectNode body(String name) {
-        return ApiRequests.body(
-                "name",
-                name,
-                "node",
-                node,
-                "pool",
-                pool,
-                "running",
-                stopped ? Boolean.FALSE : null);
+        return ApiRequests.body("name", name, "node", node, "pool", pool, "running", stopped ? Boolean.FALSE : null);
     }
 }

@@ -20,19 +20,13 @@ public final class DomainCommands {
     @Command(name = "list", description = "Lists the domains of a cluster.")
     void list(
             @Mixin GlobalOptions options,
-            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.")
-                    String cluster) {
-        TextTable table =
-                new TextTable(
-                        TableColumn.at("NAME", "/name"),
-                        TableColumn.at("SERVES", "/serves"),
-                        TableColumn.time("EXPIRES", "/expiresAt"),
-                        TableColumn.at("WHY", "/why"));
-        options.output()
-                .list(
-                        options.client().get(all(options, cluster)).json(),
-                        table,
-                        "There are no domains.");
+            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster) {
+        TextTable table = new TextTable(
+                TableColumn.at("NAME", "/name"),
+                TableColumn.at("SERVES", "/serves"),
+                TableColumn.time("EXPIRES", "/expiresAt"),
+                TableColumn.at("WHY", "/why"));
+        options.output().list(options.client().get(all(options, cluster)).json(), table, "There are no domains.");
     }
 
     private static String all(GlobalOptions options, String cluster) {
@@ -41,57 +35,44 @@ public final class DomainCommands {
 
     @Command(
             name = "add",
-            description =
-                    "Adds a domain to a cluster. Provide a certificate, or let Covey order and"
-                            + " renew one through ACME.")
+            description = "Adds a domain to a cluster. Provide a certificate, or let Covey order and"
+                    + " renew one through ACME.")
     void add(
             @Mixin GlobalOptions options,
-            @Parameters(
-                            index = "0",
-                            paramLabel = "CLUSTER",
-                            description = "The cluster's name or id.")
-                    String cluster,
-            @Parameters(
-                            index = "1",
-                            paramLabel = "DOMAIN",
-                            description = "Domain name, such as www.example.org.")
+            @Parameters(index = "0", paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster,
+            @Parameters(index = "1", paramLabel = "DOMAIN", description = "Domain name, such as www.example.org.")
                     String domain,
-            @Option(
-                            names = "--cert",
-                            paramLabel = "FILE",
-                            description = "Certificate chain in PEM format.")
-                    @Nullable Path certificate,
-            @Option(
-                            names = "--key",
-                            paramLabel = "FILE",
-                            description = "File with the certificate's private key.")
-                    @Nullable Path key,
-            @Option(names = "--agree", description = "Accept the ACME server's terms of service.")
-                    boolean agree,
+            @Option(names = "--cert", paramLabel = "FILE", description = "Certificate chain in PEM format.") @Nullable
+                    Path certificate,
+            @Option(names = "--key", paramLabel = "FILE", description = "File with the certificate's private key.")
+                    @Nullable
+                    Path key,
+            @Option(names = "--agree", description = "Accept the ACME server's terms of service.") boolean agree,
             @Option(
                             names = "--email",
                             paramLabel = "ADDRESS",
                             description = "Contact email address for the ACME account.")
-                    @Nullable String email,
+                    @Nullable
+                    String email,
             @Option(
                             names = "--directory",
                             paramLabel = "URL",
                             description = "ACME directory URL. Defaults to Let's Encrypt.")
-                    @Nullable String directory) {
-        ObjectNode body =
-                ApiRequests.body(
-                        "name",
-                        domain,
-                        "certificate",
-                        certificate == null ? null : TextFile.read(certificate),
-                        "key",
-                        key == null ? null : TextFile.read(key),
-                        "agree",
-                        agree ? true : null,
-                        "email",
-                        email,
-                        "directory",
-                        directory);
+                    @Nullable
+                    String directory) {
+        ObjectNode body = ApiRequests.body(
+                "name",
+                domain,
+                "certificate",
+                certificate == null ? null : TextFile.read(certificate),
+                "key",
+                key == null ? null : TextFile.read(key),
+                "agree",
+                agree ? true : null,
+                "email",
+                email,
+                "directory",
+                directory);
         JsonNode made = options.client().post(all(options, cluster), body).json();
         options.output()
                 .done(
@@ -107,13 +88,8 @@ public final class DomainCommands {
     void remove(
             @Mixin GlobalOptions options,
             @Mixin ConfirmOption confirm,
-            @Parameters(
-                            index = "0",
-                            paramLabel = "CLUSTER",
-                            description = "The cluster's name or id.")
-                    String cluster,
-            @Parameters(index = "1", paramLabel = "DOMAIN", description = "Domain name to remove.")
-                    String domain) {
+            @Parameters(index = "0", paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster,
+            @Parameters(index = "1", paramLabel = "DOMAIN", description = "Domain name to remove.") String domain) {
         confirm.ask("Remove domain '" + domain + "' and its certificate");
         options.client().delete(all(options, cluster) + "/" + ApiClient.encodeSegment(domain));
         options.output().deleted(domain, "Domain '" + domain + "' removed.");

@@ -10,223 +10,216 @@ import tools.jackson.databind.node.ObjectNode;
 /** The options for creating or updating an elastic cluster; omitted ones are not sent. */
 final class ElasticOptions {
 
-    @Option(
-            names = "--flavor",
-            paramLabel = "FLAVOR",
-            description = "Flavor (CPU, memory, disk) of each instance.")
-    @Nullable String flavor;
+    @Option(names = "--flavor", paramLabel = "FLAVOR", description = "Flavor (CPU, memory, disk) of each instance.")
+    @Nullable
+    String flavor;
 
-    @Option(
-            names = "--min",
-            paramLabel = "N",
-            description = "Minimum number of instances. Defaults to 1.")
-    @Nullable Integer least;
+    @Option(names = "--min", paramLabel = "N", description = "Minimum number of instances. Defaults to 1.")
+    @Nullable
+    Integer least;
 
-    @Option(
-            names = "--max",
-            paramLabel = "N",
-            description = "Maximum number of instances. Defaults to --min.")
-    @Nullable Integer most;
+    @Option(names = "--max", paramLabel = "N", description = "Maximum number of instances. Defaults to --min.")
+    @Nullable
+    Integer most;
 
     @Option(
             names = "--scale-out",
             paramLabel = "SHARE",
             description = "Scale out above this utilization. Defaults to 0.7.")
-    @Nullable Double growAbove;
+    @Nullable
+    Double growAbove;
 
     @Option(
             names = "--scale-in",
             paramLabel = "SHARE",
             description = "Scale in below this utilization. Defaults to 0.2.")
-    @Nullable Double shrinkBelow;
+    @Nullable
+    Double shrinkBelow;
 
     @Option(
             names = "--scale-by",
             paramLabel = "MEASURE",
-            description =
-                    "Scaling metric: cpu (default), or the capacity of one instance, such as"
-                            + " requests:100 (per second) or connections:500.")
-    @Nullable String scaleBy;
+            description = "Scaling metric: cpu (default), or the capacity of one instance, such as"
+                    + " requests:100 (per second) or connections:500.")
+    @Nullable
+    String scaleBy;
 
     @Option(
             names = "--schedule",
             paramLabel = "PERIOD",
-            description =
-                    "Scheduled minimum size, such as 'mon-fri 08:00-18:00 6 Europe/Berlin'. ''"
-                            + " clears all schedules.")
-    @Nullable List<String> schedules;
+            description = "Scheduled minimum size, such as 'mon-fri 08:00-18:00 6 Europe/Berlin'. ''"
+                    + " clears all schedules.")
+    @Nullable
+    List<String> schedules;
 
-    @Option(
-            names = "--port",
-            paramLabel = "PORT",
-            description = "Port that the load balancers listen on.")
-    @Nullable Integer port;
+    @Option(names = "--port", paramLabel = "PORT", description = "Port that the load balancers listen on.")
+    @Nullable
+    Integer port;
 
     @Option(
             names = "--instance-port",
             paramLabel = "PORT",
             description = "Port that each instance listens on. Defaults to --port.")
-    @Nullable Integer instancePort;
+    @Nullable
+    Integer instancePort;
 
     @Option(
             names = "--protocol",
             paramLabel = "http|tcp",
             description = "Balance each request (http, the default) or each connection (tcp).")
-    @Nullable String protocol;
+    @Nullable
+    String protocol;
 
-    @Option(
-            names = "--health-path",
-            paramLabel = "PATH",
-            description = "HTTP path for health checks, such as /health.")
-    @Nullable String healthPath;
+    @Option(names = "--health-path", paramLabel = "PATH", description = "HTTP path for health checks, such as /health.")
+    @Nullable
+    String healthPath;
 
     @Option(
             names = "--tls-port",
             paramLabel = "PORT",
             description = "TLS port, used once the cluster has a domain. Defaults to 443.")
-    @Nullable Integer tlsPort;
+    @Nullable
+    Integer tlsPort;
 
-    @Option(
-            names = "--only-tls",
-            negatable = true,
-            description = "Redirect plain HTTP to --tls-port.")
-    @Nullable Boolean onlyTls;
+    @Option(names = "--only-tls", negatable = true, description = "Redirect plain HTTP to --tls-port.")
+    @Nullable
+    Boolean onlyTls;
 
     @Option(
             names = "--drain",
             paramLabel = "SECONDS",
-            description =
-                    "How long requests may take to finish before an instance or a load balancer"
-                            + " stops (60).")
-    @Nullable Integer drainSeconds;
+            description = "How long requests may take to finish before an instance or a load balancer" + " stops (60).")
+    @Nullable
+    Integer drainSeconds;
 
     @Option(
             names = "--request-timeout",
             paramLabel = "SECONDS",
             description = "How long a client may take to send its HTTP request (10).")
-    @Nullable Integer requestTimeoutSeconds;
+    @Nullable
+    Integer requestTimeoutSeconds;
 
     @Option(
             names = "--max-client-connections",
             paramLabel = "N",
             description = "How many connections one address may keep open; 0 for no limit (500).")
-    @Nullable Integer maxConnectionsPerClient;
+    @Nullable
+    Integer maxConnectionsPerClient;
 
     @Option(
             names = "--trusted-proxy",
             paramLabel = "CIDR",
             description = "Keep X-Forwarded headers from this address or range; '' for none.")
-    @Nullable List<String> trustedProxies;
+    @Nullable
+    List<String> trustedProxies;
 
     @Option(
             names = "--dns-name",
             paramLabel = "LABEL",
             description = "Name in the cluster's DNS zone. Defaults to the elastic cluster's name.")
-    @Nullable String dnsName;
+    @Nullable
+    String dnsName;
 
-    @Option(
-            names = "--bastion",
-            negatable = true,
-            description = "Create an SSH bastion for --network.")
-    @Nullable Boolean bastion;
+    @Option(names = "--bastion", negatable = true, description = "Create an SSH bastion for --network.")
+    @Nullable
+    Boolean bastion;
 
     @Option(
             names = "--bastion-image",
             paramLabel = "IMAGE",
             description = "Bastion image; it needs OpenSSH. Defaults to the cluster's image.")
-    @Nullable String bastionImage;
+    @Nullable
+    String bastionImage;
 
     @Option(
             names = "--bastion-port",
             paramLabel = "PORT",
             description = "Worker port for the bastion. Defaults to a free port.")
-    @Nullable Integer bastionPort;
+    @Nullable
+    Integer bastionPort;
 
     @Option(
             names = "--vpn-route",
             paramLabel = "ROUTE",
             description = "Make each instance a worker with an inbound in this route.")
-    @Nullable String vpnRoute;
+    @Nullable
+    String vpnRoute;
 
-    @Option(
-            names = "--masquerade",
-            paramLabel = "HOST[:PORT]",
-            description = "Site that these inbounds masquerade as.")
-    @Nullable String masquerade;
+    @Option(names = "--masquerade", paramLabel = "HOST[:PORT]", description = "Site that these inbounds masquerade as.")
+    @Nullable
+    String masquerade;
 
-    @Option(
-            names = "--zone",
-            paramLabel = "ZONE",
-            description = "Run only on workers in this zone.")
-    @Nullable String zone;
+    @Option(names = "--zone", paramLabel = "ZONE", description = "Run only on workers in this zone.")
+    @Nullable
+    String zone;
 
-    @Mixin LaunchOptions given = new LaunchOptions();
+    @Mixin
+    LaunchOptions given = new LaunchOptions();
 
-    @Option(
-            names = "--env",
-            paramLabel = "NAME=VALUE",
-            description = "Environment variable for each instance.")
-    @Nullable Map<String, String> environment;
+    @Option(names = "--env", paramLabel = "NAME=VALUE", description = "Environment variable for each instance.")
+    @Nullable
+    Map<String, String> environment;
 
     @Option(
             names = "--surge",
             paramLabel = "N",
             description = "Extra instances allowed during an update. Defaults to 1.")
-    @Nullable Integer surge;
+    @Nullable
+    Integer surge;
 
     @Option(
             names = "--max-unavailable",
             paramLabel = "N",
             description = "How many may be missing during an update (0); needed with --surge 0.")
-    @Nullable Integer maxUnavailable;
+    @Nullable
+    Integer maxUnavailable;
 
     @Option(
             names = "--rebalance",
             negatable = true,
             description = "Move instances to keep them spread over zones and workers (on).")
-    @Nullable Boolean rebalance;
+    @Nullable
+    Boolean rebalance;
 
     @Option(
             names = "--min-ready",
             paramLabel = "SECONDS",
-            description =
-                    "Seconds a new instance must be healthy before an old one stops. Defaults to"
-                            + " 10.")
-    @Nullable Integer readySeconds;
+            description = "Seconds a new instance must be healthy before an old one stops. Defaults to" + " 10.")
+    @Nullable
+    Integer readySeconds;
 
     /** Builds a request body from these options and extra name-value pairs. */
     ObjectNode body(@Nullable Object... more) {
         List<String> periods = withoutBlanks(schedules);
         List<String> proxies = withoutBlanks(trustedProxies);
         ObjectNode body = ApiRequests.body(more);
-        body.setAll(
-                ApiRequests.body(
-                        "flavor", flavor,
-                        "minSize", least,
-                        "maxSize", most,
-                        "scaleOutThreshold", growAbove,
-                        "scaleInThreshold", shrinkBelow,
-                        "scaleBy", scaleBy,
-                        "schedules", periods,
-                        "port", port,
-                        "instancePort", instancePort,
-                        "protocol", protocol,
-                        "healthPath", healthPath,
-                        "tlsPort", tlsPort,
-                        "onlyTls", onlyTls,
-                        "drainSeconds", drainSeconds,
-                        "requestTimeoutSeconds", requestTimeoutSeconds,
-                        "maxConnectionsPerClient", maxConnectionsPerClient,
-                        "trustedProxies", proxies,
-                        "dnsName", dnsName,
-                        "createBastion", bastion,
-                        "bastionImage", bastionImage,
-                        "bastionPort", bastionPort,
-                        "vpnRoute", vpnRoute,
-                        "masquerade", masquerade,
-                        "zone", zone,
-                        "rebalance", rebalance,
-                        "environment", environment));
+        body.setAll(ApiRequests.body(
+                "flavor", flavor,
+                "minSize", least,
+                "maxSize", most,
+                "scaleOutThreshold", growAbove,
+                "scaleInThreshold", shrinkBelow,
+                "scaleBy", scaleBy,
+                "schedules", periods,
+                "port", port,
+                "instancePort", instancePort,
+                "protocol", protocol,
+                "healthPath", healthPath,
+                "tlsPort", tlsPort,
+                "onlyTls", onlyTls,
+                "drainSeconds", drainSeconds,
+                "requestTimeoutSeconds", requestTimeoutSeconds,
+                "maxConnectionsPerClient", maxConnectionsPerClient,
+                "trustedProxies", proxies,
+                "dnsName", dnsName,
+                "createBastion", bastion,
+                "bastionImage", bastionImage,
+                "bastionPort", bastionPort,
+                "vpnRoute", vpnRoute,
+                "masquerade", masquerade,
+                "zone", zone,
+                "rebalance", rebalance,
+                "environment", environment));
         body.setAll(given.body());
         return body;
     }

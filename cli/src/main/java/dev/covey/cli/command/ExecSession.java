@@ -11,10 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Runs a command in an instance for {@code covey instance exec}, attached to the local terminal or
- * pipes.
- */
+/** Runs a command in an instance for {@code covey instance exec}, attached to the local terminal or pipes. */
 final class ExecSession {
 
     private static final int MAX_AT_ONCE = 64 << 10;
@@ -59,15 +56,12 @@ final class ExecSession {
      * @param besides a background task that receives the API path of the running command
      */
     private int stream(ObjectNode body, Consumer<String> besides) {
-        return new InstanceOutputPrinter(System.out, System.err)
-                .copy(
-                        client.events(path, body),
-                        id -> {
-                            String to = path + "/" + ApiClient.encodeSegment(id);
-                            // Virtual threads do not keep the process alive while they block.
-                            Thread _ = Thread.startVirtualThread(() -> type(to));
-                            Thread _ = Thread.startVirtualThread(() -> besides.accept(to));
-                        });
+        return new InstanceOutputPrinter(System.out, System.err).copy(client.events(path, body), id -> {
+            String to = path + "/" + ApiClient.encodeSegment(id);
+            // Virtual threads do not keep the process alive while they block.
+            Thread _ = Thread.startVirtualThread(() -> type(to));
+            Thread _ = Thread.startVirtualThread(() -> besides.accept(to));
+        });
     }
 
     /** Forwards terminal size changes. */

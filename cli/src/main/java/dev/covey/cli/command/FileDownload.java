@@ -22,14 +22,10 @@ final class FileDownload {
             return;
         }
         if (Files.exists(file)) {
-            throw new CliException(
-                    ExitCode.USAGE,
-                    "Expected '%s' to be a new file, but it exists.".formatted(file));
+            throw new CliException(ExitCode.USAGE, "Expected '%s' to be a new file, but it exists.".formatted(file));
         }
         try {
-            Path partial =
-                    Files.createTempFile(
-                            file.toAbsolutePath().resolveSibling("."), ".covey", ".part");
+            Path partial = Files.createTempFile(file.toAbsolutePath().resolveSibling("."), ".covey", ".part");
             partial.toFile().deleteOnExit();
             try (FileOutputStream to = new FileOutputStream(partial.toFile())) {
                 new InstanceOutputPrinter(to, System.err).copy(events.get(), _ -> {});
@@ -42,8 +38,7 @@ final class FileDownload {
         } catch (IOException e) {
             throw new CliException(
                     ExitCode.FAILED,
-                    "Cannot write '%s'. Check that its directory exists and is writable."
-                            .formatted(file));
+                    "Cannot write '%s'. Check that its directory exists and is writable.".formatted(file));
         }
     }
 }

@@ -45,47 +45,41 @@ public final class FirewallCommands {
         JsonNode firewall = options.client().get(FIREWALL).json();
         if (!options.output().isMachineReadable()) {
             options.output()
-                    .lines(
-                            firewall.path("text")
-                                    .asString("")
-                                    .lines()
-                                    .map(line -> CellFormatter.safe(line.replace('\t', ' ')))
-                                    .toList());
+                    .lines(firewall.path("text")
+                            .asString("")
+                            .lines()
+                            .map(line -> CellFormatter.safe(line.replace('\t', ' ')))
+                            .toList());
         }
         options.output().done(firewall, summary(firewall));
     }
 
-    @Command(
-            name = "apply",
-            description = "Applies a configuration, which is rolled back unless you confirm it.")
+    @Command(name = "apply", description = "Applies a configuration, which is rolled back unless you confirm it.")
     void apply(
             @Mixin GlobalOptions options,
-            @Parameters(paramLabel = "FILE", description = "File with the whole configuration.")
-                    Path file,
-            @Option(names = "--plan", description = "Only show what would be open and closed.")
-                    boolean planOnly,
+            @Parameters(paramLabel = "FILE", description = "File with the whole configuration.") Path file,
+            @Option(names = "--plan", description = "Only show what would be open and closed.") boolean planOnly,
             @Option(
                             names = "--confirm-within",
                             paramLabel = "SECONDS",
                             description = "Time to confirm, from 5 to 60. Defaults to 60.")
-                    @Nullable Integer seconds,
-            @Option(
-                            names = "--force",
-                            description =
-                                    "Apply rules that block your session or cannot take effect.")
+                    @Nullable
+                    Integer seconds,
+            @Option(names = "--force", description = "Apply rules that block your session or cannot take effect.")
                     boolean force) {
-        ObjectNode body =
-                ApiRequests.body(
-                        "text",
-                        TextFile.read(file),
-                        "timeoutSeconds",
-                        seconds,
-                        "force",
-                        force,
-                        "ssh",
-                        SshLogin.find().orElse(null));
+        ObjectNode body = ApiRequests.body(
+                "text",
+                TextFile.read(file),
+                "timeoutSeconds",
+                seconds,
+                "force",
+                force,
+                "ssh",
+                SshLogin.find().orElse(null));
         if (planOnly) {
-            printPlan(options.output(), options.client().post(FIREWALL + ":plan", body).json());
+            printPlan(
+                    options.output(),
+                    options.client().post(FIREWALL + ":plan", body).json());
             return;
         }
         JsonNode applied = options.client().put(FIREWALL, body).json();
@@ -108,37 +102,26 @@ public final class FirewallCommands {
                         TableColumn.at("BEFORE", "/before"),
                         new TableColumn(
                                 "AFTER",
-                                row ->
-                                        row.path("changed").asBoolean(false)
-                                                ? text(row, "/after")
-                                                : "(unchanged)")),
+                                row -> row.path("changed").asBoolean(false) ? text(row, "/after") : "(unchanged)")),
                 "Nothing is filtered, before or after.");
         notes(output, "Warning: ", plan.path("warnings"));
         notes(output, "Needs --force: ", plan.path("blockers"));
     }
 
-    @Command(
-            name = "confirm",
-            description = "Keeps the pending change. Run it over a new connection.")
+    @Command(name = "confirm", description = "Keeps the pending change. Run it over a new connection.")
     void confirm(
             @Mixin GlobalOptions options,
-            @Option(
-                            names = "--force",
-                            description = "Confirm without proof that you can still connect.")
+            @Option(names = "--force", description = "Confirm without proof that you can still connect.")
                     boolean force) {
         for (int attempt = 1; ; attempt++) {
             try {
-                JsonNode answer =
-                        options.client()
-                                .copy()
-                                .post(
-                                        FIREWALL + ":confirm",
-                                        ApiRequests.body(
-                                                "force",
-                                                force,
-                                                "ssh",
-                                                SshLogin.find().orElse(null)))
-                                .json();
+                JsonNode answer = options.client()
+                        .copy()
+                        .post(
+                                FIREWALL + ":confirm",
+                                ApiRequests.body(
+                                        "force", force, "ssh", SshLogin.find().orElse(null)))
+                        .json();
                 options.output().done(answer, "The change is confirmed.");
                 return;
             } catch (CliException e) {
@@ -154,7 +137,9 @@ public final class FirewallCommands {
     void rollback(@Mixin GlobalOptions options) {
         options.output()
                 .done(
-                        options.client().post(FIREWALL + ":rollback", ApiRequests.body()).json(),
+                        options.client()
+                                .post(FIREWALL + ":rollback", ApiRequests.body())
+                                .json(),
                         "The change is rolled back.");
     }
 
@@ -185,30 +170,25 @@ public final class FirewallCommands {
                             paramLabel = "DEVICE",
                             description = "Network interface, for rules with -i.")
                     String device) {
-        String query =
-                "/verdict?from=%s&to=%s&protocol=%s&interface=%s"
-                        .formatted(
-                                ApiClient.encodeSegment(from),
-                                ApiClient.encodeSegment(to),
-                                ApiClient.encodeSegment(protocol),
-                                ApiClient.encodeSegment(device));
+        String query = "/verdict?from=%s&to=%s&protocol=%s&interface=%s"
+                .formatted(
+                        ApiClient.encodeSegment(from),
+                        ApiClient.encodeSegment(to),
+                        ApiClient.encodeSegment(protocol),
+                        ApiClient.encodeSegment(device));
         JsonNode verdict = options.client().get(FIREWALL + query).json();
         if (options.output().isMachineReadable()) {
             options.output().document(verdict);
         } else if (verdict.hasNonNull("rule")) {
-            String line =
-                    verdict.path("rule").hasNonNull("line")
-                            ? " (line " + text(verdict, "/rule/line") + ")"
-                            : "";
+            String line = verdict.path("rule").hasNonNull("line") ? " (line " + text(verdict, "/rule/line") + ")" : "";
             options.output()
-                    .value(
-                            "%s on node '%s' by [%s] %s%s"
-                                    .formatted(
-                                            text(verdict, "/action"),
-                                            text(verdict, "/node"),
-                                            text(verdict, "/rule/section"),
-                                            text(verdict, "/rule/text"),
-                                            line));
+                    .value("%s on node '%s' by [%s] %s%s"
+                            .formatted(
+                                    text(verdict, "/action"),
+                                    text(verdict, "/node"),
+                                    text(verdict, "/rule/section"),
+                                    text(verdict, "/rule/text"),
+                                    line));
         } else {
             options.output().value("ACCEPT: the firewall does not filter this connection.");
         }
@@ -253,20 +233,16 @@ public final class FirewallCommands {
         options.output()
                 .list(
                         options.client().get(FIREWALL + "/macros").json(),
-                        new TextTable(
-                                TableColumn.at("MACRO", "/name"),
-                                TableColumn.at("PORTS", "/services")),
+                        new TextTable(TableColumn.at("MACRO", "/name"), TableColumn.at("PORTS", "/services")),
                         "");
     }
 
     private static JsonNode activity(GlobalOptions options, String node) {
-        JsonNode activity = options.client().get(ApiRequests.of("firewall/nodes", node)).json();
+        JsonNode activity =
+                options.client().get(ApiRequests.of("firewall/nodes", node)).json();
         String state = text(activity, "/node/state");
         if (!state.equals("active")) {
-            options.output()
-                    .note(
-                            "Firewall state: %s. %s"
-                                    .formatted(state, text(activity, "/node/message")));
+            options.output().note("Firewall state: %s. %s".formatted(state, text(activity, "/node/message")));
         }
         return activity;
     }
@@ -274,12 +250,9 @@ public final class FirewallCommands {
     private static String summary(JsonNode firewall) {
         if (firewall.hasNonNull("pending")) {
             return "The change by %s is rolled back in %s seconds.\nTo keep it, run 'covey firewall confirm' from a new SSH login or another machine."
-                    .formatted(
-                            text(firewall, "/pending/author"),
-                            text(firewall, "/pending/remainingSeconds"));
+                    .formatted(text(firewall, "/pending/author"), text(firewall, "/pending/remainingSeconds"));
         }
-        return "The firewall is "
-                + (firewall.path("enabled").asBoolean(false) ? "enabled." : "disabled.");
+        return "The firewall is " + (firewall.path("enabled").asBoolean(false) ? "enabled." : "disabled.");
     }
 
     private static void notes(OutputPrinter output, String prefix, JsonNode texts) {

@@ -23,7 +23,8 @@ public final class GlobalOptions {
     public static final String DATA_DIR = "/var/lib/covey";
 
     @Spec(Spec.Target.MIXEE)
-    @Nullable CommandSpec spec;
+    @Nullable
+    CommandSpec spec;
 
     @Option(
             names = "--data-dir",
@@ -37,21 +38,24 @@ public final class GlobalOptions {
             paramLabel = "URL",
             defaultValue = "${env:COVEY_SERVER:-" + Option.NULL_VALUE + "}",
             description = "URL of a master, such as https://10.0.0.1:8443.")
-    @Nullable String server;
+    @Nullable
+    String server;
 
     @Option(
             names = "--token",
             paramLabel = "T",
             defaultValue = "${env:COVEY_TOKEN:-" + Option.NULL_VALUE + "}",
             description = "API token. Prefer COVEY_TOKEN, which other users cannot see.")
-    @Nullable String token;
+    @Nullable
+    String token;
 
     @Option(
             names = "--cluster",
             paramLabel = "CLUSTER",
             defaultValue = "${env:COVEY_CLUSTER:-" + Option.NULL_VALUE + "}",
             description = "Name or id of a linked cluster to run the command on.")
-    @Nullable String cluster;
+    @Nullable
+    String cluster;
 
     @Option(
             names = {"-o", "--output"},
@@ -76,7 +80,9 @@ public final class GlobalOptions {
 
     /** Returns whether commands go to a master on this machine, about its own cluster. */
     boolean usesLocalMaster() {
-        return server == null && cluster == null && ApiTarget.local(dataDirectory).isPresent();
+        return server == null
+                && cluster == null
+                && ApiTarget.local(dataDirectory).isPresent();
     }
 
     /** Returns whether the node on this machine is known to be no master. */
@@ -96,17 +102,14 @@ public final class GlobalOptions {
         client = null;
     }
 
-    /**
-     * Returns the local node as the status source, unless options or a saved login select a server.
-     */
+    /** Returns the local node as the status source, unless options or a saved login select a server. */
     Optional<StatusReport.Source> statusSource() {
-        boolean local =
-                server == null
-                        && token == null
-                        && cluster == null
-                        && Files.isReadable(dataDirectory.resolve("node.json"))
-                        && (ApiTarget.local(dataDirectory).isPresent()
-                                || LoginContexts.ofUser().current().isEmpty());
+        boolean local = server == null
+                && token == null
+                && cluster == null
+                && Files.isReadable(dataDirectory.resolve("node.json"))
+                && (ApiTarget.local(dataDirectory).isPresent()
+                        || LoginContexts.ofUser().current().isEmpty());
         return local && spec != null && spec.root().userObject() instanceof RootCommand root
                 ? root.statusSource()
                 : Optional.empty();

@@ -32,18 +32,13 @@ public final class ImageCommands {
 
     @Command(name = "list", description = "Lists images.")
     void list(@Mixin GlobalOptions options) {
-        TextTable table =
-                new TextTable(
-                        TableColumn.at("NAME", "/name"),
-                        TableColumn.at("FORMAT", "/layout"),
-                        TableColumn.bytes("SIZE", "/bytes"),
-                        new TableColumn(
-                                "STATE",
-                                i -> i.path("whole").asBoolean(false) ? "ready" : "incomplete"),
-                        new TableColumn(
-                                "DIGEST", i -> i.path("digest").asString("").substring(0, 12)));
-        options.output()
-                .list(options.client().list(ApiRequests.of(ALL)), table, "There are no images.");
+        TextTable table = new TextTable(
+                TableColumn.at("NAME", "/name"),
+                TableColumn.at("FORMAT", "/layout"),
+                TableColumn.bytes("SIZE", "/bytes"),
+                new TableColumn("STATE", i -> i.path("whole").asBoolean(false) ? "ready" : "incomplete"),
+                new TableColumn("DIGEST", i -> i.path("digest").asString("").substring(0, 12)));
+        options.output().list(options.client().list(ApiRequests.of(ALL)), table, "There are no images.");
     }
 
     @Command(
@@ -51,15 +46,14 @@ public final class ImageCommands {
             description = {
                 "Imports an image from a file or a URL.",
                 "For containers: a tar file with a root file system, or the output of 'podman save'"
-                    + " or 'docker save'. For virtual machines: a qcow2 or raw disk, or an ISO.",
+                        + " or 'docker save'. For virtual machines: a qcow2 or raw disk, or an ISO.",
                 "The active master downloads a URL itself. Repeat the command to resume the"
                         + " interrupted upload of a file."
             })
     void load(
             @Mixin GlobalOptions options,
             @Mixin OperationFollower follow,
-            @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new resource.")
-                    String name,
+            @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new resource.") String name,
             @Parameters(
                             index = "1",
                             paramLabel = "FILE|URL",
@@ -68,10 +62,9 @@ public final class ImageCommands {
             @Option(
                             names = "--checksum",
                             paramLabel = "SUM",
-                            description =
-                                    "Expected checksum, as sha256:HEX or sha512:HEX. Required for"
-                                            + " a URL.")
-                    @Nullable String checksum) {
+                            description = "Expected checksum, as sha256:HEX or sha512:HEX. Required for" + " a URL.")
+                    @Nullable
+                    String checksum) {
         if (!source.matches("(?s)[A-Za-z][A-Za-z0-9+.-]*://.*")) {
             upload(options, name, new ImageFile(ApiRequests.parsePath(source)), checksum);
             return;
@@ -83,30 +76,27 @@ public final class ImageCommands {
                             + " SHA512SUMS, as sha256:HEX or sha512:HEX.");
         }
         ObjectNode body = ApiRequests.body("name", name, "url", source, "checksum", checksum);
-        JsonNode started = options.client().post(ApiRequests.of(ALL) + ":download", body).json();
+        JsonNode started =
+                options.client().post(ApiRequests.of(ALL) + ":download", body).json();
         follow.awaitResult(options, started, clock, "Imported");
     }
 
-    private static void upload(
-            GlobalOptions options, String name, ImageFile file, @Nullable String checksum) {
+    private static void upload(GlobalOptions options, String name, ImageFile file, @Nullable String checksum) {
         String layout = file.layout();
         if (checksum != null) {
             file.verify(parseChecksum(checksum));
         }
         String digest = file.digest();
-        JsonNode image =
-                begun(options, name, digest)
-                        .orElseGet(
-                                () ->
-                                        options.client()
-                                                .post(
-                                                        ApiRequests.of(ALL),
-                                                        ApiRequests.body(
-                                                                "name", name,
-                                                                "digest", digest,
-                                                                "bytes", file.bytes(),
-                                                                "layout", layout))
-                                                .json());
+        JsonNode image = begun(options, name, digest)
+                .orElseGet(() -> options.client()
+                        .post(
+                                ApiRequests.of(ALL),
+                                ApiRequests.body(
+                                        "name", name,
+                                        "digest", digest,
+                                        "bytes", file.bytes(),
+                                        "layout", layout))
+                        .json());
         String place = ApiRequests.of(ALL, CellFormatter.text(image.path("id")));
         file.send(options.client(), place + "/content");
         options.output().done(options.client().get(place).json(), "Image '" + name + "' is ready.");
@@ -124,13 +114,11 @@ public final class ImageCommands {
     void pull(
             @Mixin GlobalOptions options,
             @Mixin OperationFollower follow,
-            @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new resource.")
-                    String name,
+            @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new resource.") String name,
             @Parameters(
                             index = "1",
                             paramLabel = "REFERENCE",
-                            description =
-                                    "Image reference, such as docker.io/library/nginx:stable.")
+                            description = "Image reference, such as docker.io/library/nginx:stable.")
                     String reference,
             @Option(
                             names = "--node",
@@ -138,18 +126,15 @@ public final class ImageCommands {
                             defaultValue = "",
                             description = "Worker that pulls the image. Defaults to any.")
                     String node,
-            @Option(names = "--user", paramLabel = "NAME", description = "Registry user name.")
-                    @Nullable String user,
-            @Option(
-                            names = "--password-stdin",
-                            description = "Read the password from standard input.")
+            @Option(names = "--user", paramLabel = "NAME", description = "Registry user name.") @Nullable String user,
+            @Option(names = "--password-stdin", description = "Read the password from standard input.")
                     boolean passwordFromInput) {
-        ObjectNode body =
-                ApiRequests.body("name", name, "reference", reference, "node", node, "user", user);
+        ObjectNode body = ApiRequests.body("name", name, "reference", reference, "node", node, "user", user);
         if (passwordFromInput) {
             body.put("password", SecretReader.fromInput());
         }
-        JsonNode started = options.client().post(ApiRequests.of(ALL) + ":pull", body).json();
+        JsonNode started =
+                options.client().post(ApiRequests.of(ALL) + ":pull", body).json();
         follow.await(options, started, clock);
     }
 
@@ -167,8 +152,7 @@ public final class ImageCommands {
     void delete(
             @Mixin GlobalOptions options,
             @Mixin ConfirmOption confirm,
-            @Parameters(paramLabel = "IMAGE", description = "The image's name or id.")
-                    String name) {
+            @Parameters(paramLabel = "IMAGE", description = "The image's name or id.") String name) {
         confirm.ask("Delete image '" + name + "'");
         options.client().delete(ApiRequests.of(ALL, name));
         options.output().deleted(name, "Image '" + name + "' deleted.");

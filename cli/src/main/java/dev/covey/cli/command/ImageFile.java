@@ -80,11 +80,10 @@ record ImageFile(Path path) {
                 file.seek(arrived);
                 int read = file.read(part);
                 byte[] content = Arrays.copyOf(part, Math.max(read, 0));
-                arrived =
-                        client.upload(to + "?offset=" + arrived, content)
-                                .json()
-                                .path("arrived")
-                                .asLong(0);
+                arrived = client.upload(to + "?offset=" + arrived, content)
+                        .json()
+                        .path("arrived")
+                        .asLong(0);
             }
         } catch (IOException e) {
             throw unread(e.getMessage());
@@ -93,7 +92,6 @@ record ImageFile(Path path) {
 
     private CliException unread(@org.jspecify.annotations.Nullable String why) {
         return new CliException(
-                ExitCode.USAGE,
-                "Cannot upload '%s': %s.".formatted(CellFormatter.quoted(path.toString()), why));
+                ExitCode.USAGE, "Cannot upload '%s': %s.".formatted(CellFormatter.quoted(path.toString()), why));
     }
 }

@@ -26,40 +26,41 @@ public final class InboundCommands {
                 names = "--allow-network",
                 paramLabel = "CIDR",
                 split = ",",
-                description =
-                        "Private networks that every user of the inbound can reach. Replaces the"
-                                + " list; '' empties it.")
-        @Nullable List<String> networks;
+                description = "Private networks that every user of the inbound can reach. Replaces the"
+                        + " list; '' empties it.")
+        @Nullable
+        List<String> networks;
 
         /** Returns the list, or null if the option is absent. */
-        @Nullable List<String> given() {
+        @Nullable
+        List<String> given() {
             return networks == null
                     ? null
-                    : networks.stream().map(String::strip).filter(each -> !each.isEmpty()).toList();
+                    : networks.stream()
+                            .map(String::strip)
+                            .filter(each -> !each.isEmpty())
+                            .toList();
         }
     }
 
     @Command(name = "list", description = "Lists inbounds.")
     void list(@Mixin GlobalOptions options) {
-        TextTable table =
-                new TextTable(
-                        TableColumn.at("NAME", "/name"),
-                        TableColumn.at("NODE", "/nodeName"),
-                        TableColumn.at("PORT", "/port"),
-                        TableColumn.at("ROUTE", "/routeName"),
-                        TableColumn.at("MASQUERADE", "/masquerade"),
-                        TableColumn.at("STATE", "/status/state"),
-                        TableColumn.at("ONLINE", "/online"),
-                        TableColumn.at("WHY", "/status/why"));
-        options.output()
-                .list(options.client().list(ApiRequests.of(ALL)), table, "There are no inbounds.");
+        TextTable table = new TextTable(
+                TableColumn.at("NAME", "/name"),
+                TableColumn.at("NODE", "/nodeName"),
+                TableColumn.at("PORT", "/port"),
+                TableColumn.at("ROUTE", "/routeName"),
+                TableColumn.at("MASQUERADE", "/masquerade"),
+                TableColumn.at("STATE", "/status/state"),
+                TableColumn.at("ONLINE", "/online"),
+                TableColumn.at("WHY", "/status/why"));
+        options.output().list(options.client().list(ApiRequests.of(ALL)), table, "There are no inbounds.");
     }
 
     @Command(name = "show", description = "Shows one inbound.")
     void show(
             @Mixin GlobalOptions options,
-            @Parameters(paramLabel = "INBOUND", description = "The inbound's name or id.")
-                    String name) {
+            @Parameters(paramLabel = "INBOUND", description = "The inbound's name or id.") String name) {
         options.output().show(options.client().get(ApiRequests.of(ALL, name)).json());
     }
 
@@ -82,36 +83,31 @@ public final class InboundCommands {
             @Option(
                             names = "--port",
                             paramLabel = "P",
-                            description =
-                                    "Port to listen on. Defaults to the first free port from 8446.")
-                    @Nullable Integer port,
-            @Option(
-                            names = "--route",
-                            paramLabel = "ROUTE",
-                            description = "Route to add the inbound to.")
-                    @Nullable String route,
-            @Option(names = "--block-torrents", description = "Block BitTorrent traffic.")
-                    boolean blockTorrents,
+                            description = "Port to listen on. Defaults to the first free port from 8446.")
+                    @Nullable
+                    Integer port,
+            @Option(names = "--route", paramLabel = "ROUTE", description = "Route to add the inbound to.") @Nullable
+                    String route,
+            @Option(names = "--block-torrents", description = "Block BitTorrent traffic.") boolean blockTorrents,
             @Mixin AllowList allowList,
-            @Option(names = "--force", description = "Skip the check of the masquerade site.")
-                    boolean force) {
-        var body =
-                ApiRequests.body(
-                        "name",
-                        name,
-                        "node",
-                        node,
-                        "masquerade",
-                        masquerade,
-                        "port",
-                        port,
-                        "route",
-                        route,
-                        "blockTorrents",
-                        blockTorrents,
-                        "allowedNetworks",
-                        allowList.given());
-        var made = options.client().post(ApiRequests.of(ALL) + forced(force), body).json();
+            @Option(names = "--force", description = "Skip the check of the masquerade site.") boolean force) {
+        var body = ApiRequests.body(
+                "name",
+                name,
+                "node",
+                node,
+                "masquerade",
+                masquerade,
+                "port",
+                port,
+                "route",
+                route,
+                "blockTorrents",
+                blockTorrents,
+                "allowedNetworks",
+                allowList.given());
+        var made =
+                options.client().post(ApiRequests.of(ALL) + forced(force), body).json();
         explain(options, body, false);
         options.output()
                 .done(
@@ -126,57 +122,52 @@ public final class InboundCommands {
     @Command(name = "update", description = "Updates an inbound. This never restarts the VPN core.")
     void update(
             @Mixin GlobalOptions options,
-            @Parameters(paramLabel = "INBOUND", description = "The inbound's name or id.")
-                    String name,
-            @Option(names = "--name", paramLabel = "NEW", description = "New name.")
-                    @Nullable String other,
+            @Parameters(paramLabel = "INBOUND", description = "The inbound's name or id.") String name,
+            @Option(names = "--name", paramLabel = "NEW", description = "New name.") @Nullable String other,
             @Option(
                             names = "--masquerade",
                             paramLabel = "HOST[:PORT]",
                             description = "TLS 1.3 site that the inbound masquerades as.")
-                    @Nullable String masquerade,
-            @Option(names = "--port", paramLabel = "P", description = "New port.")
-                    @Nullable Integer port,
+                    @Nullable
+                    String masquerade,
+            @Option(names = "--port", paramLabel = "P", description = "New port.") @Nullable Integer port,
             @Option(
                             names = "--route",
                             paramLabel = "ROUTE",
-                            description =
-                                    "Route to move the inbound to; '' removes it from its route.")
-                    @Nullable String route,
-            @Option(
-                            names = "--block-torrents",
-                            negatable = true,
-                            description = "Block or allow BitTorrent traffic.")
-                    @Nullable Boolean blockTorrents,
+                            description = "Route to move the inbound to; '' removes it from its route.")
+                    @Nullable
+                    String route,
+            @Option(names = "--block-torrents", negatable = true, description = "Block or allow BitTorrent traffic.")
+                    @Nullable
+                    Boolean blockTorrents,
             @Mixin AllowList allowList,
             @Option(
                             names = "--probes",
                             negatable = true,
-                            description =
-                                    "Have workers probe it (the default), or offer it unchecked.")
-                    @Nullable Boolean probes,
-            @Option(names = "--force", description = "Skip the check of the masquerade site.")
-                    boolean force) {
-        var body =
-                ApiRequests.body(
-                        "name",
-                        other,
-                        "masquerade",
-                        masquerade,
-                        "port",
-                        port,
-                        "route",
-                        route,
-                        "blockTorrents",
-                        blockTorrents,
-                        "allowedNetworks",
-                        allowList.given());
+                            description = "Have workers probe it (the default), or offer it unchecked.")
+                    @Nullable
+                    Boolean probes,
+            @Option(names = "--force", description = "Skip the check of the masquerade site.") boolean force) {
+        var body = ApiRequests.body(
+                "name",
+                other,
+                "masquerade",
+                masquerade,
+                "port",
+                port,
+                "route",
+                route,
+                "blockTorrents",
+                blockTorrents,
+                "allowedNetworks",
+                allowList.given());
 
         if (probes != null) {
             body.putObject("labels").put("probes", probes ? null : "off");
         }
-        var changed =
-                options.client().patch(ApiRequests.of(ALL, name) + forced(force), body).json();
+        var changed = options.client()
+                .patch(ApiRequests.of(ALL, name) + forced(force), body)
+                .json();
         explain(options, body, port != null || masquerade != null);
         options.output().done(changed, "Inbound '" + name + "' is updated.");
     }
@@ -185,15 +176,14 @@ public final class InboundCommands {
     void delete(
             @Mixin GlobalOptions options,
             @Mixin ConfirmOption confirm,
-            @Parameters(paramLabel = "INBOUND", description = "The inbound's name or id.")
-                    String name,
-            @Option(
-                            names = "--plan",
-                            description = "Show what would be removed without changing anything.")
+            @Parameters(paramLabel = "INBOUND", description = "The inbound's name or id.") String name,
+            @Option(names = "--plan", description = "Show what would be removed without changing anything.")
                     boolean plan) {
         if (plan) {
             options.output()
-                    .show(options.client().delete(ApiRequests.of(ALL, name) + "?plan=true").json());
+                    .show(options.client()
+                            .delete(ApiRequests.of(ALL, name) + "?plan=true")
+                            .json());
             return;
         }
         confirm.ask("Delete inbound '" + name + "'");
@@ -211,8 +201,7 @@ public final class InboundCommands {
             options.output()
                     .note(
                             "Warning: every user of this inbound can now reach %s on all ports, from behind your firewall."
-                                    .formatted(
-                                            CellFormatter.text(request.path("allowedNetworks"))));
+                                    .formatted(CellFormatter.text(request.path("allowedNetworks"))));
         }
         if (linkChanged) {
             options.output().note(REFRESH_NOTE);

@@ -21,8 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** The {@code covey backup instance} commands. */
 @Command(name = "instance", description = "Backs up and restores containers and virtual machines.")
 public final class InstanceBackupCommands {
-    private static final String BACKUP =
-            "A backup's id, or an instance's name for its newest backup.";
+    private static final String BACKUP = "A backup's id, or an instance's name for its newest backup.";
 
     private final InstantSource clock;
 
@@ -32,27 +31,25 @@ public final class InstanceBackupCommands {
                 names = "--repository",
                 paramLabel = "REPOSITORY",
                 description = "Repository to use. Defaults to the only one.")
-        @Nullable String name;
+        @Nullable
+        String name;
 
         String path(GlobalOptions options) {
             if (name != null) {
                 return ApiRequests.of(RepositoryCommands.ALL, name);
             }
-            List<String> names =
-                    options.client()
-                            .list(ApiRequests.of(RepositoryCommands.ALL))
-                            .path("items")
-                            .valueStream()
-                            .map(item -> CellFormatter.text(item.path("name")))
-                            .toList();
+            List<String> names = options.client()
+                    .list(ApiRequests.of(RepositoryCommands.ALL))
+                    .path("items")
+                    .valueStream()
+                    .map(item -> CellFormatter.text(item.path("name")))
+                    .toList();
             if (names.size() != 1) {
                 throw new CliException(
                         ExitCode.USAGE,
                         names.isEmpty()
-                                ? "There is no repository. Add one with 'covey backup repository"
-                                        + " add'."
-                                : "Expected --repository with one of %s."
-                                        .formatted(String.join(", ", names)));
+                                ? "There is no repository. Add one with 'covey backup repository" + " add'."
+                                : "Expected --repository with one of %s.".formatted(String.join(", ", names)));
             }
             return ApiRequests.of(RepositoryCommands.ALL, names.getFirst());
         }
@@ -75,16 +72,13 @@ public final class InstanceBackupCommands {
             @Parameters(
                             paramLabel = "INSTANCE",
                             arity = "0..*",
-                            description =
-                                    "Instances to back up. Defaults to those of the schedule, or"
-                                            + " all.")
-                    @Nullable List<String> instances) {
+                            description = "Instances to back up. Defaults to those of the schedule, or" + " all.")
+                    @Nullable
+                    List<String> instances) {
         follow.awaitResult(
                 options,
                 options.client()
-                        .post(
-                                repository.path(options) + "/backups",
-                                ApiRequests.body("instances", instances))
+                        .post(repository.path(options) + "/backups", ApiRequests.body("instances", instances))
                         .json(),
                 clock,
                 "Backed up");
@@ -98,29 +92,21 @@ public final class InstanceBackupCommands {
                             paramLabel = "INSTANCE",
                             arity = "0..1",
                             description = "Show only the backups of instances with this name.")
-                    @Nullable String instance) {
+                    @Nullable
+                    String instance) {
         ObjectNode all = options.client().list(repository.path(options) + "/backups");
-        List<JsonNode> shown =
-                all.path("items")
-                        .valueStream()
-                        .filter(
-                                item ->
-                                        instance == null
-                                                || item.path("instanceName")
-                                                        .asString("")
-                                                        .equalsIgnoreCase(instance))
-                        .toList();
+        List<JsonNode> shown = all.path("items")
+                .valueStream()
+                .filter(item -> instance == null
+                        || item.path("instanceName").asString("").equalsIgnoreCase(instance))
+                .toList();
         all.putArray("items").addAll(shown);
-        TextTable table =
-                new TextTable(
-                        TableColumn.at("BACKUP", "/id"),
-                        TableColumn.at("INSTANCE", "/instanceName"),
-                        new TableColumn(
-                                "TYPE",
-                                item -> item.path("vm").asBoolean(false) ? "vm" : "container"),
-                        TableColumn.time("SAVED", "/savedAt"),
-                        new TableColumn(
-                                "VOLUMES", item -> CellFormatter.capacity(item.path("diskBytes"))));
+        TextTable table = new TextTable(
+                TableColumn.at("BACKUP", "/id"),
+                TableColumn.at("INSTANCE", "/instanceName"),
+                new TableColumn("TYPE", item -> item.path("vm").asBoolean(false) ? "vm" : "container"),
+                TableColumn.time("SAVED", "/savedAt"),
+                new TableColumn("VOLUMES", item -> CellFormatter.capacity(item.path("diskBytes"))));
         options.output().list(all, table, "There are no backups.");
     }
 
@@ -131,8 +117,7 @@ public final class InstanceBackupCommands {
             @Mixin RepositoryOption repository,
             @Mixin CopyTargetOptions target,
             @Parameters(index = "0", paramLabel = "BACKUP", description = BACKUP) String backup,
-            @Parameters(index = "1", paramLabel = "NAME", description = "Name of the new instance.")
-                    String name) {
+            @Parameters(index = "1", paramLabel = "NAME", description = "Name of the new instance.") String name) {
         follow.awaitResult(
                 options,
                 options.client()
@@ -150,9 +135,8 @@ public final class InstanceBackupCommands {
             @Parameters(
                             index = "1",
                             paramLabel = "GUEST_PATH",
-                            description =
-                                    "Path in the container, or within the virtual machine's file"
-                                            + " system. A final slash lists a directory.")
+                            description = "Path in the container, or within the virtual machine's file"
+                                    + " system. A final slash lists a directory.")
                     String path,
             @Option(
                             names = "--to",
@@ -163,40 +147,31 @@ public final class InstanceBackupCommands {
             @Option(
                             names = "--volume",
                             paramLabel = "VOLUME",
-                            description =
-                                    "Volume to read. Defaults to the root disk, or the container's"
-                                            + " mount.")
-                    @Nullable String volume,
+                            description = "Volume to read. Defaults to the root disk, or the container's" + " mount.")
+                    @Nullable
+                    String volume,
             @Option(
                             names = "--partition",
                             paramLabel = "N",
-                            description =
-                                    "Partition to read. Defaults to the first that has the path.")
-                    @Nullable Integer partition) {
+                            description = "Partition to read. Defaults to the first that has the path.")
+                    @Nullable
+                    Integer partition) {
         FileDownload.save(
                 options,
                 to,
-                () ->
-                        options.client()
-                                .events(
-                                        repository.path(options, backup) + ":read",
-                                        ApiRequests.body(
-                                                "path",
-                                                path,
-                                                "volume",
-                                                volume,
-                                                "partition",
-                                                partition)));
+                () -> options.client()
+                        .events(
+                                repository.path(options, backup) + ":read",
+                                ApiRequests.body("path", path, "volume", volume, "partition", partition)));
     }
 
     @Command(name = "verify", description = "Reads all backups in a repository and checks them.")
-    void verify(
-            @Mixin GlobalOptions options,
-            @Mixin OperationFollower follow,
-            @Mixin RepositoryOption repository) {
+    void verify(@Mixin GlobalOptions options, @Mixin OperationFollower follow, @Mixin RepositoryOption repository) {
         follow.awaitResult(
                 options,
-                options.client().post(repository.path(options) + ":verify", Map.of()).json(),
+                options.client()
+                        .post(repository.path(options) + ":verify", Map.of())
+                        .json(),
                 clock,
                 "Found no damage in");
     }

@@ -32,7 +32,8 @@ public final class InstanceConsoleCommand implements Callable<Integer> {
 
     private final CompletableFuture<Integer> exit = new CompletableFuture<>();
 
-    @Mixin GlobalOptions globalOptions = new GlobalOptions();
+    @Mixin
+    GlobalOptions globalOptions = new GlobalOptions();
 
     @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.")
     String name = "";
@@ -64,11 +65,7 @@ public final class InstanceConsoleCommand implements Callable<Integer> {
     /** Waits for whichever direction ends first. The other one ends with the process. */
     private int attach(ApiClient client, InputStream events, boolean terminal) {
         var printer = new InstanceOutputPrinter(System.out, System.err);
-        start(
-                () ->
-                        exit.complete(
-                                printer.copy(
-                                        events, id -> start(() -> type(client, id, terminal)))));
+        start(() -> exit.complete(printer.copy(events, id -> start(() -> type(client, id, terminal)))));
         try {
             return exit.join();
         } catch (CompletionException e) {
@@ -77,15 +74,13 @@ public final class InstanceConsoleCommand implements Callable<Integer> {
     }
 
     private void start(Runnable direction) {
-        Thread _ =
-                Thread.startVirtualThread(
-                        () -> {
-                            try {
-                                direction.run();
-                            } catch (RuntimeException e) {
-                                exit.completeExceptionally(e);
-                            }
-                        });
+        Thread _ = Thread.startVirtualThread(() -> {
+            try {
+                direction.run();
+            } catch (RuntimeException e) {
+                exit.completeExceptionally(e);
+            }
+        });
     }
 
     /** Forwards standard input, one request at a time so that it stays in order. */

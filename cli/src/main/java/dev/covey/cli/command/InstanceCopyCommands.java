@@ -23,14 +23,18 @@ public final class InstanceCopyCommands {
                 .addSubcommand(new Import(clock));
     }
 
-    @Command(
-            name = "clone",
-            description = "Copies an instance with its volumes, also while it runs.")
+    @Command(name = "clone", description = "Copies an instance with its volumes, also while it runs.")
     static final class Clone implements Runnable {
         private final InstantSource clock;
-        @Mixin GlobalOptions options = new GlobalOptions();
-        @Mixin OperationFollower follow = new OperationFollower();
-        @Mixin CopyTargetOptions target = new CopyTargetOptions();
+
+        @Mixin
+        GlobalOptions options = new GlobalOptions();
+
+        @Mixin
+        OperationFollower follow = new OperationFollower();
+
+        @Mixin
+        CopyTargetOptions target = new CopyTargetOptions();
 
         @Parameters(index = "0", paramLabel = "INSTANCE", description = INSTANCE)
         String instance = "";
@@ -47,9 +51,7 @@ public final class InstanceCopyCommands {
             follow.awaitResult(
                     options,
                     options.client()
-                            .post(
-                                    ApiRequests.of("instances", instance) + ":clone",
-                                    target.body(name))
+                            .post(ApiRequests.of("instances", instance) + ":clone", target.body(name))
                             .json(),
                     clock,
                     "Created");
@@ -63,15 +65,13 @@ public final class InstanceCopyCommands {
                 "The file is not encrypted, and contains the instance's environment."
             })
     static final class Export implements Runnable {
-        @Mixin GlobalOptions options = new GlobalOptions();
+        @Mixin
+        GlobalOptions options = new GlobalOptions();
 
         @Parameters(index = "0", paramLabel = "INSTANCE", description = INSTANCE)
         String instance = "";
 
-        @Parameters(
-                index = "1",
-                paramLabel = "FILE",
-                description = "File to create, or - for standard output.")
+        @Parameters(index = "1", paramLabel = "FILE", description = "File to create, or - for standard output.")
         Path file = Path.of("");
 
         @Override
@@ -79,28 +79,27 @@ public final class InstanceCopyCommands {
             FileDownload.save(
                     options,
                     file,
-                    () ->
-                            options.client()
-                                    .events(
-                                            ApiRequests.of("instances", instance) + ":export",
-                                            Map.of()));
+                    () -> options.client().events(ApiRequests.of("instances", instance) + ":export", Map.of()));
         }
     }
 
     @Command(name = "import", description = "Creates an instance from an exported file.")
     static final class Import implements Runnable {
         private final InstantSource clock;
-        @Mixin GlobalOptions options = new GlobalOptions();
-        @Mixin OperationFollower follow = new OperationFollower();
-        @Mixin CopyTargetOptions target = new CopyTargetOptions();
+
+        @Mixin
+        GlobalOptions options = new GlobalOptions();
+
+        @Mixin
+        OperationFollower follow = new OperationFollower();
+
+        @Mixin
+        CopyTargetOptions target = new CopyTargetOptions();
 
         @Parameters(index = "0", paramLabel = "NAME", description = NAME)
         String name = "";
 
-        @Parameters(
-                index = "1",
-                paramLabel = "FILE",
-                description = "File that 'covey instance export' wrote.")
+        @Parameters(index = "1", paramLabel = "FILE", description = "File that 'covey instance export' wrote.")
         Path file = Path.of("");
 
         Import(InstantSource clock) {
@@ -110,17 +109,14 @@ public final class InstanceCopyCommands {
         @Override
         public void run() {
             ImageFile archive = new ImageFile(file);
-            JsonNode started =
-                    options.client()
-                            .post(
-                                    ApiRequests.of("instance-imports"),
-                                    ApiRequests.body(
-                                            "target", target.body(name), "bytes", archive.bytes()))
-                            .json();
+            JsonNode started = options.client()
+                    .post(
+                            ApiRequests.of("instance-imports"),
+                            ApiRequests.body("target", target.body(name), "bytes", archive.bytes()))
+                    .json();
             archive.send(
                     options.client(),
-                    ApiRequests.of("instance-imports", started.path("id").asString(""))
-                            + "/content");
+                    ApiRequests.of("instance-imports", started.path("id").asString("")) + "/content");
             follow.awaitResult(options, started, clock, "Created");
         }
     }

@@ -34,8 +34,7 @@ record InstanceOutputPrinter(OutputStream output, OutputStream errors) {
         throw broken("the master closed the stream");
     }
 
-    private Optional<Integer> handle(EventStreamReader.Event event, Consumer<String> begun)
-            throws IOException {
+    private Optional<Integer> handle(EventStreamReader.Event event, Consumer<String> begun) throws IOException {
         JsonNode item = event.item();
         switch (event.name()) {
             case "begun" -> begun.accept(item.path("id").asString(""));
@@ -44,8 +43,7 @@ record InstanceOutputPrinter(OutputStream output, OutputStream errors) {
             case "end" -> {
                 return Optional.of(item.path("code").asInt(0));
             }
-            case "failure" ->
-                    throw new CliException(ExitCode.FAILED, CellFormatter.text(item.path("why")));
+            case "failure" -> throw new CliException(ExitCode.FAILED, CellFormatter.text(item.path("why")));
             default -> {}
         }
         return Optional.empty();
@@ -58,7 +56,6 @@ record InstanceOutputPrinter(OutputStream output, OutputStream errors) {
 
     private static CliException broken(String why) {
         return new CliException(
-                ExitCode.UNKNOWN,
-                "The output was interrupted: %s. The command may still be running.".formatted(why));
+                ExitCode.UNKNOWN, "The output was interrupted: %s. The command may still be running.".formatted(why));
     }
 }

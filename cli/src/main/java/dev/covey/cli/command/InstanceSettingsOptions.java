@@ -17,90 +17,93 @@ import tools.jackson.databind.node.ObjectNode;
 /** The options that {@code covey instance create} and {@code update} share. */
 final class InstanceSettingsOptions {
 
-    @Mixin LaunchOptions launch = new LaunchOptions();
+    @Mixin
+    LaunchOptions launch = new LaunchOptions();
 
     @Option(
             names = "--flavor",
             paramLabel = "FLAVOR",
             description = "Named size. --cpu, --memory and --disk override parts of it.")
-    @Nullable String flavor;
+    @Nullable
+    String flavor;
 
     @Option(
             names = "--cpu",
             paramLabel = "N",
-            description =
-                    "Number of processors, such as 2; for a container also 0.5. Defaults to 1.")
-    @Nullable BigDecimal cpu;
+            description = "Number of processors, such as 2; for a container also 0.5. Defaults to 1.")
+    @Nullable
+    BigDecimal cpu;
 
     @Option(
             names = "--memory",
             paramLabel = "SIZE",
             description = "Memory, such as 2G. Defaults to 1G for a virtual machine, else 512M.")
-    @Nullable String memory;
+    @Nullable
+    String memory;
 
     @Option(
             names = "--disk",
             paramLabel = "SIZE",
-            description =
-                    "Size of a virtual machine's root disk (10G), or what a container may write.")
-    @Nullable String disk;
+            description = "Size of a virtual machine's root disk (10G), or what a container may write.")
+    @Nullable
+    String disk;
 
     @Option(
             names = "--port",
             paramLabel = "OUT:IN",
-            description =
-                    "Publish port IN as port OUT on the worker. Replaces all ports; '' for none.")
-    @Nullable List<String> ports;
+            description = "Publish port IN as port OUT on the worker. Replaces all ports; '' for none.")
+    @Nullable
+    List<String> ports;
 
-    @Option(
-            names = "--env",
-            paramLabel = "NAME=VALUE",
-            description = "Set an environment variable of a container.")
-    @Nullable Map<String, String> environment;
+    @Option(names = "--env", paramLabel = "NAME=VALUE", description = "Set an environment variable of a container.")
+    @Nullable
+    Map<String, String> environment;
 
     @Option(
             names = "--ssh-key",
             paramLabel = "FILE",
             description = "Public key that can log in: its file, or the key itself; '' for none.")
-    @Nullable String sshKey;
+    @Nullable
+    String sshKey;
 
     @Option(
             names = "--class",
             paramLabel = "CLASS",
-            description =
-                    "What happens when the worker is lost. keep (default): the instance waits for"
-                        + " it, with its disk. replica: a replacement starts elsewhere. singleton:"
-                        + " a replacement starts once the old one is certain to have stopped.")
-    @Nullable InstanceClass instanceClass;
+            description = "What happens when the worker is lost. keep (default): the instance waits for"
+                    + " it, with its disk. replica: a replacement starts elsewhere. singleton:"
+                    + " a replacement starts once the old one is certain to have stopped.")
+    @Nullable
+    InstanceClass instanceClass;
 
     @Option(
             names = "--restart-policy",
             paramLabel = "POLICY",
-            description =
-                    "When it starts again after it exits: always (default for containers),"
-                            + " on-failure (default for virtual machines) or never.")
-    @Nullable String restartPolicy;
+            description = "When it starts again after it exits: always (default for containers),"
+                    + " on-failure (default for virtual machines) or never.")
+    @Nullable
+    String restartPolicy;
 
     @Option(
             names = "--shutdown-timeout",
             paramLabel = "DURATION",
             description =
-                    "Time to shut down before it is killed. Defaults to 60s for a virtual machine,"
-                            + " else 10s.")
-    @Nullable String shutdownTimeout;
+                    "Time to shut down before it is killed. Defaults to 60s for a virtual machine," + " else 10s.")
+    @Nullable
+    String shutdownTimeout;
 
     @Option(
             names = "--boot-order",
             paramLabel = "N",
-            description =
-                    "Start after the instances on its worker with a lower number; 0 for none.")
-    @Nullable Integer bootOrder;
+            description = "Start after the instances on its worker with a lower number; 0 for none.")
+    @Nullable
+    Integer bootOrder;
 
     @Option(
             names = "--boot-delay",
             paramLabel = "DURATION",
             description = "How long instances with a higher boot order wait after its start.")
-    @Nullable String bootDelay;
+    @Nullable
+    String bootDelay;
 
     @Option(
             names = "--firmware",
@@ -111,55 +114,55 @@ final class InstanceSettingsOptions {
     @Option(
             names = "--cpu-model",
             paramLabel = "MODEL",
-            description =
-                    "Processor of a virtual machine: x86-64-v1 to x86-64-v4, or host. Defaults to"
-                            + " the best that all workers have.")
-    @Nullable String cpuModel;
+            description = "Processor of a virtual machine: x86-64-v1 to x86-64-v4, or host. Defaults to"
+                    + " the best that all workers have.")
+    @Nullable
+    String cpuModel;
 
     @Option(
             names = "--bridge",
             paramLabel = "BRIDGE",
-            description =
-                    "Give a virtual machine a card in this bridge of the worker. Replaces all; ''"
-                            + " for none.")
-    @Nullable List<String> bridges;
+            description = "Give a virtual machine a card in this bridge of the worker. Replaces all; ''" + " for none.")
+    @Nullable
+    List<String> bridges;
 
     /** Returns the options that were given, as API fields. */
     ObjectNode body() {
-        ObjectNode body =
-                ApiRequests.body(
-                        "flavor",
-                        flavor,
-                        "cpuMillis",
-                        cpu == null ? null : ApiRequests.milli("--cpu", cpu),
-                        "memoryBytes",
-                        memory == null ? null : ApiRequests.capacity(memory),
-                        "diskBytes",
-                        disk == null ? null : ApiRequests.capacity(disk),
-                        "ports",
-                        ports == null
-                                ? null
-                                : given(ports).stream().map(InstanceSettingsOptions::port).toList(),
-                        "environment",
-                        environment,
-                        "sshKey",
-                        sshKey == null ? null : publicKey(sshKey),
-                        "class",
-                        instanceClass,
-                        "restartPolicy",
-                        restartPolicy,
-                        "shutdownSeconds",
-                        seconds(shutdownTimeout),
-                        "bootOrder",
-                        bootOrder,
-                        "bootDelaySeconds",
-                        seconds(bootDelay),
-                        "firmware",
-                        firmware,
-                        "cpuModel",
-                        cpuModel,
-                        "bridges",
-                        bridges == null ? null : given(bridges));
+        ObjectNode body = ApiRequests.body(
+                "flavor",
+                flavor,
+                "cpuMillis",
+                cpu == null ? null : ApiRequests.milli("--cpu", cpu),
+                "memoryBytes",
+                memory == null ? null : ApiRequests.capacity(memory),
+                "diskBytes",
+                disk == null ? null : ApiRequests.capacity(disk),
+                "ports",
+                ports == null
+                        ? null
+                        : given(ports).stream()
+                                .map(InstanceSettingsOptions::port)
+                                .toList(),
+                "environment",
+                environment,
+                "sshKey",
+                sshKey == null ? null : publicKey(sshKey),
+                "class",
+                instanceClass,
+                "restartPolicy",
+                restartPolicy,
+                "shutdownSeconds",
+                seconds(shutdownTimeout),
+                "bootOrder",
+                bootOrder,
+                "bootDelaySeconds",
+                seconds(bootDelay),
+                "firmware",
+                firmware,
+                "cpuModel",
+                cpuModel,
+                "bridges",
+                bridges == null ? null : given(bridges));
         return body.setAll(launch.body());
     }
 
@@ -172,15 +175,13 @@ final class InstanceSettingsOptions {
     }
 
     private static String publicKey(String fileOrKey) {
-        String key =
-                fileOrKey.isEmpty() || fileOrKey.matches("(ssh|ecdsa|sk)-\\S+ .*")
-                        ? fileOrKey
-                        : TextFile.read(ApiRequests.parsePath(fileOrKey));
+        String key = fileOrKey.isEmpty() || fileOrKey.matches("(ssh|ecdsa|sk)-\\S+ .*")
+                ? fileOrKey
+                : TextFile.read(ApiRequests.parsePath(fileOrKey));
         if (key.contains("PRIVATE KEY")) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "Expected --ssh-key to be a public key, but it is a private one. Use its .pub"
-                            + " file.");
+                    "Expected --ssh-key to be a public key, but it is a private one. Use its .pub" + " file.");
         }
         return key;
     }
@@ -189,8 +190,7 @@ final class InstanceSettingsOptions {
         if (!text.matches("[0-9]{1,5}:[0-9]{1,5}")) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "Expected --port to be like 8080:80, but found '%s'."
-                            .formatted(CellFormatter.quoted(text)));
+                    "Expected --port to be like 8080:80, but found '%s'.".formatted(CellFormatter.quoted(text)));
         }
         int colon = text.indexOf(':');
         return Json.object()

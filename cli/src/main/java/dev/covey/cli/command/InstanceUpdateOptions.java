@@ -20,28 +20,20 @@ final class InstanceUpdateOptions {
     @Option(
             names = "--image",
             paramLabel = "IMAGE",
-            description =
-                    "A container's new image, which replaces its own disk; or a virtual machine's"
-                            + " ISO, '' for none.")
-    @Nullable String image;
+            description = "A container's new image, which replaces its own disk; or a virtual machine's"
+                    + " ISO, '' for none.")
+    @Nullable
+    String image;
 
-    @Option(
-            names = "--unset-env",
-            paramLabel = "NAME",
-            description = "Remove an environment variable.")
+    @Option(names = "--unset-env", paramLabel = "NAME", description = "Remove an environment variable.")
     List<String> unset = new ArrayList<>();
 
-    @Option(
-            names = "--label",
-            paramLabel = "KEY=VALUE",
-            description = "Set a label; an empty value removes it.")
+    @Option(names = "--label", paramLabel = "KEY=VALUE", description = "Set a label; an empty value removes it.")
     Map<String, String> labels = new TreeMap<>();
 
-    @Option(
-            names = "--node",
-            paramLabel = "NODE",
-            description = "Pin it to its current worker; '' to unpin it.")
-    @Nullable String node;
+    @Option(names = "--node", paramLabel = "NODE", description = "Pin it to its current worker; '' to unpin it.")
+    @Nullable
+    String node;
 
     @Option(
             names = "--restart",
@@ -53,9 +45,7 @@ final class InstanceUpdateOptions {
     ObjectNode addTo(ObjectNode body) {
         body.setAll(ApiRequests.body("image", image, "node", node));
         unset.forEach(variable -> body.withObjectProperty("environment").putNull(variable));
-        labels.forEach(
-                (key, value) ->
-                        body.withObjectProperty("labels").put(key, value.isEmpty() ? null : value));
+        labels.forEach((key, value) -> body.withObjectProperty("labels").put(key, value.isEmpty() ? null : value));
         return body;
     }
 }

@@ -38,18 +38,13 @@ record InstanceWaiter(GlobalOptions options, WaitOptions patience, InstantSource
     /** Returns the instance once it has settled and meets a condition; throws if it fails. */
     JsonNode await(JsonNode changed, Predicate<JsonNode> condition) {
         String name = CellFormatter.text(changed.path("name"));
-        JsonNode now =
-                patience.awaitFirst(
-                        options,
-                        clock,
-                        "instances",
-                        item ->
-                                item.path("id").equals(changed.path("id"))
-                                        && (isStuck(item, changed)
-                                                || (isSettled(item, changed)
-                                                        && condition.test(item))),
-                        "Timed out waiting for instance '%s'. See 'covey instance list'."
-                                .formatted(name));
+        JsonNode now = patience.awaitFirst(
+                options,
+                clock,
+                "instances",
+                item -> item.path("id").equals(changed.path("id"))
+                        && (isStuck(item, changed) || (isSettled(item, changed) && condition.test(item))),
+                "Timed out waiting for instance '%s'. See 'covey instance list'.".formatted(name));
         if (isStuck(now, changed)) {
             throw new CliException(
                     ExitCode.FAILED,
@@ -66,11 +61,10 @@ record InstanceWaiter(GlobalOptions options, WaitOptions patience, InstantSource
     /** Prints where and in which state the instance is, and what waits for a restart. */
     private void print(JsonNode instance) {
         String name = CellFormatter.text(instance.path("name"));
-        String pending =
-                afterRestart(instance).isEmpty()
-                        ? ""
-                        : " After restart: %s. Run 'covey instance restart %s'."
-                                .formatted(afterRestart(instance), ShellWords.lastArgument(name));
+        String pending = afterRestart(instance).isEmpty()
+                ? ""
+                : " After restart: %s. Run 'covey instance restart %s'."
+                        .formatted(afterRestart(instance), ShellWords.lastArgument(name));
         options.output()
                 .done(
                         instance,
@@ -106,19 +100,15 @@ record InstanceWaiter(GlobalOptions options, WaitOptions patience, InstantSource
 
     private static boolean isSettled(JsonNode item, JsonNode changed) {
         String wanted = item.path("running").asBoolean(false) ? "running" : "stopped";
-        boolean applying =
-                state(item).equals("running")
-                        && !item.at("/status/why").asString("").isEmpty()
-                        && !item.at("/status/applied").isMissingNode();
-        return isCurrent(item, changed)
-                && !applying
-                && (state(item).equals(wanted) || hasExited(item));
+        boolean applying = state(item).equals("running")
+                && !item.at("/status/why").asString("").isEmpty()
+                && !item.at("/status/applied").isMissingNode();
+        return isCurrent(item, changed) && !applying && (state(item).equals(wanted) || hasExited(item));
     }
 
     private static boolean isStuck(JsonNode item, JsonNode changed) {
-        boolean nowhere =
-                item.at("/status/node").asString("").isEmpty()
-                        && !item.at("/status/why").asString("").isEmpty();
+        boolean nowhere = item.at("/status/node").asString("").isEmpty()
+                && !item.at("/status/why").asString("").isEmpty();
         return state(item).equals("unreachable")
                 || ((nowhere || state(item).equals("failed")) && isCurrent(item, changed));
     }

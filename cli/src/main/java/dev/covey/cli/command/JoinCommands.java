@@ -20,8 +20,7 @@ final class JoinCommands {
                 names = "--role",
                 paramLabel = "ROLE",
                 description =
-                        "Role of the new node: worker (default), master, master,worker, witness or"
-                                + " observer.")
+                        "Role of the new node: worker (default), master, master,worker, witness or" + " observer.")
         String role = "worker";
 
         @Option(
@@ -36,15 +35,11 @@ final class JoinCommands {
                 description = "Number of machines that can join with the string. Defaults to 1.")
         int uses = 1;
 
-        @Option(
-                names = "--cidr",
-                paramLabel = "NETWORK",
-                description = "Accept joins only from this address range.")
-        @Nullable String cidr;
+        @Option(names = "--cidr", paramLabel = "NETWORK", description = "Accept joins only from this address range.")
+        @Nullable
+        String cidr;
 
-        @Option(
-                names = "--approval",
-                description = "Require 'covey node approve' for each machine.")
+        @Option(names = "--approval", description = "Require 'covey node approve' for each machine.")
         boolean approval;
 
         @Option(names = "--list", description = "List existing join strings.")
@@ -53,11 +48,9 @@ final class JoinCommands {
         @Option(names = "--pending", description = "List machines that are waiting for approval.")
         boolean pending;
 
-        @Option(
-                names = "--revoke",
-                paramLabel = "ID",
-                description = "Revoke a join string instead.")
-        @Nullable String revoke;
+        @Option(names = "--revoke", paramLabel = "ID", description = "Revoke a join string instead.")
+        @Nullable
+        String revoke;
     }
 
     static void joinInfo(GlobalOptions options, JoinInfoOptions infoOptions) {
@@ -71,17 +64,15 @@ final class JoinCommands {
         }
         if (infoOptions.revoke != null) {
             options.client().delete(ApiRequests.of(ALL, infoOptions.revoke));
-            options.output()
-                    .deleted(infoOptions.revoke, "Join string " + infoOptions.revoke + " revoked.");
+            options.output().deleted(infoOptions.revoke, "Join string " + infoOptions.revoke + " revoked.");
             return;
         }
-        var body =
-                ApiRequests.body(
-                        "role", infoOptions.role,
-                        "ttlSeconds", ApiRequests.parseDuration(infoOptions.ttl).toSeconds(),
-                        "uses", infoOptions.uses,
-                        "cidr", infoOptions.cidr,
-                        "approval", infoOptions.approval ? true : null);
+        var body = ApiRequests.body(
+                "role", infoOptions.role,
+                "ttlSeconds", ApiRequests.parseDuration(infoOptions.ttl).toSeconds(),
+                "uses", infoOptions.uses,
+                "cidr", infoOptions.cidr,
+                "approval", infoOptions.approval ? true : null);
         var made = options.client().post(ApiRequests.of(ALL), body).json();
         if (options.output().isMachineReadable()) {
             options.output().document(made);
@@ -89,8 +80,7 @@ final class JoinCommands {
         }
         options.output().note("On the new server, as root:\n");
         options.output().note("  " + CellFormatter.text(made.path("command")) + "\n");
-        options.output()
-                .note("If Covey is already installed, run 'covey join' with this join string:");
+        options.output().note("If Covey is already installed, run 'covey join' with this join string:");
         options.output().value(CellFormatter.text(made.path("joinString")));
     }
 
@@ -101,18 +91,13 @@ final class JoinCommands {
     }
 
     private static void print(GlobalOptions options) {
-        TextTable table =
-                new TextTable(
-                        TableColumn.at("ID", "/id"),
-                        TableColumn.at("ROLES", "/roles"),
-                        TableColumn.time("EXPIRES", "/expiresAt"),
-                        TableColumn.at("USES", "/uses"),
-                        TableColumn.at("USED BY", "/status/usedBy"),
-                        new TableColumn("APPROVAL", JoinCommands::approval));
-        options.output()
-                .list(
-                        options.client().list(ApiRequests.of(ALL)),
-                        table,
-                        "There are no join strings.");
+        TextTable table = new TextTable(
+                TableColumn.at("ID", "/id"),
+                TableColumn.at("ROLES", "/roles"),
+                TableColumn.time("EXPIRES", "/expiresAt"),
+                TableColumn.at("USES", "/uses"),
+                TableColumn.at("USED BY", "/status/usedBy"),
+                new TableColumn("APPROVAL", JoinCommands::approval));
+        options.output().list(options.client().list(ApiRequests.of(ALL)), table, "There are no join strings.");
     }
 }

@@ -16,12 +16,8 @@ public final class KeypairCommands {
 
     @Command(name = "list", description = "Lists keypairs.")
     void list(@Mixin GlobalOptions options) {
-        TextTable table =
-                new TextTable(
-                        TableColumn.at("NAME", "/name"),
-                        TableColumn.at("PUBLIC KEY", "/publicKey"));
-        options.output()
-                .list(options.client().list(ApiRequests.of(ALL)), table, "There are no keypairs.");
+        TextTable table = new TextTable(TableColumn.at("NAME", "/name"), TableColumn.at("PUBLIC KEY", "/publicKey"));
+        options.output().list(options.client().list(ApiRequests.of(ALL)), table, "There are no keypairs.");
     }
 
     @Command(name = "create", description = "Uploads an SSH public key.")
@@ -34,19 +30,16 @@ public final class KeypairCommands {
                             defaultValue = "${sys:user.home}/.ssh/id_ed25519.pub",
                             description = "Public key file (default: ${DEFAULT-VALUE}).")
                     Path file) {
-        var body = ApiRequests.body("name", name, "publicKey", TextFile.read(file).strip());
-        options.output()
-                .done(
-                        options.client().post(ApiRequests.of(ALL), body).json(),
-                        "Added keypair '" + name + "'.");
+        var body =
+                ApiRequests.body("name", name, "publicKey", TextFile.read(file).strip());
+        options.output().done(options.client().post(ApiRequests.of(ALL), body).json(), "Added keypair '" + name + "'.");
     }
 
     @Command(name = "delete", description = "Deletes an unused keypair.")
     void delete(
             @Mixin GlobalOptions options,
             @Mixin ConfirmOption confirm,
-            @Parameters(paramLabel = "KEYPAIR", description = "The keypair's name or id.")
-                    String name) {
+            @Parameters(paramLabel = "KEYPAIR", description = "The keypair's name or id.") String name) {
         confirm.ask("Delete keypair '" + name + "'");
         options.client().delete(ApiRequests.of(ALL, name));
         options.output().deleted(name, "Keypair '" + name + "' deleted.");

@@ -12,36 +12,32 @@ final class LaunchOptions {
     @Option(
             names = "--network",
             paramLabel = "NETWORK",
-            description =
-                    "Network to attach to. In a cloud, it overrides the cloud's default network.")
-    @Nullable String network;
+            description = "Network to attach to. In a cloud, it overrides the cloud's default network.")
+    @Nullable
+    String network;
 
-    @Option(
-            names = "--keypair",
-            paramLabel = "KEYPAIR",
-            description = "Keypair that can log in as root.")
-    @Nullable String keypair;
+    @Option(names = "--keypair", paramLabel = "KEYPAIR", description = "Keypair that can log in as root.")
+    @Nullable
+    String keypair;
 
     @Option(
             names = "--user-data",
             paramLabel = "FILE",
-            description =
-                    "User data: a start-up script if it begins with #!, otherwise cloud-init"
-                            + " configuration.")
-    @Nullable Path userData;
+            description = "User data: a start-up script if it begins with #!, otherwise cloud-init" + " configuration.")
+    @Nullable
+    Path userData;
 
     @Option(
             names = "--cap-add",
             paramLabel = "CAPABILITY",
             split = ",",
             description = "Grants MKNOD or NET_RAW, which are dropped by default; '' for neither.")
-    @Nullable List<String> capabilities;
+    @Nullable
+    List<String> capabilities;
 
-    @Option(
-            names = "--max-processes",
-            paramLabel = "N",
-            description = "The limit on its processes and threads (2048).")
-    @Nullable Integer maxProcesses;
+    @Option(names = "--max-processes", paramLabel = "N", description = "The limit on its processes and threads (2048).")
+    @Nullable
+    Integer maxProcesses;
 
     private @Nullable List<String> capabilities() {
         return capabilities == null

@@ -17,17 +17,16 @@ import tools.jackson.databind.node.ObjectNode;
 /** Prints the nodes' links and their health for {@code covey links}. */
 final class LinkCommands {
 
-    private static final TextTable TABLE =
-            new TextTable(
-                    TableColumn.at("NODE", "/node"),
-                    TableColumn.at("LINK", "/number"),
-                    TableColumn.at("ADDRESS", "/address"),
-                    TableColumn.at("PRIORITY", "/priority"),
-                    TableColumn.at("NODE STATE", "/state"),
-                    new TableColumn("ANSWERS", link -> of(link, "answers")),
-                    new TableColumn("USED BY", link -> of(link, "carries")),
-                    new TableColumn("ROUND TRIP", LinkCommands::roundTrip),
-                    new TableColumn("LATE", LinkCommands::late));
+    private static final TextTable TABLE = new TextTable(
+            TableColumn.at("NODE", "/node"),
+            TableColumn.at("LINK", "/number"),
+            TableColumn.at("ADDRESS", "/address"),
+            TableColumn.at("PRIORITY", "/priority"),
+            TableColumn.at("NODE STATE", "/state"),
+            new TableColumn("ANSWERS", link -> of(link, "answers")),
+            new TableColumn("USED BY", link -> of(link, "carries")),
+            new TableColumn("ROUND TRIP", LinkCommands::roundTrip),
+            new TableColumn("LATE", LinkCommands::late));
 
     private LinkCommands() {}
 
@@ -38,8 +37,7 @@ final class LinkCommands {
         ArrayNode items = answer.putArray("items");
         for (JsonNode node : nodes.path("items")) {
             for (JsonNode link : node.path("links")) {
-                ObjectNode item =
-                        items.addObject().put("node", CellFormatter.text(node.path("name")));
+                ObjectNode item = items.addObject().put("node", CellFormatter.text(node.path("name")));
                 item.set("number", link.path("number"));
                 item.set("address", link.path("address"));
                 item.set("priority", link.path("priority"));
@@ -53,17 +51,12 @@ final class LinkCommands {
     private static Map<String, String> names(JsonNode nodes) {
         Map<String, String> names = new HashMap<>();
         nodes.path("items")
-                .forEach(
-                        node ->
-                                names.put(
-                                        node.path("id").asString(""),
-                                        CellFormatter.text(node.path("name"))));
+                .forEach(node -> names.put(node.path("id").asString(""), CellFormatter.text(node.path("name"))));
         return names;
     }
 
     /** Returns each monitoring node's observation of the link. */
-    private static ArrayNode seen(
-            JsonNode node, JsonNode link, JsonNode figures, Map<String, String> names) {
+    private static ArrayNode seen(JsonNode node, JsonNode link, JsonNode figures, Map<String, String> names) {
         ArrayNode seen = Json.object().putArray("seenBy");
         for (JsonNode watching : figures.path("items")) {
             String id = watching.path("node").asString("");

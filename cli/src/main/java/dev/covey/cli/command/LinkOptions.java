@@ -12,8 +12,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * The options {@code --link0} to {@code --link7}, which set a node's addresses. Must be a command
- * method's last parameter, because picocli counts only annotated options.
+ * The options {@code --link0} to {@code --link7}, which set a node's addresses. Must be a command method's last
+ * parameter, because picocli counts only annotated options.
  */
 @Command
 public final class LinkOptions {
@@ -24,20 +24,18 @@ public final class LinkOptions {
     @Spec(Spec.Target.MIXEE)
     public void addTo(CommandSpec command) {
         for (int number = 0; number <= NodeLink.LAST; number++) {
-            command.addOption(
-                    OptionSpec.builder("--link" + number)
-                            .type(String.class)
-                            .paramLabel("ADDR[,priority=N]")
-                            .description(
-                                    number == 0
-                                            ? "Address that other nodes use to reach this node."
-                                                    + " Append ,local=ADDR for the private address"
-                                                    + " behind NAT, and ,ipv6=ADDR for dual stack."
-                                            : "Additional address. The link with the highest"
-                                                    + " priority is preferred.")
-                            .hidden(number > 1)
-                            .setter(into(number))
-                            .build());
+            command.addOption(OptionSpec.builder("--link" + number)
+                    .type(String.class)
+                    .paramLabel("ADDR[,priority=N]")
+                    .description(
+                            number == 0
+                                    ? "Address that other nodes use to reach this node."
+                                            + " Append ,local=ADDR for the private address"
+                                            + " behind NAT, and ,ipv6=ADDR for dual stack."
+                                    : "Additional address. The link with the highest" + " priority is preferred.")
+                    .hidden(number > 1)
+                    .setter(into(number))
+                    .build());
         }
     }
 

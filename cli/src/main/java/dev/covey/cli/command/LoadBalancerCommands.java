@@ -16,20 +16,15 @@ public final class LoadBalancerCommands {
 
     @Command(name = "list", description = "Lists load balancers.")
     void list(@Mixin GlobalOptions options) {
-        TextTable table =
-                new TextTable(
-                        TableColumn.at("CLUSTER", "/name"),
-                        TableColumn.at("WORKER", "/nodeName"),
-                        TableColumn.at("PORT", "/port"),
-                        TableColumn.at("SERVES", "/serves"),
-                        new TableColumn("INSTANCES", LoadBalancerCommands::members),
-                        TableColumn.at("WHY", "/why"),
-                        TableColumn.at("ID", "/id"));
-        options.output()
-                .list(
-                        options.client().list(ApiRequests.of(ALL)),
-                        table,
-                        "There are no load balancers.");
+        TextTable table = new TextTable(
+                TableColumn.at("CLUSTER", "/name"),
+                TableColumn.at("WORKER", "/nodeName"),
+                TableColumn.at("PORT", "/port"),
+                TableColumn.at("SERVES", "/serves"),
+                new TableColumn("INSTANCES", LoadBalancerCommands::members),
+                TableColumn.at("WHY", "/why"),
+                TableColumn.at("ID", "/id"));
+        options.output().list(options.client().list(ApiRequests.of(ALL)), table, "There are no load balancers.");
     }
 
     private static String members(JsonNode balancer) {
@@ -37,11 +32,8 @@ public final class LoadBalancerCommands {
                 ", ",
                 balancer.path("members")
                         .valueStream()
-                        .map(
-                                m ->
-                                        CellFormatter.text(m.path("instanceName"))
-                                                + " "
-                                                + CellFormatter.text(m.path("health")))
+                        .map(m ->
+                                CellFormatter.text(m.path("instanceName")) + " " + CellFormatter.text(m.path("health")))
                         .toList());
     }
 

@@ -16,9 +16,7 @@ final class LogOptions {
             description = "How many lines at most (default: ${DEFAULT-VALUE}).")
     int lines;
 
-    @Option(
-            names = "--failed",
-            description = "The log of its last failure, even if it now runs on another worker.")
+    @Option(names = "--failed", description = "The log of its last failure, even if it now runs on another worker.")
     boolean failed;
 
     String query() {

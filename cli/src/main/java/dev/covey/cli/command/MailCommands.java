@@ -22,25 +22,19 @@ public final class MailCommands {
     void show(@Mixin GlobalOptions options) {
         JsonNode mail = options.client().get(ApiRequests.cluster()).json().path("mail");
         if (mail.isMissingNode()) {
-            throw new CliException(
-                    ExitCode.NOT_FOUND, "Mail is not set up. Set it up with 'covey mail set'.");
+            throw new CliException(ExitCode.NOT_FOUND, "Mail is not set up. Set it up with 'covey mail set'.");
         }
         options.output().show(mail);
     }
 
     @Command(
             name = "set",
-            description =
-                    "Sets the mail server and recipients. A saved password is kept if the server"
-                            + " and user are unchanged.")
+            description = "Sets the mail server and recipients. A saved password is kept if the server"
+                    + " and user are unchanged.")
     void set(
             @Mixin GlobalOptions options,
             @Mixin SmtpOptions smtpOptions,
-            @Option(
-                            names = "--from",
-                            paramLabel = "ADDRESS",
-                            required = true,
-                            description = "The sender's address.")
+            @Option(names = "--from", paramLabel = "ADDRESS", required = true, description = "The sender's address.")
                     String from,
             @Option(
                             names = "--to",
@@ -53,9 +47,7 @@ public final class MailCommands {
         body.put("from", from);
         to.forEach(body.withArray("to")::add);
         options.output()
-                .done(
-                        options.client().put(MAIL, body).json(),
-                        "Mail is set up. Try it with 'covey mail test'.");
+                .done(options.client().put(MAIL, body).json(), "Mail is set up. Try it with 'covey mail test'.");
     }
 
     /** The options for the SMTP connection. */
@@ -68,27 +60,26 @@ public final class MailCommands {
                 names = "--port",
                 paramLabel = "PORT",
                 description = "SMTP port. Defaults to 587, 465 with tls, or 25 with none.")
-        @Nullable Integer port;
+        @Nullable
+        Integer port;
 
         @Option(
                 names = "--security",
                 paramLabel = "WORD",
                 defaultValue = "starttls",
-                description =
-                        "Encryption: starttls (default), tls or none. Use none only for a mail"
-                                + " server on the masters themselves.")
+                description = "Encryption: starttls (default), tls or none. Use none only for a mail"
+                        + " server on the masters themselves.")
         String security = "starttls";
 
         @Option(names = "--user", paramLabel = "NAME", description = "SMTP user name.")
-        @Nullable String user;
+        @Nullable
+        String user;
 
         @Option(names = "--password-stdin", description = "Read the password from standard input.")
         boolean passwordFromInput;
 
         ObjectNode body() {
-            ObjectNode body =
-                    ApiRequests.body(
-                            "server", server, "port", port, "security", security, "user", user);
+            ObjectNode body = ApiRequests.body("server", server, "port", port, "security", security, "user", user);
             if (passwordFromInput) {
                 body.put("password", SecretReader.fromInput());
             }
@@ -98,11 +89,9 @@ public final class MailCommands {
 
     @Command(name = "test", description = "Sends a test email and prints the server's reply.")
     void test(@Mixin GlobalOptions options) {
-        JsonNode answer = options.client().post(MAIL + ":test", ApiRequests.body()).json();
-        options.output()
-                .done(
-                        answer,
-                        "The mail server replied: " + CellFormatter.text(answer.path("answer")));
+        JsonNode answer =
+                options.client().post(MAIL + ":test", ApiRequests.body()).json();
+        options.output().done(answer, "The mail server replied: " + CellFormatter.text(answer.path("answer")));
     }
 
     @Command(name = "delete", description = "Turns email off.")

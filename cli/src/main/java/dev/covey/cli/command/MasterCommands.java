@@ -29,7 +29,8 @@ public final class MasterCommands {
             @Mixin WaitOptions waitOptions,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {
         ApiClient client = options.client();
-        JsonNode changed = client.post(ApiRequests.of(ALL), ApiRequests.body("node", node)).json();
+        JsonNode changed =
+                client.post(ApiRequests.of(ALL), ApiRequests.body("node", node)).json();
         String id = changed.path("id").asString();
         String seat = votingRole(client, id);
         if (waitOptions.wait && seat.isEmpty()) {
@@ -50,8 +51,8 @@ public final class MasterCommands {
         return switch (seat) {
             case "voter" -> "Node '%s' is a master and votes.".formatted(node);
             case "learner" ->
-                    "Node '%s' is a master. It gets its vote once it has caught up and the number of voters can stay odd. See 'covey masters'."
-                            .formatted(node);
+                "Node '%s' is a master. It gets its vote once it has caught up and the number of voters can stay odd. See 'covey masters'."
+                        .formatted(node);
             default -> "Node '%s' is becoming a master. See 'covey masters'.".formatted(node);
         };
     }
@@ -62,10 +63,8 @@ public final class MasterCommands {
             @Mixin ConfirmOption confirm,
             @Mixin WaitOptions waitOptions,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
-            @Option(names = "--plan", description = "Show the effect without changing anything.")
-                    boolean plan,
-            @Option(names = "--force", description = "Proceed even if this lowers fault tolerance.")
-                    boolean force) {
+            @Option(names = "--plan", description = "Show the effect without changing anything.") boolean plan,
+            @Option(names = "--force", description = "Proceed even if this lowers fault tolerance.") boolean force) {
         ApiClient client = options.client();
         OutputPrinter output = options.output();
         String path = ApiRequests.of(ALL, node);
@@ -74,7 +73,10 @@ public final class MasterCommands {
             return;
         }
         confirm.ask("Demote master '" + node + "'");
-        String id = client.get(ApiRequests.of(NodeCommands.ALL, node)).json().path("id").asString();
+        String id = client.get(ApiRequests.of(NodeCommands.ALL, node))
+                .json()
+                .path("id")
+                .asString();
         client.delete(path + (force ? "?force=true" : ""));
         boolean there = !votingRole(client, id).isEmpty();
         if (waitOptions.wait && there) {
@@ -107,12 +109,10 @@ public final class MasterCommands {
     @Command(
             name = "swap",
             description =
-                    "Swaps the active master with a worker. The swap starts once you confirm it"
-                            + " with a code.")
+                    "Swaps the active master with a worker. The swap starts once you confirm it" + " with a code.")
     void swap(
             @Mixin GlobalOptions options,
-            @Parameters(paramLabel = "NODE", description = "Worker that becomes the active master.")
-                    String node) {
+            @Parameters(paramLabel = "NODE", description = "Worker that becomes the active master.") String node) {
         String path = ApiRequests.of(NodeCommands.ALL, node) + ":makeMaster";
         JsonNode answer = options.client().post(path, ApiRequests.body()).json();
         OutputPrinter output = options.output();
@@ -124,16 +124,15 @@ public final class MasterCommands {
         output.done(
                 answer,
                 ("Confirm the swap within ten minutes. To get the code, run 'covey operation show"
-                     + " %s --code' as root on the active master. Then run 'covey operation confirm"
-                     + " %1$s CODE'.")
+                                + " %s --code' as root on the active master. Then run 'covey operation confirm"
+                                + " %1$s CODE'.")
                         .formatted(id));
     }
 
     @Command(name = "transfer", description = "Makes a standby the active master.")
     void transfer(
             @Mixin GlobalOptions options,
-            @Parameters(paramLabel = "NODE", description = "Standby master to make active.")
-                    String node) {
+            @Parameters(paramLabel = "NODE", description = "Standby master to make active.") String node) {
         String path = ApiRequests.of(NodeCommands.ALL, node) + ":makeMaster";
         var changed = options.client().post(path, ApiRequests.body());
         options.output().done(changed.json(), "Node '" + node + "' is the active master.");

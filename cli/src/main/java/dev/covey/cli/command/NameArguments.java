@@ -7,23 +7,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits arguments whose separator may also be part of a name. An argument that is the name of an
- * existing resource stays whole. Blocks while it asks the master.
+ * Splits arguments whose separator may also be part of a name. An argument that is the name of an existing resource
+ * stays whole. Blocks while it asks the master.
  *
  * @param collection the resources that the arguments name, such as {@code nodes}
  */
 record NameArguments(GlobalOptions options, String collection) {
 
     /** Splits the values of a repeatable option at commas; null stays null. */
-    @Nullable List<String> split(@Nullable List<String> values) {
+    @Nullable
+    List<String> split(@Nullable List<String> values) {
         return values == null
                 ? null
                 : values.stream()
-                        .flatMap(
-                                value ->
-                                        value.contains(",") && !exists(value)
-                                                ? Stream.of(value.split(","))
-                                                : Stream.of(value))
+                        .flatMap(value ->
+                                value.contains(",") && !exists(value) ? Stream.of(value.split(",")) : Stream.of(value))
                         .toList();
     }
 

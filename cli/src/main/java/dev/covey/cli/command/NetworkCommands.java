@@ -18,13 +18,11 @@ public final class NetworkCommands {
 
     @Command(name = "list", description = "Lists networks.")
     void list(@Mixin GlobalOptions options) {
-        TextTable table =
-                new TextTable(
-                        TableColumn.at("NAME", "/name"),
-                        TableColumn.at("RANGE", "/range"),
-                        new TableColumn("INSTANCES", NetworkCommands::members));
-        options.output()
-                .list(options.client().list(ApiRequests.of(ALL)), table, "There are no networks.");
+        TextTable table = new TextTable(
+                TableColumn.at("NAME", "/name"),
+                TableColumn.at("RANGE", "/range"),
+                new TableColumn("INSTANCES", NetworkCommands::members));
+        options.output().list(options.client().list(ApiRequests.of(ALL)), table, "There are no networks.");
     }
 
     private static String members(JsonNode network) {
@@ -32,11 +30,7 @@ public final class NetworkCommands {
                 ", ",
                 network.path("instances")
                         .valueStream()
-                        .map(
-                                i ->
-                                        CellFormatter.text(i.path("name"))
-                                                + " "
-                                                + CellFormatter.text(i.path("address")))
+                        .map(i -> CellFormatter.text(i.path("name")) + " " + CellFormatter.text(i.path("address")))
                         .toList());
     }
 
@@ -47,27 +41,23 @@ public final class NetworkCommands {
             @Option(
                             names = "--range",
                             paramLabel = "CIDR",
-                            description =
-                                    "Address range, such as 10.200.0.0/16. Defaults to an unused"
-                                            + " range.")
-                    @Nullable String range) {
-        JsonNode made =
-                options.client()
-                        .post(ApiRequests.of(ALL), ApiRequests.body("name", name, "range", range))
-                        .json();
+                            description = "Address range, such as 10.200.0.0/16. Defaults to an unused" + " range.")
+                    @Nullable
+                    String range) {
+        JsonNode made = options.client()
+                .post(ApiRequests.of(ALL), ApiRequests.body("name", name, "range", range))
+                .json();
         options.output()
                 .done(
                         made,
-                        "Network '%s' created with range %s."
-                                .formatted(name, CellFormatter.text(made.path("range"))));
+                        "Network '%s' created with range %s.".formatted(name, CellFormatter.text(made.path("range"))));
     }
 
     @Command(name = "delete", description = "Deletes an unused network.")
     void delete(
             @Mixin GlobalOptions options,
             @Mixin ConfirmOption confirm,
-            @Parameters(paramLabel = "NETWORK", description = "The network's name or id.")
-                    String name) {
+            @Parameters(paramLabel = "NETWORK", description = "The network's name or id.") String name) {
         confirm.ask("Delete network '" + name + "'");
         options.client().delete(ApiRequests.of(ALL, name));
         options.output().deleted(name, "Network '" + name + "' deleted.");

@@ -16,10 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The {@code covey node} commands. */
-@Command(
-        name = "node",
-        description = "Manages the cluster's nodes.",
-        subcommands = ReaddressCommand.class)
+@Command(name = "node", description = "Manages the cluster's nodes.", subcommands = ReaddressCommand.class)
 public final class NodeCommands {
 
     static final String ALL = "nodes";
@@ -37,22 +34,20 @@ public final class NodeCommands {
     }
 
     static void print(GlobalOptions globalOptions, StatusOptions options) {
-        TextTable table =
-                new TextTable(
-                        TableColumn.at("NAME", "/name"),
-                        TableColumn.at("ROLES", "/roles"),
-                        new TableColumn("STATE", NodeCommands::state),
-                        TableColumn.at("ZONE", "/zone"),
-                        TableColumn.at("ADDRESS", "/publicAddress"),
-                        new TableColumn("CPU", n -> CellFormatter.percent(n.at("/live/cpu"))),
-                        TableColumn.bytes("MEMORY", "/live/memoryUsedBytes"),
-                        TableColumn.at("ONLINE", "/live/online"),
-                        TableColumn.bytes("TRAFFIC", "/trafficBytes"),
-                        TableColumn.at("WARNINGS", "/status/warnings"));
+        TextTable table = new TextTable(
+                TableColumn.at("NAME", "/name"),
+                TableColumn.at("ROLES", "/roles"),
+                new TableColumn("STATE", NodeCommands::state),
+                TableColumn.at("ZONE", "/zone"),
+                TableColumn.at("ADDRESS", "/publicAddress"),
+                new TableColumn("CPU", n -> CellFormatter.percent(n.at("/live/cpu"))),
+                TableColumn.bytes("MEMORY", "/live/memoryUsedBytes"),
+                TableColumn.at("ONLINE", "/live/online"),
+                TableColumn.bytes("TRAFFIC", "/trafficBytes"),
+                TableColumn.at("WARNINGS", "/status/warnings"));
         Optional<StatusReport> report = options.examine(globalOptions);
-        JsonNode nodes =
-                report.map(found -> found.withProblems(found.nodes()))
-                        .orElseGet(() -> globalOptions.client().list(ApiRequests.of(ALL)));
+        JsonNode nodes = report.map(found -> found.withProblems(found.nodes()))
+                .orElseGet(() -> globalOptions.client().list(ApiRequests.of(ALL)));
         globalOptions.output().list(nodes, table, "There are no nodes.");
         report.ifPresent(found -> found.finish(globalOptions.output()));
     }
@@ -67,17 +62,16 @@ public final class NodeCommands {
         }
         String availability = CellFormatter.text(node.path("availability"));
         String active = node.path("active").asBoolean(false) ? ", active master" : "";
-        return (availability.isEmpty() || availability.equals("active")
-                        ? state
-                        : state + ", " + availability)
-                + active;
+        return (availability.isEmpty() || availability.equals("active") ? state : state + ", " + availability) + active;
     }
 
     @Command(name = "show", description = "Shows one node.")
     void show(
             @Mixin GlobalOptions globalOptions,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {
-        globalOptions.output().show(globalOptions.client().get(ApiRequests.of(ALL, node)).json());
+        globalOptions
+                .output()
+                .show(globalOptions.client().get(ApiRequests.of(ALL, node)).json());
     }
 
     @Command(name = "connect", description = "Adds a server to the cluster over SSH.")
@@ -88,30 +82,24 @@ public final class NodeCommands {
             @Option(
                             names = "--name",
                             paramLabel = "NAME",
-                            description =
-                                    "Name of the new node. Defaults to the server's host name.")
-                    @Nullable String name,
+                            description = "Name of the new node. Defaults to the server's host name.")
+                    @Nullable
+                    String name,
             @Option(
                             names = "--role",
                             paramLabel = "ROLE",
                             defaultValue = "worker",
-                            description =
-                                    "Role of the new node: worker (default), master, master,worker,"
-                                            + " witness or observer.")
+                            description = "Role of the new node: worker (default), master, master,worker,"
+                                    + " witness or observer.")
                     String role) {
         ObjectNode wish = ApiRequests.body("name", name, "role", role);
-        follow.await(
-                globalOptions,
-                target.send(globalOptions.client(), ApiRequests.of(ALL), wish),
-                clock);
+        follow.await(globalOptions, target.send(globalOptions.client(), ApiRequests.of(ALL), wish), clock);
     }
 
     @Command(name = "approve", description = "Approves a pending join request.")
     void approve(
             @Mixin GlobalOptions globalOptions,
-            @Parameters(
-                            paramLabel = "NAME",
-                            description = "The requested node name, or the request's id.")
+            @Parameters(paramLabel = "NAME", description = "The requested node name, or the request's id.")
                     String machine) {
         PendingJoins.decide(globalOptions, machine, "approve", "'%s' with the key %s is approved.");
     }
@@ -119,9 +107,7 @@ public final class NodeCommands {
     @Command(name = "reject", description = "Rejects a pending join request.")
     void reject(
             @Mixin GlobalOptions globalOptions,
-            @Parameters(
-                            paramLabel = "NAME",
-                            description = "The requested node name, or the request's id.")
+            @Parameters(paramLabel = "NAME", description = "The requested node name, or the request's id.")
                     String machine) {
         PendingJoins.decide(globalOptions, machine, "reject", "Rejected '%s' with key %s.");
     }
@@ -130,54 +116,46 @@ public final class NodeCommands {
     void update(
             @Mixin GlobalOptions globalOptions,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
-            @Option(
-                            names = "--zone",
-                            paramLabel = "ZONE",
-                            description = "The node's zone (failure domain).")
-                    @Nullable String zone,
+            @Option(names = "--zone", paramLabel = "ZONE", description = "The node's zone (failure domain).") @Nullable
+                    String zone,
             @Option(
                             names = "--role",
                             paramLabel = "ROLE",
-                            description =
-                                    "Must match the node's current role; this command cannot change"
-                                            + " it.")
-                    @Nullable String role,
+                            description = "Must match the node's current role; this command cannot change" + " it.")
+                    @Nullable
+                    String role,
             @Option(
                             names = "--public-address",
                             paramLabel = "HOST",
                             description = "Public address that users and other nodes connect to.")
-                    @Nullable String publicAddress,
+                    @Nullable
+                    String publicAddress,
             @Option(
                             names = "--coefficient",
                             paramLabel = "N",
-                            description =
-                                    "Traffic multiplier: 1 counts traffic once, 2 twice, 0 not at"
-                                            + " all.")
-                    @Nullable BigDecimal coefficient,
+                            description = "Traffic multiplier: 1 counts traffic once, 2 twice, 0 not at" + " all.")
+                    @Nullable
+                    BigDecimal coefficient,
             @Option(
                             names = "--stand-in",
                             paramLabel = "DURATION",
-                            description =
-                                    "Promote this worker when a master has been lost for this long,"
-                                            + " such as 10m. 0s turns it off.")
-                    @Nullable String standIn,
-            @Option(
-                            names = "--label",
-                            paramLabel = "K=V",
-                            description = "Label to set; repeatable. K= removes it.")
-                    @Nullable Map<String, String> labels) {
-        Integer milli =
-                coefficient == null ? null : ApiRequests.milli("--coefficient", coefficient);
-        var body =
-                ApiRequests.body(
-                        "zone", zone,
-                        "role", role,
-                        "publicAddress", publicAddress,
-                        "coefficientMilli", milli,
-                        "standInSeconds",
-                                standIn == null
-                                        ? null
-                                        : ApiRequests.parseDuration(standIn).toSeconds());
+                            description = "Promote this worker when a master has been lost for this long,"
+                                    + " such as 10m. 0s turns it off.")
+                    @Nullable
+                    String standIn,
+            @Option(names = "--label", paramLabel = "K=V", description = "Label to set; repeatable. K= removes it.")
+                    @Nullable
+                    Map<String, String> labels) {
+        Integer milli = coefficient == null ? null : ApiRequests.milli("--coefficient", coefficient);
+        var body = ApiRequests.body(
+                "zone", zone,
+                "role", role,
+                "publicAddress", publicAddress,
+                "coefficientMilli", milli,
+                "standInSeconds",
+                        standIn == null
+                                ? null
+                                : ApiRequests.parseDuration(standIn).toSeconds());
         if (labels != null) {
             ObjectNode changes = body.putObject("labels");
             labels.forEach((k, v) -> changes.put(k, v.isEmpty() ? null : v));
@@ -185,7 +163,10 @@ public final class NodeCommands {
         globalOptions
                 .output()
                 .done(
-                        globalOptions.client().patch(ApiRequests.of(ALL, node), body).json(),
+                        globalOptions
+                                .client()
+                                .patch(ApiRequests.of(ALL, node), body)
+                                .json(),
                         "Node '" + node + "' is updated.");
     }
 
@@ -198,22 +179,21 @@ public final class NodeCommands {
         globalOptions
                 .output()
                 .done(
-                        globalOptions.client().patch(ApiRequests.of(ALL, node), body).json(),
+                        globalOptions
+                                .client()
+                                .patch(ApiRequests.of(ALL, node), body)
+                                .json(),
                         "Node '%s' is now '%s'.".formatted(node, name));
     }
 
     @Command(
             name = "drain",
-            description =
-                    "Moves work off a node. It gets no new users or instances. Virtual machines"
-                            + " migrate, and other movable instances start elsewhere.")
+            description = "Moves work off a node. It gets no new users or instances. Virtual machines"
+                    + " migrate, and other movable instances start elsewhere.")
     void drain(
             @Mixin GlobalOptions globalOptions,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {
-        var changed =
-                globalOptions
-                        .client()
-                        .post(ApiRequests.of(ALL, node) + ":drain", ApiRequests.body());
+        var changed = globalOptions.client().post(ApiRequests.of(ALL, node) + ":drain", ApiRequests.body());
         globalOptions.output().done(changed.json(), "Node '" + node + "' is drained.");
     }
 
@@ -221,23 +201,15 @@ public final class NodeCommands {
     void maintenance(
             @Mixin GlobalOptions globalOptions,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {
-        var changed =
-                globalOptions
-                        .client()
-                        .post(ApiRequests.of(ALL, node) + ":maintenance", ApiRequests.body());
+        var changed = globalOptions.client().post(ApiRequests.of(ALL, node) + ":maintenance", ApiRequests.body());
         globalOptions.output().done(changed.json(), "Node '" + node + "' is in maintenance.");
     }
 
-    @Command(
-            name = "resume",
-            description = "Returns a node to service after a drain or maintenance.")
+    @Command(name = "resume", description = "Returns a node to service after a drain or maintenance.")
     void resume(
             @Mixin GlobalOptions globalOptions,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {
-        var changed =
-                globalOptions
-                        .client()
-                        .post(ApiRequests.of(ALL, node) + ":resume", ApiRequests.body());
+        var changed = globalOptions.client().post(ApiRequests.of(ALL, node) + ":resume", ApiRequests.body());
         globalOptions.output().done(changed.json(), "Node '" + node + "' is back in service.");
     }
 
@@ -246,22 +218,17 @@ public final class NodeCommands {
             @Mixin GlobalOptions globalOptions,
             @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
-            @Option(
-                            names = "--plan",
-                            description = "Show what would be removed without changing anything.")
+            @Option(names = "--plan", description = "Show what would be removed without changing anything.")
                     boolean plan,
-            @Option(
-                            names = "--force",
-                            description = "Remove a master even if this lowers fault tolerance.")
+            @Option(names = "--force", description = "Remove a master even if this lowers fault tolerance.")
                     boolean force) {
         if (plan) {
             globalOptions
                     .output()
-                    .show(
-                            globalOptions
-                                    .client()
-                                    .delete(ApiRequests.of(ALL, node) + "?plan=true")
-                                    .json());
+                    .show(globalOptions
+                            .client()
+                            .delete(ApiRequests.of(ALL, node) + "?plan=true")
+                            .json());
             return;
         }
         confirm.ask("Remove node '" + node + "' permanently");

@@ -34,26 +34,20 @@ public final class OperationCommands {
     }
 
     static void print(GlobalOptions options) {
-        TextTable table =
-                new TextTable(
-                        TableColumn.at("ID", "/id"),
-                        TableColumn.at("TYPE", "/type"),
-                        TableColumn.at("SUBJECT", "/subject"),
-                        TableColumn.at("STATE", "/status/state"),
-                        TableColumn.at("BY", "/actor"),
-                        TableColumn.time("STARTED", "/createdAt"));
-        ObjectNode answer = options.client().list(ApiRequests.of(ALL)).deepCopy().asObject();
-        List<JsonNode> oldestFirst =
-                answer.path("items")
-                        .valueStream()
-                        .sorted(
-                                Comparator.comparing(
-                                        item ->
-                                                Instant.parse(
-                                                        item.path("createdAt")
-                                                                .asString(
-                                                                        Instant.EPOCH.toString()))))
-                        .toList();
+        TextTable table = new TextTable(
+                TableColumn.at("ID", "/id"),
+                TableColumn.at("TYPE", "/type"),
+                TableColumn.at("SUBJECT", "/subject"),
+                TableColumn.at("STATE", "/status/state"),
+                TableColumn.at("BY", "/actor"),
+                TableColumn.time("STARTED", "/createdAt"));
+        ObjectNode answer =
+                options.client().list(ApiRequests.of(ALL)).deepCopy().asObject();
+        List<JsonNode> oldestFirst = answer.path("items")
+                .valueStream()
+                .sorted(Comparator.comparing(
+                        item -> Instant.parse(item.path("createdAt").asString(Instant.EPOCH.toString()))))
+                .toList();
         answer.putArray("items").addAll(oldestFirst);
         options.output().list(answer, table, "There are no operations.");
     }
@@ -64,9 +58,7 @@ public final class OperationCommands {
             @Parameters(paramLabel = "OPERATION", description = "The operation's id.") String id,
             @Option(
                             names = "--code",
-                            description =
-                                    "Print only the confirmation code. Requires root on the active"
-                                            + " master.")
+                            description = "Print only the confirmation code. Requires root on the active" + " master.")
                     boolean code) {
         if (code) {
             code(options, id);
@@ -81,18 +73,22 @@ public final class OperationCommands {
         ObjectNode brief = operation.deepCopy();
         brief.withObject("status").remove(List.of("stages", "log"));
         options.output().show(brief);
-        TextTable stages =
-                new TextTable(
-                        TableColumn.at("STAGE", "/name"),
-                        TableColumn.at("STATE", "/state"),
-                        TableColumn.at("MESSAGE", "/message"));
+        TextTable stages = new TextTable(
+                TableColumn.at("STAGE", "/name"),
+                TableColumn.at("STATE", "/state"),
+                TableColumn.at("MESSAGE", "/message"));
         options.output().lines(stages.lines(operation.at("/status/stages")));
         options.output()
-                .lines(operation.at("/status/log").valueStream().map(CellFormatter::text).toList());
+                .lines(operation
+                        .at("/status/log")
+                        .valueStream()
+                        .map(CellFormatter::text)
+                        .toList());
     }
 
     private static void code(GlobalOptions options, String id) {
-        JsonNode answer = options.client().get(ApiRequests.of(ALL, id) + "/code").json();
+        JsonNode answer =
+                options.client().get(ApiRequests.of(ALL, id) + "/code").json();
         if (options.output().isMachineReadable()) {
             options.output().document(answer);
         } else {
@@ -105,19 +101,14 @@ public final class OperationCommands {
             @Mixin GlobalOptions options,
             @Mixin OperationFollower follow,
             @Parameters(paramLabel = "OPERATION", description = "The operation's id.") String id,
-            @Parameters(paramLabel = "CODE", description = "The eight-digit confirmation code.")
-                    String code) {
-        var confirmed =
-                options.client()
-                        .post(ApiRequests.of(ALL, id) + ":confirm", ApiRequests.body("code", code));
+            @Parameters(paramLabel = "CODE", description = "The eight-digit confirmation code.") String code) {
+        var confirmed = options.client().post(ApiRequests.of(ALL, id) + ":confirm", ApiRequests.body("code", code));
         follow.await(options, confirmed.json(), clock);
     }
 
     @Command(
             name = "retry",
-            description =
-                    "Retries a failed operation. SSH credentials are not stored, so provide them"
-                            + " again.")
+            description = "Retries a failed operation. SSH credentials are not stored, so provide them" + " again.")
     void retry(
             @Mixin GlobalOptions options,
             @Mixin OperationFollower follow,
@@ -133,7 +124,8 @@ public final class OperationCommands {
             server.put("hostKey", was.path("hostKey").asString(""));
             login.addTo(server, host);
         }
-        var started = options.client().post(ApiRequests.of(ALL, id) + ":retry", body).json();
+        var started =
+                options.client().post(ApiRequests.of(ALL, id) + ":retry", body).json();
         follow.await(options, started, clock);
     }
 
@@ -141,8 +133,7 @@ public final class OperationCommands {
     void cancel(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "OPERATION", description = "The operation's id.") String id) {
-        var changed =
-                options.client().post(ApiRequests.of(ALL, id) + ":cancel", ApiRequests.body());
+        var changed = options.client().post(ApiRequests.of(ALL, id) + ":cancel", ApiRequests.body());
         options.output().done(changed.json(), "Operation " + id + " is being cancelled.");
     }
 }

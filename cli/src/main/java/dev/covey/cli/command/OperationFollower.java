@@ -22,7 +22,8 @@ final class OperationFollower {
     /** How long no master may answer while they swap places. */
     private static final Duration SWAP_OUTAGE = Duration.ofMinutes(2);
 
-    @Mixin WaitOptions patience = new WaitOptions();
+    @Mixin
+    WaitOptions patience = new WaitOptions();
 
     private final Set<String> begun = new HashSet<>();
     private List<String> logged = List.of();
@@ -49,9 +50,7 @@ final class OperationFollower {
             replacesLocalMaster = globalOptions.usesLocalMaster();
         }
         JsonNode last =
-                restartTimeout.isZero()
-                        ? follow(globalOptions, id, clock)
-                        : poll(globalOptions, operation, clock);
+                restartTimeout.isZero() ? follow(globalOptions, id, clock) : poll(globalOptions, operation, clock);
         if (output.isMachineReadable()) {
             output.document(last);
         }
@@ -62,10 +61,7 @@ final class OperationFollower {
             throw new CliException(
                     ExitCode.FAILED,
                     "%s: %s To try again, run 'covey operation retry %s'."
-                            .formatted(
-                                    state,
-                                    result.matches("(?s).*[^.!?]") ? result + "." : result,
-                                    id));
+                            .formatted(state, result.matches("(?s).*[^.!?]") ? result + "." : result, id));
         }
     }
 
@@ -82,9 +78,7 @@ final class OperationFollower {
                 globalOptions,
                 clock,
                 "operations",
-                item ->
-                        item.path("id").asString("").equals(id)
-                                && ended(globalOptions.output(), item),
+                item -> item.path("id").asString("").equals(id) && ended(globalOptions.output(), item),
                 stillRunning(id));
     }
 
@@ -98,7 +92,8 @@ final class OperationFollower {
                 return demoted(options.output(), operation);
             }
             try {
-                operation = options.client().get(ApiRequests.of("operations", id)).json();
+                operation =
+                        options.client().get(ApiRequests.of("operations", id)).json();
                 if (ended(options.output(), operation)) {
                     return operation;
                 }
@@ -116,9 +111,7 @@ final class OperationFollower {
 
     /** The demotion is a swap's last step, and it ends root's access to the API on this machine. */
     private static JsonNode demoted(OutputPrinter output, JsonNode last) {
-        output.note(
-                "The swap is complete, and this node is a worker. Run further commands on the new"
-                        + " master.");
+        output.note("The swap is complete, and this node is a worker. Run further commands on the new" + " master.");
         ObjectNode done = last.deepCopy().asObject();
         ObjectNode status = done.withObjectProperty("status").put("state", "Succeeded");
         status.path("stages").forEach(stage -> stage.asObject().put("state", "Succeeded"));
@@ -160,9 +153,7 @@ final class OperationFollower {
         logged = log;
     }
 
-    /**
-     * Returns how many leading lines were already printed. Masters keep only the tail of the log.
-     */
+    /** Returns how many leading lines were already printed. Masters keep only the tail of the log. */
     private int known(List<String> log) {
         int many = Math.min(logged.size(), log.size());
         while (!logged.subList(logged.size() - many, logged.size()).equals(log.subList(0, many))) {

@@ -19,10 +19,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Implements the cluster-wide commands {@code status}, {@code masters}, {@code top} and {@code
- * events}.
- */
+/** Implements the cluster-wide commands {@code status}, {@code masters}, {@code top} and {@code events}. */
 final class OverviewCommands {
 
     private OverviewCommands() {}
@@ -37,9 +34,7 @@ final class OverviewCommands {
             output.document(report.withProblems(both));
         } else {
             output.lines(facts(report.cluster(), report.masters()));
-            report.cluster()
-                    .at("/status/warnings")
-                    .forEach(w -> output.note("Warning: " + CellFormatter.text(w)));
+            report.cluster().at("/status/warnings").forEach(w -> output.note("Warning: " + CellFormatter.text(w)));
         }
         report.finish(output);
     }
@@ -60,23 +55,15 @@ final class OverviewCommands {
         lines.add(fact("Quorum", QuorumCommands.line(masters)));
         if (c.has("counts")) {
             lines.add(fact("Survives", QuorumCommands.survives(masters.path("quorum"))));
-            lines.add(
-                    fact(
-                            "Nodes",
-                            "%s, %s%s"
-                                    .formatted(
-                                            count(c, "master"),
-                                            witnesses(masters),
-                                            count(c, "worker"))));
-            lines.add(
-                    fact(
-                            "VPN",
-                            "%s, %s, %s, %s online"
-                                    .formatted(
-                                            count(c, "inbound"),
-                                            count(c, "route"),
-                                            count(c, "user"),
-                                            c.at("/counts/online").asLong(0))));
+            lines.add(fact("Nodes", "%s, %s%s".formatted(count(c, "master"), witnesses(masters), count(c, "worker"))));
+            lines.add(fact(
+                    "VPN",
+                    "%s, %s, %s, %s online"
+                            .formatted(
+                                    count(c, "inbound"),
+                                    count(c, "route"),
+                                    count(c, "user"),
+                                    c.at("/counts/online").asLong(0))));
         }
         return lines;
     }
@@ -92,11 +79,10 @@ final class OverviewCommands {
 
     /** Formats the witness count; empty if there are none. */
     private static String witnesses(JsonNode masters) {
-        long count =
-                masters.path("items")
-                        .valueStream()
-                        .filter(each -> each.path("witness").asBoolean(false))
-                        .count();
+        long count = masters.path("items")
+                .valueStream()
+                .filter(each -> each.path("witness").asBoolean(false))
+                .count();
         return count == 0 ? "" : PluralForms.count(count, "witness", "witnesses") + ", ";
     }
 
@@ -105,37 +91,30 @@ final class OverviewCommands {
     }
 
     static void masters(GlobalOptions globalOptions, StatusOptions options) {
-        TextTable table =
-                new TextTable(
-                        TableColumn.at("NAME", "/name"),
-                        TableColumn.at("STATE", "/state"),
-                        TableColumn.at("VOTER", "/voter"),
-                        TableColumn.at("ZONE", "/zone"),
-                        TableColumn.at("LAG", "/lagEntries"),
-                        TableColumn.at("LAST CONTACT MS", "/lastContactMillis"));
+        TextTable table = new TextTable(
+                TableColumn.at("NAME", "/name"),
+                TableColumn.at("STATE", "/state"),
+                TableColumn.at("VOTER", "/voter"),
+                TableColumn.at("ZONE", "/zone"),
+                TableColumn.at("LAG", "/lagEntries"),
+                TableColumn.at("LAST CONTACT MS", "/lastContactMillis"));
         StatusReport report = QuorumCommands.report(globalOptions, options);
-        globalOptions
-                .output()
-                .list(report.withProblems(report.masters()), table, "There are no masters.");
+        globalOptions.output().list(report.withProblems(report.masters()), table, "There are no masters.");
         report.finish(globalOptions.output());
     }
 
     static void top(GlobalOptions globalOptions) {
-        TextTable table =
-                new TextTable(
-                        TableColumn.at("NODE", "/nodeName"),
-                        new TableColumn("CPU", m -> CellFormatter.percent(m.path("cpu"))),
-                        TableColumn.bytes("MEMORY", "/memoryUsedBytes"),
-                        TableColumn.bytes("OF", "/memoryTotalBytes"),
-                        TableColumn.bytes("IN/S", "/rxBytesPerSecond"),
-                        TableColumn.bytes("OUT/S", "/txBytesPerSecond"),
-                        TableColumn.at("ONLINE", "/online"));
+        TextTable table = new TextTable(
+                TableColumn.at("NODE", "/nodeName"),
+                new TableColumn("CPU", m -> CellFormatter.percent(m.path("cpu"))),
+                TableColumn.bytes("MEMORY", "/memoryUsedBytes"),
+                TableColumn.bytes("OF", "/memoryTotalBytes"),
+                TableColumn.bytes("IN/S", "/rxBytesPerSecond"),
+                TableColumn.bytes("OUT/S", "/txBytesPerSecond"),
+                TableColumn.at("ONLINE", "/online"));
         globalOptions
                 .output()
-                .list(
-                        globalOptions.client().list(ApiRequests.of("metrics")),
-                        table,
-                        "No node has reported metrics.");
+                .list(globalOptions.client().list(ApiRequests.of("metrics")), table, "No node has reported metrics.");
     }
 
     static void events(GlobalOptions globalOptions, boolean follow, int last) {
@@ -143,32 +122,29 @@ final class OverviewCommands {
             follow(globalOptions, last);
             return;
         }
-        TextTable table =
-                new TextTable(
-                        TableColumn.time("AT", "/createdAt"),
-                        TableColumn.at("SEVERITY", "/severity"),
-                        TableColumn.at("TEXT", "/text"));
+        TextTable table = new TextTable(
+                TableColumn.time("AT", "/createdAt"),
+                TableColumn.at("SEVERITY", "/severity"),
+                TableColumn.at("TEXT", "/text"));
         globalOptions
                 .output()
-                .list(
-                        globalOptions.client().list(ApiRequests.of("events"), last),
-                        table,
-                        "There are no events.");
+                .list(globalOptions.client().list(ApiRequests.of("events"), last), table, "There are no events.");
     }
 
     private static void follow(GlobalOptions globalOptions, int last) {
         Deque<String> before = new ArrayDeque<>();
         boolean synced = false;
         try (EventStreamReader events =
-                new EventStreamReader(
-                        globalOptions.client().events(ApiRequests.of("events") + "?watch=true"))) {
+                new EventStreamReader(globalOptions.client().events(ApiRequests.of("events") + "?watch=true"))) {
             for (var event = events.next(); event.isPresent(); event = events.next()) {
                 String name = event.get().name();
                 if (name.equals("synced")) {
                     before.forEach(globalOptions.output()::value);
                     synced = true;
                 } else if (name.equals("put") && synced) {
-                    globalOptions.output().value(line(globalOptions.output(), event.get().item()));
+                    globalOptions
+                            .output()
+                            .value(line(globalOptions.output(), event.get().item()));
                 } else if (name.equals("put")) {
                     before.addLast(line(globalOptions.output(), event.get().item()));
                     if (before.size() > last) {
@@ -181,8 +157,7 @@ final class OverviewCommands {
         }
         throw new CliException(
                 ExitCode.UNAVAILABLE,
-                "The event stream was interrupted. Check that the master is running, then try"
-                        + " again.");
+                "The event stream was interrupted. Check that the master is running, then try" + " again.");
     }
 
     /** Formats an event as one line of text, or of JSON for machine-readable output. */

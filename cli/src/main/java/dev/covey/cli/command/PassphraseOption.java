@@ -16,12 +16,12 @@ public final class PassphraseOption {
     @Option(
             names = "--passphrase-file",
             paramLabel = "FILE",
-            description =
-                    "File that contains the backup passphrase, or - for standard input."
-                            + " Alternatively, set "
-                            + VARIABLE
-                            + ".")
-    @Nullable Path file;
+            description = "File that contains the backup passphrase, or - for standard input."
+                    + " Alternatively, set "
+                    + VARIABLE
+                    + ".")
+    @Nullable
+    Path file;
 
     /** The passphrase, if one is given. */
     Optional<String> given() {
@@ -34,15 +34,9 @@ public final class PassphraseOption {
     }
 
     private static String asked() {
-        Console console =
-                UserTerminal.find()
-                        .orElseThrow(
-                                () ->
-                                        new CliException(
-                                                ExitCode.USAGE,
-                                                "Expected --passphrase-file or "
-                                                        + VARIABLE
-                                                        + ", but there is neither."));
+        Console console = UserTerminal.find()
+                .orElseThrow(() -> new CliException(
+                        ExitCode.USAGE, "Expected --passphrase-file or " + VARIABLE + ", but there is neither."));
         char[] typed = console.readPassword("Backup passphrase: ");
         return typed == null ? "" : new String(typed);
     }

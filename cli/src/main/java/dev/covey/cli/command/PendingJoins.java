@@ -31,23 +31,21 @@ final class PendingJoins {
         ObjectNode answer = Json.object();
         ArrayNode items = answer.putArray("items");
         all(options).forEach(items::add);
-        TextTable table =
-                new TextTable(
-                        TableColumn.at("NAME", "/name"),
-                        TableColumn.at("ROLES", "/roles"),
-                        TableColumn.at("FROM", "/from"),
-                        TableColumn.at("KEY", "/fingerprint"),
-                        TableColumn.time("UNTIL", "/expiresAt"),
-                        TableColumn.at("ID", "/id"));
+        TextTable table = new TextTable(
+                TableColumn.at("NAME", "/name"),
+                TableColumn.at("ROLES", "/roles"),
+                TableColumn.at("FROM", "/from"),
+                TableColumn.at("KEY", "/fingerprint"),
+                TableColumn.time("UNTIL", "/expiresAt"),
+                TableColumn.at("ID", "/id"));
         options.output().list(answer, table, "There are no pending join requests.");
     }
 
     /** Approves or rejects the request with this machine name or id. */
     static void decide(GlobalOptions options, String machine, String verb, String sentence) {
-        List<JsonNode> named =
-                all(options).stream()
-                        .filter(r -> is(r, "name", machine) || is(r, "id", machine))
-                        .toList();
+        List<JsonNode> named = all(options).stream()
+                .filter(r -> is(r, "name", machine) || is(r, "id", machine))
+                .toList();
         if (named.size() != 1) {
             throw new CliException(
                     named.isEmpty() ? ExitCode.NOT_FOUND : ExitCode.CONFLICT,
@@ -57,15 +55,11 @@ final class PendingJoins {
                                     named.isEmpty() ? "none does" : named.size() + " do"));
         }
         JsonNode request = named.getFirst();
-        String path =
-                ApiRequests.of(JoinCommands.ALL, CellFormatter.text(request.path("joinString")));
+        String path = ApiRequests.of(JoinCommands.ALL, CellFormatter.text(request.path("joinString")));
         var body = ApiRequests.body("request", CellFormatter.text(request.path("id")));
         var changed = options.client().post(path + ":" + verb, body);
         options.output()
-                .done(
-                        changed.json(),
-                        sentence.formatted(
-                                machine, CellFormatter.text(request.path("fingerprint"))));
+                .done(changed.json(), sentence.formatted(machine, CellFormatter.text(request.path("fingerprint"))));
     }
 
     private static boolean is(JsonNode request, String field, String text) {

@@ -15,8 +15,7 @@ import picocli.CommandLine.Parameters;
 public final class PoolCommands {
 
     private static final String ALL = "pools";
-    private static final String NODES =
-            "Worker that must have it. Defaults to all that can use it.";
+    private static final String NODES = "Worker that must have it. Defaults to all that can use it.";
 
     private final InstantSource clock;
 
@@ -27,12 +26,11 @@ public final class PoolCommands {
 
     @Command(name = "list", description = "Lists storage pools.")
     void list(@Mixin GlobalOptions options) {
-        TextTable table =
-                new TextTable(
-                        TableColumn.at("NAME", "/name"),
-                        TableColumn.at("DRIVER", "/driver"),
-                        TableColumn.at("SOURCE", "/source"),
-                        TableColumn.at("WORKERS", "/nodes"));
+        TextTable table = new TextTable(
+                TableColumn.at("NAME", "/name"),
+                TableColumn.at("DRIVER", "/driver"),
+                TableColumn.at("SOURCE", "/source"),
+                TableColumn.at("WORKERS", "/nodes"));
         options.output()
                 .list(
                         options.client().list(ApiRequests.of(ALL)),
@@ -49,9 +47,7 @@ public final class PoolCommands {
                             names = "--driver",
                             required = true,
                             paramLabel = "DRIVER",
-                            description =
-                                    "directory, btrfs, lvm-thin, zfs, or shared for NFS and"
-                                            + " CephFS.")
+                            description = "directory, btrfs, lvm-thin, zfs, or shared for NFS and" + " CephFS.")
                     String driver,
             @Option(
                             names = "--source",
@@ -59,8 +55,7 @@ public final class PoolCommands {
                             paramLabel = "SOURCE",
                             description = "A directory, VG/THINPOOL, or a ZFS dataset.")
                     String source,
-            @Option(names = "--on", paramLabel = "NODE", description = NODES)
-                    @Nullable List<String> nodes) {
+            @Option(names = "--on", paramLabel = "NODE", description = NODES) @Nullable List<String> nodes) {
         follow.awaitResult(
                 options,
                 options.client()
@@ -85,23 +80,19 @@ public final class PoolCommands {
             @Mixin GlobalOptions options,
             @Mixin OperationFollower follow,
             @Parameters(paramLabel = "POOL", description = "The pool's name or id.") String name,
-            @Option(names = "--on", paramLabel = "NODE", description = NODES)
-                    @Nullable List<String> nodes) {
+            @Option(names = "--on", paramLabel = "NODE", description = NODES) @Nullable List<String> nodes) {
         follow.awaitResult(
                 options,
                 options.client()
                         .post(
                                 ApiRequests.of(ALL, name) + ":extend",
-                                ApiRequests.body(
-                                        "nodes", new NameArguments(options, "nodes").split(nodes)))
+                                ApiRequests.body("nodes", new NameArguments(options, "nodes").split(nodes)))
                         .json(),
                 clock,
                 "Extended");
     }
 
-    @Command(
-            name = "delete",
-            description = "Deletes a pool that has no volumes. The storage itself stays.")
+    @Command(name = "delete", description = "Deletes a pool that has no volumes. The storage itself stays.")
     void delete(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "POOL", description = "The pool's name or id.") String name) {

@@ -16,17 +16,16 @@ import tools.jackson.databind.JsonNode;
 @Command(name = "quorum", description = "Shows and recovers the masters' quorum.")
 public final class QuorumCommands {
 
-    private static final TextTable MEMBERS =
-            new TextTable(
-                    TableColumn.at("NAME", "/name"),
-                    new TableColumn("ROLE", QuorumCommands::role),
-                    TableColumn.at("STATE", "/state"),
-                    TableColumn.at("ZONE", "/zone"),
-                    TableColumn.at("ADDRESSES", "/addresses"),
-                    TableColumn.at("LAG", "/lagEntries"),
-                    TableColumn.at("LAST CONTACT MS", "/lastContactMillis"),
-                    TableColumn.at("CLOCK AHEAD MS", "/clockAheadMillis"),
-                    TableColumn.at("ID", "/node"));
+    private static final TextTable MEMBERS = new TextTable(
+            TableColumn.at("NAME", "/name"),
+            new TableColumn("ROLE", QuorumCommands::role),
+            TableColumn.at("STATE", "/state"),
+            TableColumn.at("ZONE", "/zone"),
+            TableColumn.at("ADDRESSES", "/addresses"),
+            TableColumn.at("LAG", "/lagEntries"),
+            TableColumn.at("LAST CONTACT MS", "/lastContactMillis"),
+            TableColumn.at("CLOCK AHEAD MS", "/clockAheadMillis"),
+            TableColumn.at("ID", "/node"));
 
     @Command(name = "show", description = "Shows the voters and the fault tolerance.")
     void show(@Mixin GlobalOptions globalOptions, @Mixin StatusOptions options) {
@@ -37,10 +36,7 @@ public final class QuorumCommands {
             output.document(report.withProblems(masters));
         } else {
             List<String> lines =
-                    new ArrayList<>(
-                            report.answered()
-                                    ? facts(masters)
-                                    : List.of(fact("Quorum", line(masters))));
+                    new ArrayList<>(report.answered() ? facts(masters) : List.of(fact("Quorum", line(masters))));
             lines.add("");
             lines.addAll(MEMBERS.lines(masters.path("items")));
             output.lines(lines);
@@ -60,10 +56,9 @@ public final class QuorumCommands {
         List<String> problems = new ArrayList<>();
         reply.staleSeconds().ifPresent(s -> problems.add("This answer may be " + s + " s old."));
         if (!masters.at("/quorum/ok").asBoolean(false)) {
-            problems.add(
-                    "This master has no quorum; users are still served. Run 'covey doctor' on any"
-                        + " node to find the cause. Only if most masters are permanently lost, run"
-                        + " 'covey quorum recover' on a surviving one.");
+            problems.add("This master has no quorum; users are still served. Run 'covey doctor' on any"
+                    + " node to find the cause. Only if most masters are permanently lost, run"
+                    + " 'covey quorum recover' on a surviving one.");
         }
         return new StatusReport(cluster, masters, Json.object(), problems, true);
     }
@@ -78,17 +73,11 @@ public final class QuorumCommands {
         lines.add(fact("Term", CellFormatter.text(masters.path("term"))));
         if (masters.has("electionTimeoutMillis")) {
             long millis = masters.path("electionTimeoutMillis").asLong(0);
-            lines.add(
-                    fact(
-                            "Timeouts",
-                            "election " + millis + " ms, heartbeat " + millis / 20 + " ms"));
+            lines.add(fact("Timeouts", "election " + millis + " ms, heartbeat " + millis / 20 + " ms"));
         }
         lines.add(fact("Log", "committed up to " + CellFormatter.text(masters.path("committed"))));
         lines.add(fact("Revision", CellFormatter.text(masters.path("revision"))));
-        lines.add(
-                fact(
-                        "Membership",
-                        masters.path("changing").asBoolean(false) ? "changing" : "settled"));
+        lines.add(fact("Membership", masters.path("changing").asBoolean(false) ? "changing" : "settled"));
         JsonNode recovered = masters.path("recovered");
         if (recovered.isObject()) {
             lines.add(fact("Recovered", recovered(recovered)));
@@ -113,25 +102,20 @@ public final class QuorumCommands {
         return "%-15s %s".formatted(name, text);
     }
 
-    /**
-     * Formats the quorum status with vote counts. Only a leader knows which voters are reachable.
-     */
+    /** Formats the quorum status with vote counts. Only a leader knows which voters are reachable. */
     static String line(JsonNode masters) {
         JsonNode quorum = masters.path("quorum");
         if (quorum.has("summary")) {
             return CellFormatter.text(quorum.path("summary"));
         }
-        String led =
-                CellFormatter.text(masters.path("leader")).isEmpty()
-                        ? "this master knows no leader; %s have votes, %s needed"
-                                .formatted(
-                                        CellFormatter.text(quorum.path("voters")),
-                                        CellFormatter.text(quorum.path("needed")))
-                        : "%s of %s votes available, %s needed"
-                                .formatted(
-                                        CellFormatter.text(quorum.path("reached")),
-                                        CellFormatter.text(quorum.path("voters")),
-                                        CellFormatter.text(quorum.path("needed")));
+        String led = CellFormatter.text(masters.path("leader")).isEmpty()
+                ? "this master knows no leader; %s have votes, %s needed"
+                        .formatted(CellFormatter.text(quorum.path("voters")), CellFormatter.text(quorum.path("needed")))
+                : "%s of %s votes available, %s needed"
+                        .formatted(
+                                CellFormatter.text(quorum.path("reached")),
+                                CellFormatter.text(quorum.path("voters")),
+                                CellFormatter.text(quorum.path("needed")));
         return "%s (%s)".formatted(quorum.path("ok").asBoolean(false) ? "yes" : "NO", led);
     }
 
@@ -146,10 +130,7 @@ public final class QuorumCommands {
         }
         String zones = CellFormatter.text(quorum.path("fatalZones"));
         return "the loss of %d more vote%s%s"
-                .formatted(
-                        mayLose,
-                        mayLose == 1 ? "" : "s",
-                        zones.isEmpty() ? "" : ", but not of zone " + zones);
+                .formatted(mayLose, mayLose == 1 ? "" : "s", zones.isEmpty() ? "" : ", but not of zone " + zones);
     }
 
     /** The name of the active master. */

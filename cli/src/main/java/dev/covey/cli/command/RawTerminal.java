@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Puts the terminal into raw mode, so that every key goes to a remote program. By {@code stty},
- * which every machine has: it asks the terminal nothing, so that what is typed ahead is not lost.
+ * Puts the terminal into raw mode, so that every key goes to a remote program. By {@code stty}, which every machine
+ * has: it asks the terminal nothing, so that what is typed ahead is not lost.
  */
 final class RawTerminal implements AutoCloseable {
 
@@ -20,12 +20,11 @@ final class RawTerminal implements AutoCloseable {
     private static final int SECONDS = 5;
 
     /**
-     * A script that prints the terminal size at startup and on each SIGWINCH, which Java cannot
-     * catch. It exits with this process.
+     * A script that prints the terminal size at startup and on each SIGWINCH, which Java cannot catch. It exits with
+     * this process.
      */
-    private static final String SAY_SIZES =
-            "exec 3<&0; cat <&3 >/dev/null & trap 'stty size </dev/tty' WINCH;"
-                    + " stty size </dev/tty; while kill -0 $! 2>/dev/null; do wait $!; done";
+    private static final String SAY_SIZES = "exec 3<&0; cat <&3 >/dev/null & trap 'stty size </dev/tty' WINCH;"
+            + " stty size </dev/tty; while kill -0 $! 2>/dev/null; do wait $!; done";
 
     private final String before;
 
@@ -50,10 +49,9 @@ final class RawTerminal implements AutoCloseable {
 
     /** Reports each size change. Blocks until the callback fails or the process exits. */
     void follow(Consumer<Size> told) throws IOException {
-        Process shell =
-                new ProcessBuilder("sh", "-c", SAY_SIZES)
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start();
+        Process shell = new ProcessBuilder("sh", "-c", SAY_SIZES)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
         try (BufferedReader sizes = shell.inputReader(StandardCharsets.US_ASCII)) {
             for (String line = sizes.readLine(); line != null; line = sizes.readLine()) {
                 told.accept(size(line));
@@ -65,17 +63,17 @@ final class RawTerminal implements AutoCloseable {
 
     private static Size size(String said) {
         Matcher size = SIZE.matcher(said);
-        boolean known = size.matches() && !size.group(1).equals("0") && !size.group(2).equals("0");
-        return known
-                ? new Size(Integer.parseInt(size.group(2)), Integer.parseInt(size.group(1)))
-                : new Size(80, 24);
+        boolean known =
+                size.matches() && !size.group(1).equals("0") && !size.group(2).equals("0");
+        return known ? new Size(Integer.parseInt(size.group(2)), Integer.parseInt(size.group(1))) : new Size(80, 24);
     }
 
     private static String stty(String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of("stty"));
         command.addAll(List.of(arguments));
-        Process process =
-                new ProcessBuilder(command).redirectInput(ProcessBuilder.Redirect.INHERIT).start();
+        Process process = new ProcessBuilder(command)
+                .redirectInput(ProcessBuilder.Redirect.INHERIT)
+                .start();
         try (var said = process.getInputStream()) {
             String text = new String(said.readAllBytes(), StandardCharsets.US_ASCII).strip();
             if (!process.waitFor(SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {

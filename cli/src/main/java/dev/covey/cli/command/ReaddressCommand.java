@@ -18,20 +18,23 @@ import tools.jackson.databind.node.ObjectNode;
         })
 public class ReaddressCommand implements Runnable {
 
-    @Mixin protected GlobalOptions options = new GlobalOptions();
+    @Mixin
+    protected GlobalOptions options = new GlobalOptions();
 
     @Parameters(paramLabel = "NODE", description = "The node's name or id.")
     protected String node = "";
 
-    @Mixin protected LinkOptions links = new LinkOptions();
+    @Mixin
+    protected LinkOptions links = new LinkOptions();
 
     @Override
     public void run() {
         ObjectNode body = ApiRequests.body();
         ArrayNode all = body.putArray("links");
         links.links().forEach(link -> all.add(Json.tree(link).removeNulls()));
-        JsonNode changed =
-                options.client().patch(ApiRequests.of(NodeCommands.ALL, node), body).json();
+        JsonNode changed = options.client()
+                .patch(ApiRequests.of(NodeCommands.ALL, node), body)
+                .json();
         options.output().done(changed, "Node '" + node + "' has its new addresses.");
     }
 }

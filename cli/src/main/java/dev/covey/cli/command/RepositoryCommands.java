@@ -24,62 +24,60 @@ public final class RepositoryCommands {
                 names = "--keep-last",
                 paramLabel = "N",
                 description = "Keep the N newest backups of each instance. Defaults to 3.")
-        @Nullable Integer last;
+        @Nullable
+        Integer last;
 
         @Option(
                 names = "--keep-hourly",
                 paramLabel = "N",
                 description = "Also keep one for each of N hours. Defaults to 0.")
-        @Nullable Integer hourly;
+        @Nullable
+        Integer hourly;
 
         @Option(
                 names = "--keep-daily",
                 paramLabel = "N",
                 description = "Also keep one for each of N days. Defaults to 7.")
-        @Nullable Integer daily;
+        @Nullable
+        Integer daily;
 
         @Option(
                 names = "--keep-weekly",
                 paramLabel = "N",
                 description = "Also keep one for each of N weeks. Defaults to 4.")
-        @Nullable Integer weekly;
+        @Nullable
+        Integer weekly;
 
         @Option(
                 names = "--keep-monthly",
                 paramLabel = "N",
                 description = "Also keep one for each of N months. Defaults to 6.")
-        @Nullable Integer monthly;
+        @Nullable
+        Integer monthly;
     }
 
     @Command(name = "list", description = "Lists repositories and their schedules.")
     void list(@Mixin GlobalOptions options) {
-        TextTable table =
-                new TextTable(
-                        TableColumn.at("NAME", "/name"),
-                        TableColumn.at("PLACE", "/to"),
-                        TableColumn.at("WORKER", "/nodeName"),
-                        new TableColumn(
-                                "INSTANCES",
-                                item ->
-                                        item.at("/schedule/instances").isEmpty()
-                                                ? "all"
-                                                : CellFormatter.text(
-                                                        item.at("/schedule/instances"))),
-                        new TableColumn(
-                                "EVERY",
-                                item -> interval(item.at("/schedule/everyHours").asInt(0))),
-                        TableColumn.time("NEXT", "/nextAt"),
-                        new TableColumn(
-                                "VERIFY EVERY",
-                                item -> interval(item.at("/schedule/verifyEveryHours").asInt(0))),
-                        new TableColumn(
-                                "LAST FAILURE",
-                                item ->
-                                        CellFormatter.text(
-                                                item.path(
-                                                        item.path("trouble").asString("").isEmpty()
-                                                                ? "verifyTrouble"
-                                                                : "trouble"))));
+        TextTable table = new TextTable(
+                TableColumn.at("NAME", "/name"),
+                TableColumn.at("PLACE", "/to"),
+                TableColumn.at("WORKER", "/nodeName"),
+                new TableColumn(
+                        "INSTANCES",
+                        item -> item.at("/schedule/instances").isEmpty()
+                                ? "all"
+                                : CellFormatter.text(item.at("/schedule/instances"))),
+                new TableColumn(
+                        "EVERY",
+                        item -> interval(item.at("/schedule/everyHours").asInt(0))),
+                TableColumn.time("NEXT", "/nextAt"),
+                new TableColumn(
+                        "VERIFY EVERY",
+                        item -> interval(item.at("/schedule/verifyEveryHours").asInt(0))),
+                new TableColumn(
+                        "LAST FAILURE",
+                        item -> CellFormatter.text(
+                                item.path(item.path("trouble").asString("").isEmpty() ? "verifyTrouble" : "trouble"))));
         options.output()
                 .list(
                         options.client().list(ApiRequests.of(ALL)),
@@ -111,34 +109,20 @@ public final class RepositoryCommands {
             @Option(
                             names = "--on",
                             paramLabel = "NODE",
-                            description =
-                                    "Worker that has the directory. Defaults to the only worker.")
-                    @Nullable String node,
-            @Option(
-                            names = "--shared",
-                            description =
-                                    "Every worker has mounted this directory, for example by NFS.")
+                            description = "Worker that has the directory. Defaults to the only worker.")
+                    @Nullable
+                    String node,
+            @Option(names = "--shared", description = "Every worker has mounted this directory, for example by NFS.")
                     boolean shared) {
-        ObjectNode body =
-                ApiRequests.body(
-                        "name",
-                        name,
-                        "to",
-                        to,
-                        "node",
-                        node,
-                        "shared",
-                        shared,
-                        "passphrase",
-                        passphrase.need());
+        ObjectNode body = ApiRequests.body(
+                "name", name, "to", to, "node", node, "shared", shared, "passphrase", passphrase.need());
         if (to.startsWith("s3://")) {
             body.setAll(bucket.body());
         }
         options.output()
                 .done(
                         options.client().post(ApiRequests.of(ALL), body).json(),
-                        "Repository '%s' is ready. Next: 'covey backup repository schedule'."
-                                .formatted(name));
+                        "Repository '%s' is ready. Next: 'covey backup repository schedule'.".formatted(name));
     }
 
     @Command(
@@ -154,63 +138,52 @@ public final class RepositoryCommands {
             @Option(
                             names = "--every",
                             paramLabel = "TIME",
-                            description =
-                                    "Interval, such as 6h or 1d; 0h disables scheduled backups.")
-                    @Nullable String every,
+                            description = "Interval, such as 6h or 1d; 0h disables scheduled backups.")
+                    @Nullable
+                    String every,
             @Option(
                             names = "--verify-every",
                             paramLabel = "TIME",
-                            description =
-                                    "Interval of checks that read all data, such as 7d; 0h disables"
-                                            + " them.")
-                    @Nullable String verifyEvery,
+                            description = "Interval of checks that read all data, such as 7d; 0h disables" + " them.")
+                    @Nullable
+                    String verifyEvery,
             @Option(
                             names = "--instance",
                             paramLabel = "INSTANCE",
-                            description =
-                                    "Instance to back up. Defaults to all; --instance= returns to"
-                                            + " that.")
-                    @Nullable List<String> named) {
+                            description = "Instance to back up. Defaults to all; --instance= returns to" + " that.")
+                    @Nullable
+                    List<String> named) {
         List<String> instances = new NameArguments(options, "instances").split(named);
-        ObjectNode body =
-                ApiRequests.body(
-                        "everyHours",
-                        every == null ? null : BackupCommands.hours(every),
-                        "verifyEveryHours",
-                        verifyEvery == null ? null : BackupCommands.hours(verifyEvery),
-                        "instances",
-                        instances == null
-                                ? null
-                                : instances.stream().filter(each -> !each.isEmpty()).toList(),
-                        "keepLast",
-                        keep.last,
-                        "keepHourly",
-                        keep.hourly,
-                        "keepDaily",
-                        keep.daily,
-                        "keepWeekly",
-                        keep.weekly,
-                        "keepMonthly",
-                        keep.monthly);
+        ObjectNode body = ApiRequests.body(
+                "everyHours",
+                every == null ? null : BackupCommands.hours(every),
+                "verifyEveryHours",
+                verifyEvery == null ? null : BackupCommands.hours(verifyEvery),
+                "instances",
+                instances == null
+                        ? null
+                        : instances.stream().filter(each -> !each.isEmpty()).toList(),
+                "keepLast",
+                keep.last,
+                "keepHourly",
+                keep.hourly,
+                "keepDaily",
+                keep.daily,
+                "keepWeekly",
+                keep.weekly,
+                "keepMonthly",
+                keep.monthly);
         options.output()
-                .done(
-                        options.client().patch(ApiRequests.of(ALL, name), body).json(),
-                        "Schedule saved.");
+                .done(options.client().patch(ApiRequests.of(ALL, name), body).json(), "Schedule saved.");
     }
 
-    @Command(
-            name = "remove",
-            description = "Removes a repository from the cluster. Its backups stay.")
+    @Command(name = "remove", description = "Removes a repository from the cluster. Its backups stay.")
     void remove(
             @Mixin GlobalOptions options,
             @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "REPOSITORY", description = NAME) String name) {
         confirm.ask("Remove repository '%s' and forget its passphrase".formatted(name));
         options.client().delete(ApiRequests.of(ALL, name));
-        options.output()
-                .deleted(
-                        name,
-                        "Repository '%s' removed. Its backups stay where they are."
-                                .formatted(name));
+        options.output().deleted(name, "Repository '%s' removed. Its backups stay where they are.".formatted(name));
     }
 }

@@ -48,8 +48,7 @@ public final class RootCommand {
             description = {
                 "Lists the network links between nodes.",
                 "If a master has several links, other nodes monitor them all and use the best one.",
-                "The table shows how many nodes reach and use each link, and the worst latency and"
-                        + " loss."
+                "The table shows how many nodes reach and use each link, and the worst latency and" + " loss."
             })
     void links(@Mixin GlobalOptions globalOptions) {
         LinkCommands.print(globalOptions);
@@ -77,19 +76,16 @@ public final class RootCommand {
     }
 
     @Command(name = "join-info", description = "Creates a join string for adding a server.")
-    void joinInfo(
-            @Mixin GlobalOptions globalOptions, @Mixin JoinCommands.JoinInfoOptions infoOptions) {
+    void joinInfo(@Mixin GlobalOptions globalOptions, @Mixin JoinCommands.JoinInfoOptions infoOptions) {
         JoinCommands.joinInfo(globalOptions, infoOptions);
     }
 
     @Command(name = "login", description = "Saves a server and token for later commands.")
     void login(
             @Mixin GlobalOptions globalOptions,
-            @Option(
-                            names = "--ca",
-                            paramLabel = "FILE",
-                            description = "File with the cluster's CA certificates.")
-                    @Nullable Path authorities) {
+            @Option(names = "--ca", paramLabel = "FILE", description = "File with the cluster's CA certificates.")
+                    @Nullable
+                    Path authorities) {
         LoginCommands.login(globalOptions, authorities);
     }
 

@@ -16,21 +16,18 @@ public final class RouteCommands {
 
     @Command(name = "list", description = "Lists routes.")
     void list(@Mixin GlobalOptions options) {
-        TextTable table =
-                new TextTable(
-                        TableColumn.at("NAME", "/name"),
-                        TableColumn.at("ALGORITHM", "/algorithm"),
-                        TableColumn.at("INBOUNDS", "/status/inbounds"),
-                        TableColumn.at("LIVE", "/status/live"));
-        options.output()
-                .list(options.client().list(ApiRequests.of(ALL)), table, "There are no routes.");
+        TextTable table = new TextTable(
+                TableColumn.at("NAME", "/name"),
+                TableColumn.at("ALGORITHM", "/algorithm"),
+                TableColumn.at("INBOUNDS", "/status/inbounds"),
+                TableColumn.at("LIVE", "/status/live"));
+        options.output().list(options.client().list(ApiRequests.of(ALL)), table, "There are no routes.");
     }
 
     @Command(name = "show", description = "Shows one route.")
     void show(
             @Mixin GlobalOptions options,
-            @Parameters(paramLabel = "ROUTE", description = "The route's name or id.")
-                    String name) {
+            @Parameters(paramLabel = "ROUTE", description = "The route's name or id.") String name) {
         options.output().show(options.client().get(ApiRequests.of(ALL, name)).json());
     }
 
@@ -41,27 +38,24 @@ public final class RouteCommands {
             @Option(
                             names = "--algorithm",
                             paramLabel = "WORD",
-                            description =
-                                    "Balancing algorithm: leastLoaded (default) or roundRobin.")
-                    @Nullable String algorithm) {
+                            description = "Balancing algorithm: leastLoaded (default) or roundRobin.")
+                    @Nullable
+                    String algorithm) {
         var body = ApiRequests.body("name", name, "algorithm", algorithm);
-        options.output()
-                .done(
-                        options.client().post(ApiRequests.of(ALL), body).json(),
-                        "Route '" + name + "' created.");
+        options.output().done(options.client().post(ApiRequests.of(ALL), body).json(), "Route '" + name + "' created.");
     }
 
     @Command(name = "update", description = "Updates a route.")
     void update(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "ROUTE", description = "The route's name or id.") String name,
-            @Option(names = "--name", paramLabel = "NEW", description = "New name.")
-                    @Nullable String other,
+            @Option(names = "--name", paramLabel = "NEW", description = "New name.") @Nullable String other,
             @Option(
                             names = "--algorithm",
                             paramLabel = "WORD",
                             description = "Balancing algorithm: leastLoaded or roundRobin.")
-                    @Nullable String algorithm) {
+                    @Nullable
+                    String algorithm) {
         var body = ApiRequests.body("name", other, "algorithm", algorithm);
         options.output()
                 .done(
@@ -73,8 +67,7 @@ public final class RouteCommands {
     void delete(
             @Mixin GlobalOptions options,
             @Mixin ConfirmOption confirm,
-            @Parameters(paramLabel = "ROUTE", description = "The route's name or id.")
-                    String name) {
+            @Parameters(paramLabel = "ROUTE", description = "The route's name or id.") String name) {
         confirm.ask("Delete route '" + name + "'");
         options.client().delete(ApiRequests.of(ALL, name));
         options.output().deleted(name, "Route '" + name + "' deleted.");

@@ -6,9 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 
-/**
- * Reads passwords and keys from streams, because command arguments are visible to all local users.
- */
+/** Reads passwords and keys from streams, because command arguments are visible to all local users. */
 final class SecretReader {
 
     private static final int LONGEST = 64 * 1024;
@@ -25,16 +23,14 @@ final class SecretReader {
         } catch (IOException e) {
             // treated as empty input
         }
-        throw new CliException(
-                ExitCode.USAGE, "Expected a password on standard input, but there is none.");
+        throw new CliException(ExitCode.USAGE, "Expected a password on standard input, but there is none.");
     }
 
     /** Reads a whole stream and strips trailing whitespace. */
     static String text(InputStream in) throws IOException {
         byte[] content = in.readNBytes(LONGEST + 1);
         if (content.length > LONGEST) {
-            throw new CliException(
-                    ExitCode.USAGE, "Expected a secret of at most 64 KiB, but there is more.");
+            throw new CliException(ExitCode.USAGE, "Expected a secret of at most 64 KiB, but there is more.");
         }
         return new String(content, StandardCharsets.UTF_8).stripTrailing();
     }

@@ -19,8 +19,7 @@ final class SecretSource {
     private SecretSource() {}
 
     /**
-     * Returns the first line of the file ({@code -} for standard input), or the variable's value if
-     * no file is given.
+     * Returns the first line of the file ({@code -} for standard input), or the variable's value if no file is given.
      */
     static Optional<String> read(@Nullable Path file, String variable) {
         if (file == null) {
@@ -36,7 +35,6 @@ final class SecretSource {
             // reported below, like an empty file
         }
         throw new CliException(
-                ExitCode.USAGE,
-                "Expected a secret in the first line of '%s', but there is none.".formatted(file));
+                ExitCode.USAGE, "Expected a secret in the first line of '%s', but there is none.".formatted(file));
     }
 }

@@ -12,8 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Finds the SSH connection under which this process runs, also through {@code sudo}. */
 final class SshLogin {
     private static final Pattern CONNECTION =
-            Pattern.compile(
-                    "(?:^|\0)SSH_CONNECTION=([0-9a-f.:]+) [0-9]+ ([0-9a-f.:]+) ([0-9]{1,5})\0");
+            Pattern.compile("(?:^|\0)SSH_CONNECTION=([0-9a-f.:]+) [0-9]+ ([0-9a-f.:]+) ([0-9]{1,5})\0");
 
     /** The index of {@code starttime} in /proc/PID/stat, counted after the command's name. */
     private static final int START_TIME = 19;
@@ -31,17 +30,15 @@ final class SshLogin {
             Matcher connection = CONNECTION.matcher(read(process.get().pid() + "/environ"));
             if (connection.find()) {
                 // The parent of the outermost match is the sshd that serves the TCP connection.
-                login =
-                        Optional.of(
-                                ApiRequests.body(
-                                        "client",
-                                        connection.group(1),
-                                        "server",
-                                        connection.group(2),
-                                        "port",
-                                        Integer.parseInt(connection.group(3)),
-                                        "ageMillis",
-                                        ageMillis(process.get().parent().orElse(process.get()))));
+                login = Optional.of(ApiRequests.body(
+                        "client",
+                        connection.group(1),
+                        "server",
+                        connection.group(2),
+                        "port",
+                        Integer.parseInt(connection.group(3)),
+                        "ageMillis",
+                        ageMillis(process.get().parent().orElse(process.get()))));
             }
         }
         return login;
@@ -54,8 +51,7 @@ final class SshLogin {
         if (stat.isEmpty() || uptime.isEmpty()) {
             return Integer.MAX_VALUE;
         }
-        long started =
-                Long.parseLong(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[START_TIME]);
+        long started = Long.parseLong(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[START_TIME]);
         long now = Long.parseLong(uptime.split(" ")[0].replace(".", ""));
         return Math.clamp((now - started) * MILLIS_PER_TICK, 0, Integer.MAX_VALUE);
     }

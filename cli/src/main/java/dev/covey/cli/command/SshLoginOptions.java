@@ -11,14 +11,12 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Command-line options for SSH credentials. Secrets come from files, standard input or the keyboard
- * only.
- */
+/** Command-line options for SSH credentials. Secrets come from files, standard input or the keyboard only. */
 final class SshLoginOptions {
 
     @Option(names = "--key", paramLabel = "FILE", description = "Private key to log in with.")
-    @Nullable Path key;
+    @Nullable
+    Path key;
 
     @Option(names = "--password-stdin", description = "Read the password from standard input.")
     boolean passwordFromInput;
@@ -51,20 +49,14 @@ final class SshLoginOptions {
         }
         throw new CliException(
                 ExitCode.USAGE,
-                "Expected a file with a private key in OpenSSH or PEM form, but '%s' cannot be read or"
-                                .formatted(file)
+                "Expected a file with a private key in OpenSSH or PEM form, but '%s' cannot be read or".formatted(file)
                         + " holds something else.");
     }
 
     private static String asked(String target) {
-        Console console =
-                UserTerminal.find()
-                        .orElseThrow(
-                                () ->
-                                        new CliException(
-                                                ExitCode.USAGE,
-                                                "Expected --key FILE or --password-stdin to log in"
-                                                        + " with."));
+        Console console = UserTerminal.find()
+                .orElseThrow(() -> new CliException(
+                        ExitCode.USAGE, "Expected --key FILE or --password-stdin to log in" + " with."));
         char[] typed = console.readPassword("Password for %s: ", target);
         return typed == null ? "" : new String(typed);
     }

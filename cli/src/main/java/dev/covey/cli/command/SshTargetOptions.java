@@ -16,55 +16,51 @@ import tools.jackson.databind.node.ObjectNode;
 /** Command-line options for a server to install over SSH. */
 final class SshTargetOptions {
 
-    private static final Pattern FORM =
-            Pattern.compile(
-                    "(?:([^@\\s]{1,32})@)?(\\[[^\\]]+]|[^:\\s]+|(?:\\p{XDigit}*:){2}[\\p{XDigit}:.]*+)(?::([0-9]{1,5}))?");
+    private static final Pattern FORM = Pattern.compile(
+            "(?:([^@\\s]{1,32})@)?(\\[[^\\]]+]|[^:\\s]+|(?:\\p{XDigit}*:){2}[\\p{XDigit}:.]*+)(?::([0-9]{1,5}))?");
 
     @Parameters(paramLabel = "[USER@]HOST[:PORT]", description = "SSH address of the server.")
     String target = "";
 
-    @Option(
-            names = "--zone",
-            paramLabel = "ZONE",
-            description = "The node's zone (failure domain).")
-    @Nullable String zone;
+    @Option(names = "--zone", paramLabel = "ZONE", description = "The node's zone (failure domain).")
+    @Nullable
+    String zone;
 
-    @Mixin SshLoginOptions login = new SshLoginOptions();
+    @Mixin
+    SshLoginOptions login = new SshLoginOptions();
 
     @Option(
             names = "--host-key",
             paramLabel = "SHA256:…",
-            description =
-                    "Expected SSH host key fingerprint. Without it, you must confirm an unknown key"
-                            + " in a terminal.")
-    @Nullable String hostKey;
+            description = "Expected SSH host key fingerprint. Without it, you must confirm an unknown key"
+                    + " in a terminal.")
+    @Nullable
+    String hostKey;
 
     private ObjectNode server() {
         Matcher matcher = FORM.matcher(target);
         if (!matcher.matches()) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "Expected [USER@]HOST[:PORT], but found '%s'."
-                            .formatted(CellFormatter.quoted(target)));
+                    "Expected [USER@]HOST[:PORT], but found '%s'.".formatted(CellFormatter.quoted(target)));
         }
         String port = matcher.group(3);
-        ObjectNode server =
-                ApiRequests.body(
-                        "host",
-                        matcher.group(2).replaceAll("[\\[\\]]", ""),
-                        "port",
-                        port == null ? null : Integer.valueOf(port),
-                        "user",
-                        matcher.group(1),
-                        "hostKey",
-                        hostKey);
+        ObjectNode server = ApiRequests.body(
+                "host",
+                matcher.group(2).replaceAll("[\\[\\]]", ""),
+                "port",
+                port == null ? null : Integer.valueOf(port),
+                "user",
+                matcher.group(1),
+                "hostKey",
+                hostKey);
         login.addTo(server, target);
         return server;
     }
 
     /**
-     * Posts a request with the server's details. Asks the user to confirm an unknown host key, or
-     * fails without a terminal.
+     * Posts a request with the server's details. Asks the user to confirm an unknown host key, or fails without a
+     * terminal.
      */
     JsonNode send(ApiClient client, String path, ObjectNode wish) {
         ObjectNode body = wish.deepCopy();
@@ -78,28 +74,23 @@ final class SshTargetOptions {
             if (!exception.code().equals("host_key_unconfirmed")) {
                 throw exception;
             }
-            String key = exception.problem().map(p -> p.path("hostKey").asString("")).orElse("");
+            String key =
+                    exception.problem().map(p -> p.path("hostKey").asString("")).orElse("");
             ((ObjectNode) body.path("server")).put("hostKey", confirmed(key));
             return client.post(path, body).json();
         }
     }
 
     private String confirmed(String key) {
-        String answer =
-                UserTerminal.find()
-                        .map(
-                                c ->
-                                        c.readLine(
-                                                "%s presents the host key %s. Trust it? [y/N] ",
-                                                target, key))
-                        .orElse("");
+        String answer = UserTerminal.find()
+                .map(c -> c.readLine("%s presents the host key %s. Trust it? [y/N] ", target, key))
+                .orElse("");
         if (answer.strip().equalsIgnoreCase("y")) {
             return key;
         }
         throw new CliException(
                 ExitCode.CONFLICT,
-                "Expected the host key of %s to be known, but it is not; the server shows %s."
-                                .formatted(target, key)
+                "Expected the host key of %s to be known, but it is not; the server shows %s.".formatted(target, key)
                         + " Compare it with the server's own ('ssh-keygen -lf"
                         + " /etc/ssh/ssh_host_ed25519_key.pub' there), then add --host-key "
                         + key);

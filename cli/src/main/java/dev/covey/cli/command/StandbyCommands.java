@@ -13,14 +13,13 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(name = "standby", description = "Manages off-site standby copies of the cluster.")
 public final class StandbyCommands {
 
-    private static final TextTable TABLE =
-            new TextTable(
-                    TableColumn.at("NAME", "/name"),
-                    TableColumn.at("STATE", "/state"),
-                    TableColumn.at("ZONE", "/zone"),
-                    TableColumn.at("ENTRIES BEHIND", "/lagEntries"),
-                    TableColumn.at("LAST CONTACT MS", "/lastContactMillis"),
-                    TableColumn.at("ID", "/node"));
+    private static final TextTable TABLE = new TextTable(
+            TableColumn.at("NAME", "/name"),
+            TableColumn.at("STATE", "/state"),
+            TableColumn.at("ZONE", "/zone"),
+            TableColumn.at("ENTRIES BEHIND", "/lagEntries"),
+            TableColumn.at("LAST CONTACT MS", "/lastContactMillis"),
+            TableColumn.at("ID", "/node"));
 
     @Command(name = "status", description = "Lists observers and their replication lag.")
     void status(@Mixin GlobalOptions options) {

@@ -11,18 +11,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The cluster state that the status commands print. The first three components use the API's JSON
- * format.
+ * The cluster state that the status commands print. The first three components use the API's JSON format.
  *
  * @param problems the cause and remedy of each problem
  * @param answered false if no master answered and the data comes from the node's disk
  */
 public record StatusReport(
-        JsonNode cluster,
-        JsonNode masters,
-        JsonNode nodes,
-        List<String> problems,
-        boolean answered) {
+        JsonNode cluster, JsonNode masters, JsonNode nodes, List<String> problems, boolean answered) {
 
     /** Examines the cluster from a node on this machine. The program supplies it. */
     @FunctionalInterface
@@ -45,9 +40,7 @@ public record StatusReport(
             problems.forEach(problem -> output.note("Problem: " + CellFormatter.safe(problem)));
         }
         if (!answered) {
-            throw new CliException(
-                    ExitCode.UNAVAILABLE,
-                    "No master answered; this is only what this machine knows.");
+            throw new CliException(ExitCode.UNAVAILABLE, "No master answered; this is only what this machine knows.");
         }
     }
 }

@@ -14,8 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class TsigKeyFile {
 
     private static final Pattern NAME = Pattern.compile("\\bkey\\s+\"?([^\\s\"{;]+)\"?\\s*\\{");
-    private static final Pattern ALGORITHM =
-            Pattern.compile("\\balgorithm\\s+\"?([^\\s\";]+)\"?\\s*;");
+    private static final Pattern ALGORITHM = Pattern.compile("\\balgorithm\\s+\"?([^\\s\";]+)\"?\\s*;");
     private static final Pattern SECRET = Pattern.compile("\\bsecret\\s+\"?([^\\s\";]+)\"?\\s*;");
 
     private TsigKeyFile() {}
@@ -30,8 +29,7 @@ final class TsigKeyFile {
                     "secret", find(SECRET, text, file));
         } catch (IOException e) {
             throw new CliException(
-                    ExitCode.FAILED,
-                    "Expected to read %s, but it is missing or not readable.".formatted(file));
+                    ExitCode.FAILED, "Expected to read %s, but it is missing or not readable.".formatted(file));
         }
     }
 
@@ -40,8 +38,7 @@ final class TsigKeyFile {
         if (!found.find()) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "Expected a key as 'tsig-keygen covey' writes it in %s, but there is none."
-                            .formatted(file));
+                    "Expected a key as 'tsig-keygen covey' writes it in %s, but there is none.".formatted(file));
         }
         return found.group(1);
     }

@@ -20,28 +20,31 @@ import tools.jackson.databind.node.ObjectNode;
 /** The {@code covey upgrade} commands that call a master. */
 @Command(
         name = "upgrade",
-        description =
-                "Upgrades the cluster node by node. Standbys go first and the active master last."
-                        + " It stops if a node does not come back healthy.")
+        description = "Upgrades the cluster node by node. Standbys go first and the active master last."
+                + " It stops if a node does not come back healthy.")
 public final class UpgradeCommands implements Runnable {
     private static final String UPGRADE = ApiRequests.of("upgrade");
 
-    @Mixin GlobalOptions connection = new GlobalOptions();
-    @Mixin OperationFollower follower = new OperationFollower();
+    @Mixin
+    GlobalOptions connection = new GlobalOptions();
+
+    @Mixin
+    OperationFollower follower = new OperationFollower();
 
     @Option(
             names = "--from",
             paramLabel = "SOURCE",
-            description =
-                    "Directory on the active master, URL, or 'deb URL SUITE COMPONENT'. Defaults to"
-                            + " the last upgrade's source.")
-    @Nullable String source;
+            description = "Directory on the active master, URL, or 'deb URL SUITE COMPONENT'. Defaults to"
+                    + " the last upgrade's source.")
+    @Nullable
+    String source;
 
     @Option(
             names = "--to",
             paramLabel = "VERSION",
             description = "Version to install. Defaults to the source's newest.")
-    @Nullable String version;
+    @Nullable
+    String version;
 
     @Option(names = "--plan", description = "Show the steps and change nothing.")
     boolean planOnly;
@@ -49,14 +52,13 @@ public final class UpgradeCommands implements Runnable {
     @Option(names = "--back", description = "Return to the previous version.")
     boolean back;
 
-    @Option(
-            names = "--node",
-            paramLabel = "NODE",
-            description = "Change only this node. Repeatable.")
-    @Nullable List<String> nodes;
+    @Option(names = "--node", paramLabel = "NODE", description = "Change only this node. Repeatable.")
+    @Nullable
+    List<String> nodes;
 
     @Option(names = "--skip", paramLabel = "NODE", description = "Leave this node out. Repeatable.")
-    @Nullable List<String> skip;
+    @Nullable
+    List<String> skip;
 
     @Option(
             names = "--node-timeout",
@@ -74,20 +76,19 @@ public final class UpgradeCommands implements Runnable {
     @Override
     public void run() {
         Duration timeout = ApiRequests.parseDuration(nodeTimeout);
-        ObjectNode request =
-                ApiRequests.body(
-                        "source",
-                        source,
-                        "version",
-                        version,
-                        "back",
-                        back,
-                        "nodes",
-                        nodes,
-                        "skip",
-                        skip,
-                        "nodeTimeoutSeconds",
-                        timeout.toSeconds());
+        ObjectNode request = ApiRequests.body(
+                "source",
+                source,
+                "version",
+                version,
+                "back",
+                back,
+                "nodes",
+                nodes,
+                "skip",
+                skip,
+                "nodeTimeoutSeconds",
+                timeout.toSeconds());
         JsonNode plan = connection.client().post(UPGRADE + ":plan", request).json();
         OutputPrinter output = connection.output();
         String target = CellFormatter.text(plan.path("version"));
@@ -96,13 +97,12 @@ public final class UpgradeCommands implements Runnable {
             return;
         }
         if (!output.isMachineReadable()) {
-            output.lines(
-                    new TextTable(
-                                    TableColumn.at("NODE", "/name"),
-                                    TableColumn.at("ROLE", "/role"),
-                                    TableColumn.at("FROM", "/version"),
-                                    new TableColumn("TO", _ -> target))
-                            .lines(plan.path("steps")));
+            output.lines(new TextTable(
+                            TableColumn.at("NODE", "/name"),
+                            TableColumn.at("ROLE", "/role"),
+                            TableColumn.at("FROM", "/version"),
+                            new TableColumn("TO", _ -> target))
+                    .lines(plan.path("steps")));
             plan.path("notes").forEach(note -> output.note(CellFormatter.text(note)));
         } else if (planOnly) {
             output.document(plan);
@@ -114,10 +114,14 @@ public final class UpgradeCommands implements Runnable {
             follower.tolerateRestarts(timeout.plusMinutes(3));
             follower.await(
                     connection,
-                    connection.client().post(UPGRADE, request.put("version", target)).json(),
+                    connection
+                            .client()
+                            .post(UPGRADE, request.put("version", target))
+                            .json(),
                     clock);
             if (follower.patience.wait) {
-                output.note("Done. " + levelText(connection.client().get(UPGRADE).json()));
+                output.note(
+                        "Done. " + levelText(connection.client().get(UPGRADE).json()));
             }
         }
     }
@@ -143,9 +147,7 @@ public final class UpgradeCommands implements Runnable {
         }
     }
 
-    @Command(
-            name = "finalize",
-            description = "Enables the new version's features. Afterwards you cannot go back.")
+    @Command(name = "finalize", description = "Enables the new version's features. Afterwards you cannot go back.")
     void raiseLevel(@Mixin GlobalOptions options, @Mixin ConfirmOption confirm) {
         JsonNode next = options.client().get(UPGRADE).json().path("next");
         if (!next.path("waitingFor").isEmpty()) {
@@ -155,11 +157,8 @@ public final class UpgradeCommands implements Runnable {
                             .formatted(join(next.path("waitingFor"), ", ")));
         }
         if (!next.isMissingNode()) {
-            confirm.ask(
-                    "Raise the feature level to %d, after which no node can go back to a version before %s"
-                            .formatted(
-                                    next.path("level").asInt(),
-                                    CellFormatter.text(next.path("minVersion"))));
+            confirm.ask("Raise the feature level to %d, after which no node can go back to a version before %s"
+                    .formatted(next.path("level").asInt(), CellFormatter.text(next.path("minVersion"))));
             options.client().post(UPGRADE + ":finalize", ApiRequests.body());
         }
         JsonNode state = options.client().get(UPGRADE).json();
@@ -174,10 +173,8 @@ public final class UpgradeCommands implements Runnable {
         }
         String features = CellFormatter.text(next.path("features"));
         return next.path("waitingFor").isEmpty()
-                ? "%s. 'covey upgrade finalize' enables %s, and rules out going back."
-                        .formatted(level, features)
-                : "%s. New features (%s) wait for: %s."
-                        .formatted(level, features, join(next.path("waitingFor"), ", "));
+                ? "%s. 'covey upgrade finalize' enables %s, and rules out going back.".formatted(level, features)
+                : "%s. New features (%s) wait for: %s.".formatted(level, features, join(next.path("waitingFor"), ", "));
     }
 
     private static String join(JsonNode texts, String separator) {

@@ -6,7 +6,6 @@ import dev.covey.cli.output.TerminalQrCode;
 import dev.covey.cli.output.TextTable;
 import dev.covey.model.ShellWords;
 import dev.covey.model.json.Json;
-import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -22,8 +21,6 @@ public final class UserCommands {
 
     private static final String ALL = "users";
 
-    
-
     @Command(name = "list", description = "Lists users.")
     void list(
             @Mixin GlobalOptions options,
@@ -31,16 +28,16 @@ public final class UserCommands {
                             names = "--search",
                             paramLabel = "TEXT",
                             description = "List only users whose name contains this text.")
-                    @Nullable String search) {
-        TextTable table =
-                new TextTable(
-                        TableColumn.at("NAME", "/name"),
-                        TableColumn.at("STATE", "/status/state"),
-                        TableColumn.bytes("USED", "/usedBytes"),
-                        new TableColumn("LIMIT", UserCommands::limit),
-                        new TableColumn("EXPIRES", u -> orNever(u.path("expiresAt"))),
-                        TableColumn.at("ONLINE", "/online"),
-                        TableColumn.at("NOTE", "/note"));
+                    @Nullable
+                    String search) {
+        TextTable table = new TextTable(
+                TableColumn.at("NAME", "/name"),
+                TableColumn.at("STATE", "/status/state"),
+                TableColumn.bytes("USED", "/usedBytes"),
+                new TableColumn("LIMIT", UserCommands::limit),
+                new TableColumn("EXPIRES", u -> orNever(u.path("expiresAt"))),
+                TableColumn.at("ONLINE", "/online"),
+                TableColumn.at("NOTE", "/note"));
         options.output()
                 .list(
                         options.client().list(ApiRequests.of(ALL) + ApiRequests.query("q", search)),
@@ -63,21 +60,18 @@ public final class UserCommands {
                             names = "--limit",
                             paramLabel = "SIZE",
                             description = "Data limit, such as 50GB; 0 means unlimited.")
-                    @Nullable String limit,
-            @Option(
-                            names = "--expires",
-                            paramLabel = "WHEN",
-                            description = "Expiry date, or a duration such as 30d.")
-                    @Nullable String expires,
+                    @Nullable
+                    String limit,
+            @Option(names = "--expires", paramLabel = "WHEN", description = "Expiry date, or a duration such as 30d.")
+                    @Nullable
+                    String expires,
             @Option(
                             names = "--route",
                             paramLabel = "ROUTE",
-                            description =
-                                    "Route that the user can use. Repeatable. Defaults to all"
-                                            + " routes.")
-                    @Nullable List<String> routes,
-            @Option(names = "--note", paramLabel = "TEXT", description = "Free-form note.")
-                    @Nullable String note) {
+                            description = "Route that the user can use. Repeatable. Defaults to all" + " routes.")
+                    @Nullable
+                    List<String> routes,
+            @Option(names = "--note", paramLabel = "TEXT", description = "Free-form note.") @Nullable String note) {
         ObjectNode body = body(options, limit, expires, routes, note);
         body.put("name", name);
         options.output()
@@ -91,32 +85,28 @@ public final class UserCommands {
     void update(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "USER", description = "The user's name or id.") String name,
-            @Option(names = "--name", paramLabel = "NEW", description = "New name.")
-                    @Nullable String other,
+            @Option(names = "--name", paramLabel = "NEW", description = "New name.") @Nullable String other,
             @Option(
                             names = "--limit",
                             paramLabel = "SIZE",
                             description = "Data limit, such as 50GB; 0 means unlimited.")
-                    @Nullable String limit,
+                    @Nullable
+                    String limit,
             @Option(
                             names = "--expires",
                             paramLabel = "WHEN",
                             description = "Expiry date, a duration such as 30d, or 'never'.")
-                    @Nullable String expires,
+                    @Nullable
+                    String expires,
             @Option(
                             names = "--route",
                             paramLabel = "ROUTE",
-                            description =
-                                    "Route that the user can use. Repeatable. Use '' for all"
-                                            + " routes.")
-                    @Nullable List<String> routes,
-            @Option(names = "--note", paramLabel = "TEXT", description = "Free-form note.")
-                    @Nullable String note,
-            @Option(
-                            names = "--enabled",
-                            negatable = true,
-                            description = "Enable or disable the user.")
-                    @Nullable Boolean enabled) {
+                            description = "Route that the user can use. Repeatable. Use '' for all" + " routes.")
+                    @Nullable
+                    List<String> routes,
+            @Option(names = "--note", paramLabel = "TEXT", description = "Free-form note.") @Nullable String note,
+            @Option(names = "--enabled", negatable = true, description = "Enable or disable the user.") @Nullable
+                    Boolean enabled) {
         ObjectNode body = body(options, limit, expires, routes, note);
         if (other != null) {
             body.put("name", other);
@@ -144,18 +134,17 @@ public final class UserCommands {
     void link(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "USER", description = "The user's name or id.") String name,
-            @Option(names = "--direct", description = "Print direct client links instead.")
-                    boolean direct) {
-        JsonNode links = options.client().get(ApiRequests.of(ALL, name) + "/link").json();
+            @Option(names = "--direct", description = "Print direct client links instead.") boolean direct) {
+        JsonNode links =
+                options.client().get(ApiRequests.of(ALL, name) + "/link").json();
         if (options.output().isMachineReadable()) {
             options.output().document(links);
         } else if (direct) {
             options.output()
-                    .lines(
-                            links.path("links")
-                                    .valueStream()
-                                    .map(l -> l.path("link").asString(""))
-                                    .toList());
+                    .lines(links.path("links")
+                            .valueStream()
+                            .map(l -> l.path("link").asString(""))
+                            .toList());
         } else {
             options.output().value(links.path("subscriptionUrl").asString(""));
         }
@@ -165,13 +154,12 @@ public final class UserCommands {
     void qr(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "USER", description = "The user's name or id.") String name,
-            @Option(names = "--direct", description = "Show the first direct client link instead.")
-                    boolean direct) {
-        JsonNode links = options.client().get(ApiRequests.of(ALL, name) + "/link").json();
-        String text =
-                direct
-                        ? links.at("/links/0/link").asString("")
-                        : links.path("subscriptionUrl").asString("");
+            @Option(names = "--direct", description = "Show the first direct client link instead.") boolean direct) {
+        JsonNode links =
+                options.client().get(ApiRequests.of(ALL, name) + "/link").json();
+        String text = direct
+                ? links.at("/links/0/link").asString("")
+                : links.path("subscriptionUrl").asString("");
         if (options.output().isMachineReadable()) {
             options.output().document(Json.object().put("link", text));
         } else {
@@ -183,8 +171,7 @@ public final class UserCommands {
     void reset(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "USER", description = "The user's name or id.") String name) {
-        var changed =
-                options.client().post(ApiRequests.of(ALL, name) + ":reset", ApiRequests.body());
+        var changed = options.client().post(ApiRequests.of(ALL, name) + ":reset", ApiRequests.body());
         options.output().done(changed.json(), "User '" + name + "' had their data usage reset.");
     }
 
@@ -194,32 +181,33 @@ public final class UserCommands {
             @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "USER", description = "The user's name or id.") String name) {
         confirm.ask("Revoke all links of user '" + name + "'");
-        var changed =
-                options.client().post(ApiRequests.of(ALL, name) + ":revoke", ApiRequests.body());
+        var changed = options.client().post(ApiRequests.of(ALL, name) + ":revoke", ApiRequests.body());
         options.output()
                 .done(
                         changed.json(),
-                        "User '%s' has a new link: covey user link %s"
-                                .formatted(name, ShellWords.lastArgument(name)));
+                        "User '%s' has a new link: covey user link %s".formatted(name, ShellWords.lastArgument(name)));
     }
 
-    private static ObjectNode body(GlobalOptions options, 
+    private static ObjectNode body(
+            GlobalOptions options,
             @Nullable String limit,
             @Nullable String expires,
             @Nullable List<String> routes,
             @Nullable String note) {
-        ObjectNode body =
-                ApiRequests.body(
-                        "dataLimitBytes",
-                        limit == null ? null : ApiRequests.size(limit),
-                        "routes",
-                        List.of("").equals(routes) ? List.of() : routes,
-                        "note",
-                        note);
+        ObjectNode body = ApiRequests.body(
+                "dataLimitBytes",
+                limit == null ? null : ApiRequests.size(limit),
+                "routes",
+                List.of("").equals(routes) ? List.of() : routes,
+                "note",
+                note);
         if ("never".equals(expires)) {
             body.putNull("expiresAt");
         } else if (expires != null) {
-            body.put("expiresAt", ApiRequests.parseInstant(expires, ApiRequests.clusterTime(options)).toString());
+            body.put(
+                    "expiresAt",
+                    ApiRequests.parseInstant(expires, ApiRequests.clusterTime(options))
+                            .toString());
         }
         return body;
     }

@@ -35,19 +35,16 @@ public final class VolumeCommands {
 
     @Command(name = "list", description = "Lists volumes.")
     void list(@Mixin GlobalOptions options) {
-        TextTable table =
-                new TextTable(
-                        TableColumn.at("NAME", "/name"),
-                        TableColumn.at("STATE", "/status/state"),
-                        new TableColumn(
-                                "SIZE", volume -> CellFormatter.capacity(volume.path("bytes"))),
-                        TableColumn.at("WORKER", "/status/nodeName"),
-                        TableColumn.at("POOL", "/pool"),
-                        TableColumn.at("INSTANCE", "/instanceName"),
-                        new TableColumn("REPLICA", this::replica),
-                        TableColumn.at("WHY", "/status/why"));
-        options.output()
-                .list(options.client().list(ApiRequests.of(ALL)), table, "There are no volumes.");
+        TextTable table = new TextTable(
+                TableColumn.at("NAME", "/name"),
+                TableColumn.at("STATE", "/status/state"),
+                new TableColumn("SIZE", volume -> CellFormatter.capacity(volume.path("bytes"))),
+                TableColumn.at("WORKER", "/status/nodeName"),
+                TableColumn.at("POOL", "/pool"),
+                TableColumn.at("INSTANCE", "/instanceName"),
+                new TableColumn("REPLICA", this::replica),
+                TableColumn.at("WHY", "/status/why"));
+        options.output().list(options.client().list(ApiRequests.of(ALL)), table, "There are no volumes.");
     }
 
     private String replica(JsonNode volume) {
@@ -60,15 +57,11 @@ public final class VolumeCommands {
                 + ", "
                 + (dataFrom.isEmpty()
                         ? "no data yet"
-                        : CellFormatter.brief(
-                                        Duration.between(Instant.parse(dataFrom), clock.instant()))
-                                + " old");
+                        : CellFormatter.brief(Duration.between(Instant.parse(dataFrom), clock.instant())) + " old");
     }
 
     @Command(name = "show", description = "Shows one volume.")
-    void show(
-            @Mixin GlobalOptions options,
-            @Parameters(paramLabel = "VOLUME", description = VOLUME) String name) {
+    void show(@Mixin GlobalOptions options, @Parameters(paramLabel = "VOLUME", description = VOLUME) String name) {
         options.output().show(options.client().get(ApiRequests.of(ALL, name)).json());
     }
 
@@ -86,60 +79,51 @@ public final class VolumeCommands {
             @Option(
                             names = "--on",
                             paramLabel = "NODE",
-                            description =
-                                    "Its worker. Defaults to that of the first instance that uses"
-                                            + " it.")
-                    @Nullable String node,
+                            description = "Its worker. Defaults to that of the first instance that uses" + " it.")
+                    @Nullable
+                    String node,
             @Option(
                             names = "--pool",
                             paramLabel = "POOL",
                             description = "Storage pool. Defaults to the worker's data directory.")
-                    @Nullable String pool,
-            @Option(
-                            names = "--image",
-                            paramLabel = "IMAGE",
-                            description = "Fill it from this qcow2 or raw image.")
-                    @Nullable String image) {
-        JsonNode made =
-                options.client()
-                        .post(
-                                ApiRequests.of(ALL),
-                                ApiRequests.body(
-                                        "name",
-                                        name,
-                                        "bytes",
-                                        ApiRequests.capacity(size),
-                                        "node",
-                                        node,
-                                        "pool",
-                                        pool,
-                                        "image",
-                                        image))
-                        .json();
-        options.output()
-                .done(applied(options, patience, made), "Volume '%s' created.".formatted(name));
+                    @Nullable
+                    String pool,
+            @Option(names = "--image", paramLabel = "IMAGE", description = "Fill it from this qcow2 or raw image.")
+                    @Nullable
+                    String image) {
+        JsonNode made = options.client()
+                .post(
+                        ApiRequests.of(ALL),
+                        ApiRequests.body(
+                                "name",
+                                name,
+                                "bytes",
+                                ApiRequests.capacity(size),
+                                "node",
+                                node,
+                                "pool",
+                                pool,
+                                "image",
+                                image))
+                .json();
+        options.output().done(applied(options, patience, made), "Volume '%s' created.".formatted(name));
     }
 
-    /**
-     * Waits until the volume's worker, if it has one, has applied a change; throws if that fails.
-     */
+    /** Waits until the volume's worker, if it has one, has applied a change; throws if that fails. */
     private JsonNode applied(GlobalOptions options, WaitOptions patience, JsonNode changed) {
         if (!patience.wait || changed.at("/status/node").asString("").isEmpty()) {
             return changed;
         }
-        JsonNode now =
-                patience.awaitFirst(
-                        options,
-                        clock,
-                        ALL,
-                        item ->
-                                item.path("id").equals(changed.path("id"))
-                                        && (state(item).equals("Unreachable")
-                                                || (!state(item).equals("Pending")
-                                                        && item.at("/status/generation").asLong(0)
-                                                                >= changed.path("generation")
-                                                                        .asLong(0))),
-                        "Timed out waiting for the volume. See 'covey volume list'.");
+        JsonNode now = patience.awaitFirst(
+                options,
+                clock,
+                ALL,
+                item -> item.path("id").equals(changed.path("id"))
+                        && (state(item).equals("Unreachable")
+                                || (!state(item).equals("Pending")
+                                        && item.at("/status/generation").asLong(0)
+                                                >= changed.path("generation").asLong(0))),
+                "Timed out waiting for the volume. See 'covey volume list'.");
         if (!state(now).equals("Ready")) {
             throw new CliException(
                     ExitCode.FAILED,
@@ -161,36 +145,36 @@ public final class VolumeCommands {
             @Mixin GlobalOptions options,
             @Mixin WaitOptions patience,
             @Parameters(paramLabel = "VOLUME", description = VOLUME) String name,
-            @Option(
-                            names = "--size",
-                            paramLabel = "SIZE",
-                            description = "Larger size; it grows while in use.")
-                    @Nullable String size,
+            @Option(names = "--size", paramLabel = "SIZE", description = "Larger size; it grows while in use.")
+                    @Nullable
+                    String size,
             @Option(
                             names = "--replicate-to",
                             paramLabel = "NODE",
-                            description =
-                                    "Keep a replica on this worker; '' to delete the replica.")
-                    @Nullable String node,
+                            description = "Keep a replica on this worker; '' to delete the replica.")
+                    @Nullable
+                    String node,
             @Option(
                             names = "--every",
                             paramLabel = "DURATION",
                             description = "Time between replications, from 1m. Defaults to 15m.")
-                    @Nullable String every) {
-        ObjectNode body =
-                ApiRequests.body(
-                        "bytes",
-                        size == null ? null : ApiRequests.capacity(size),
-                        "replicateTo",
-                        node,
-                        "replicateEveryMinutes",
-                        every == null ? null : minutes(every));
+                    @Nullable
+                    String every) {
+        ObjectNode body = ApiRequests.body(
+                "bytes",
+                size == null ? null : ApiRequests.capacity(size),
+                "replicateTo",
+                node,
+                "replicateEveryMinutes",
+                every == null ? null : minutes(every));
         options.output()
                 .done(
                         applied(
                                 options,
                                 patience,
-                                options.client().patch(ApiRequests.of(ALL, name), body).json()),
+                                options.client()
+                                        .patch(ApiRequests.of(ALL, name), body)
+                                        .json()),
                         "Volume '%s' updated.".formatted(name));
     }
 
@@ -211,22 +195,13 @@ public final class VolumeCommands {
     void attach(
             @Mixin GlobalOptions options,
             @Parameters(index = "0", paramLabel = "VOLUME", description = VOLUME) String name,
-            @Parameters(
-                            index = "1",
-                            paramLabel = "INSTANCE",
-                            description = "The instance's name or id.")
+            @Parameters(index = "1", paramLabel = "INSTANCE", description = "The instance's name or id.")
                     String instance,
-            @Option(
-                            names = "--path",
-                            paramLabel = "DIRECTORY",
-                            description = "Where a container mounts it.")
-                    @Nullable String path) {
-        JsonNode changed =
-                options.client()
-                        .post(
-                                ApiRequests.of(ALL, name) + ":attach",
-                                ApiRequests.body("instance", instance, "path", path))
-                        .json();
+            @Option(names = "--path", paramLabel = "DIRECTORY", description = "Where a container mounts it.") @Nullable
+                    String path) {
+        JsonNode changed = options.client()
+                .post(ApiRequests.of(ALL, name) + ":attach", ApiRequests.body("instance", instance, "path", path))
+                .json();
         options.output()
                 .done(
                         changed,
@@ -234,21 +209,16 @@ public final class VolumeCommands {
                                 .formatted(
                                         name,
                                         instance,
-                                        path == null
-                                                ? ""
-                                                : " The container mounts it at its next start."));
+                                        path == null ? "" : " The container mounts it at its next start."));
     }
 
     @Command(
             name = "detach",
             description = {
                 "Detaches a volume from its instance.",
-                "A virtual machine loses it at once, so unmount it there first. A container must be"
-                        + " stopped."
+                "A virtual machine loses it at once, so unmount it there first. A container must be" + " stopped."
             })
-    void detach(
-            @Mixin GlobalOptions options,
-            @Parameters(paramLabel = "VOLUME", description = VOLUME) String name) {
+    void detach(@Mixin GlobalOptions options, @Parameters(paramLabel = "VOLUME", description = VOLUME) String name) {
         options.output()
                 .done(
                         options.client()
@@ -271,37 +241,27 @@ public final class VolumeCommands {
                 "Replicated");
     }
 
-    @Command(
-            name = "snapshot",
-            description = "Takes a snapshot of a volume, even while it is in use.")
+    @Command(name = "snapshot", description = "Takes a snapshot of a volume, even while it is in use.")
     void snapshot(
             @Mixin GlobalOptions options,
             @Mixin OperationFollower follow,
             @Parameters(index = "0", paramLabel = "VOLUME", description = VOLUME) String name,
-            @Parameters(index = "1", paramLabel = "NAME", description = "Name of the snapshot.")
-                    String snapshot) {
+            @Parameters(index = "1", paramLabel = "NAME", description = "Name of the snapshot.") String snapshot) {
         follow.awaitResult(
                 options,
                 options.client()
-                        .post(
-                                ApiRequests.of(ALL, name) + "/snapshots",
-                                ApiRequests.body("name", snapshot))
+                        .post(ApiRequests.of(ALL, name) + "/snapshots", ApiRequests.body("name", snapshot))
                         .json(),
                 clock,
                 "Took");
     }
 
     @Command(name = "snapshots", description = "Lists a volume's snapshots.")
-    void snapshots(
-            @Mixin GlobalOptions options,
-            @Parameters(paramLabel = "VOLUME", description = VOLUME) String name) {
-        TextTable table =
-                new TextTable(
-                        TableColumn.at("NAME", "/name"),
-                        TableColumn.time("TAKEN", "/at"),
-                        new TableColumn(
-                                "SIZE",
-                                snapshot -> CellFormatter.capacity(snapshot.path("bytes"))));
+    void snapshots(@Mixin GlobalOptions options, @Parameters(paramLabel = "VOLUME", description = VOLUME) String name) {
+        TextTable table = new TextTable(
+                TableColumn.at("NAME", "/name"),
+                TableColumn.time("TAKEN", "/at"),
+                new TableColumn("SIZE", snapshot -> CellFormatter.capacity(snapshot.path("bytes"))));
         options.output()
                 .list(
                         Json.object()
@@ -315,19 +275,14 @@ public final class VolumeCommands {
                         "The volume has no snapshots.");
     }
 
-    @Command(
-            name = "rollback",
-            description = "Returns a volume to a snapshot's data. Its instance must be stopped.")
+    @Command(name = "rollback", description = "Returns a volume to a snapshot's data. Its instance must be stopped.")
     void rollback(
             @Mixin GlobalOptions options,
             @Mixin OperationFollower follow,
             @Mixin ConfirmOption confirm,
             @Parameters(index = "0", paramLabel = "VOLUME", description = VOLUME) String name,
-            @Parameters(index = "1", paramLabel = "SNAPSHOT", description = "The snapshot's name.")
-                    String snapshot) {
-        confirm.ask(
-                "Discard all that was written to volume '%s' since snapshot '%s'"
-                        .formatted(name, snapshot));
+            @Parameters(index = "1", paramLabel = "SNAPSHOT", description = "The snapshot's name.") String snapshot) {
+        confirm.ask("Discard all that was written to volume '%s' since snapshot '%s'".formatted(name, snapshot));
         follow.awaitResult(
                 options,
                 options.client()
@@ -343,44 +298,30 @@ public final class VolumeCommands {
             @Mixin OperationFollower follow,
             @Mixin ConfirmOption confirm,
             @Parameters(index = "0", paramLabel = "VOLUME", description = VOLUME) String name,
-            @Parameters(index = "1", paramLabel = "SNAPSHOT", description = "The snapshot's name.")
-                    String snapshot) {
+            @Parameters(index = "1", paramLabel = "SNAPSHOT", description = "The snapshot's name.") String snapshot) {
         confirm.ask("Delete snapshot '%s' of volume '%s'".formatted(snapshot, name));
         follow.awaitResult(
-                options,
-                options.client().delete(snapshotPath(name, snapshot)).json(),
-                clock,
-                "Deleted");
+                options, options.client().delete(snapshotPath(name, snapshot)).json(), clock, "Deleted");
     }
 
     private static String snapshotPath(String volume, String snapshot) {
         return ApiRequests.of(ALL, volume) + "/snapshots/" + ApiClient.encodeSegment(snapshot);
     }
 
-    @Command(
-            name = "delete",
-            description = "Deletes a detached volume. Asks first if it holds data.")
+    @Command(name = "delete", description = "Deletes a detached volume. Asks first if it holds data.")
     void delete(
             @Mixin GlobalOptions options,
             @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "VOLUME", description = VOLUME) String name) {
         JsonNode volume = options.client().get(ApiRequests.of(ALL, name)).json();
         // An attached volume is refused anyway, so there is nothing to ask.
-        boolean force =
-                volume.path("holdsData").asBoolean(false)
-                        && volume.path("instance").asString("").isEmpty();
+        boolean force = volume.path("holdsData").asBoolean(false)
+                && volume.path("instance").asString("").isEmpty();
         if (force) {
-            confirm.ask(
-                    "Delete volume '%s' with its data and its %s"
-                            .formatted(
-                                    name,
-                                    PluralForms.count(
-                                            volume.path("snapshots").size(), "snapshot")));
+            confirm.ask("Delete volume '%s' with its data and its %s"
+                    .formatted(name, PluralForms.count(volume.path("snapshots").size(), "snapshot")));
         }
-        options.client()
-                .delete(
-                        ApiRequests.of(ALL, name)
-                                + ApiRequests.query("force", force ? "true" : null));
+        options.client().delete(ApiRequests.of(ALL, name) + ApiRequests.query("force", force ? "true" : null));
         options.output().deleted(name, "Volume '%s' deleted.".formatted(name));
     }
 }

@@ -35,16 +35,11 @@ final class WaitOptions {
      * @param late the error message on timeout
      */
     JsonNode awaitFirst(
-            GlobalOptions options,
-            InstantSource clock,
-            String list,
-            Predicate<JsonNode> wanted,
-            String late) {
+            GlobalOptions options, InstantSource clock, String list, Predicate<JsonNode> wanted, String late) {
         Instant end = clock.instant().plus(ApiRequests.parseDuration(timeout));
         for (int tries = 0; tries < MAX_TRIES && clock.instant().isBefore(end); tries++) {
             try (EventStreamReader events =
-                    new EventStreamReader(
-                            options.client().events(ApiRequests.of(list) + "?watch=true"))) {
+                    new EventStreamReader(options.client().events(ApiRequests.of(list) + "?watch=true"))) {
                 var event = events.next(() -> clock.instant().isBefore(end));
                 while (event.isPresent()) {
                     if (wanted.test(event.get().item())) {

@@ -22,22 +22,18 @@ public final class WebhookCommands {
     void show(@Mixin GlobalOptions options) {
         JsonNode webhook = options.client().get(ApiRequests.cluster()).json().path("webhook");
         if (webhook.isMissingNode()) {
-            throw new CliException(
-                    ExitCode.NOT_FOUND,
-                    "There is no webhook. Set one up with 'covey webhook set'.");
+            throw new CliException(ExitCode.NOT_FOUND, "There is no webhook. Set one up with 'covey webhook set'.");
         }
         options.output().show(webhook);
     }
 
     @Command(
             name = "set",
-            description =
-                    "Sets the webhook URL and prints the signing secret. Requests follow the"
-                            + " Standard Webhooks specification.")
+            description = "Sets the webhook URL and prints the signing secret. Requests follow the"
+                    + " Standard Webhooks specification.")
     void set(
             @Mixin GlobalOptions options,
-            @Parameters(paramLabel = "URL", description = "HTTPS URL that receives events.")
-                    String url,
+            @Parameters(paramLabel = "URL", description = "HTTPS URL that receives events.") String url,
             @Option(
                             names = "--severity",
                             paramLabel = "notice|warning|alarm",
@@ -46,28 +42,19 @@ public final class WebhookCommands {
                     String severity,
             @Option(
                             names = "--secret-stdin",
-                            description =
-                                    "Read the secret from standard input instead of generating"
-                                            + " one.")
+                            description = "Read the secret from standard input instead of generating" + " one.")
                     boolean secretFromInput) {
         String secret = secretFromInput ? SecretReader.fromInput() : secret();
-        JsonNode answer =
-                options.client()
-                        .put(
-                                WEBHOOK,
-                                ApiRequests.body(
-                                        "url", url, "secret", secret, "severity", severity))
-                        .json();
+        JsonNode answer = options.client()
+                .put(WEBHOOK, ApiRequests.body("url", url, "secret", secret, "severity", severity))
+                .json();
         String told = "Webhook saved. Try it with 'covey webhook test'.";
         options.output()
                 .done(
                         answer,
                         secretFromInput
                                 ? told
-                                : told
-                                        + "\n"
-                                        + "Messages are signed with this secret, shown only here: "
-                                        + secret);
+                                : told + "\n" + "Messages are signed with this secret, shown only here: " + secret);
     }
 
     /** Two random UUIDs have 244 random bits. */
@@ -83,7 +70,8 @@ public final class WebhookCommands {
 
     @Command(name = "test", description = "Sends a test message and prints the response.")
     void test(@Mixin GlobalOptions options) {
-        JsonNode answer = options.client().post(WEBHOOK + ":test", ApiRequests.body()).json();
+        JsonNode answer =
+                options.client().post(WEBHOOK + ":test", ApiRequests.body()).json();
         options.output().done(answer, "Response: " + CellFormatter.text(answer.path("answer")));
     }
 

@@ -58,17 +58,15 @@ public final class CellFormatter {
         }
         return unit == 0
                 ? bytes + " B"
-                : String.format(
-                        Locale.ROOT, value < 10 ? "%.1f %s" : "%.0f %s", value, UNITS[unit]);
+                : String.format(Locale.ROOT, value < 10 ? "%.1f %s" : "%.0f %s", value, UNITS[unit]);
     }
 
     /** Formats a size of memory or disk with a binary unit, such as {@code 2 GiB}. */
     public static String capacity(JsonNode node) {
         long bytes = node.asLong(0);
         int shift = bytes >= 1L << 40 ? 40 : bytes >= 1L << 30 ? 30 : 20;
-        String number =
-                String.format(Locale.ROOT, "%.1f", (double) bytes / (1L << shift))
-                        .replace(".0", "");
+        String number = String.format(Locale.ROOT, "%.1f", (double) bytes / (1L << shift))
+                .replace(".0", "");
         return bytes == 0 ? "" : number + " " + "MGT".charAt(shift / 10 - 2) + "iB";
     }
 

@@ -7,8 +7,8 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Prints CLI results to standard output and all other messages to standard error, so that scripts
- * can parse the results.
+ * Prints CLI results to standard output and all other messages to standard error, so that scripts can parse the
+ * results.
  */
 public final class OutputPrinter {
 
@@ -87,10 +87,7 @@ public final class OutputPrinter {
 
     /** Prints a document in the chosen format. */
     public void document(JsonNode answer) {
-        out.println(
-                format == OutputFormat.YAML
-                        ? String.join("\n", YamlWriter.lines(answer))
-                        : Json.text(answer));
+        out.println(format == OutputFormat.YAML ? String.join("\n", YamlWriter.lines(answer)) : Json.text(answer));
         out.flush();
     }
 

@@ -13,10 +13,9 @@ public final class TextTable {
 
     /** Emoji, flags and East Asian scripts. */
     private static final Pattern WIDE =
-            Pattern.compile(
-                    "[\\p{IsEmoji_Presentation}\\x{FE0F}\\x{1100}-\\x{115F}\\x{2E80}-\\x{A4CF}"
-                        + "\\x{AC00}-\\x{D7A3}\\x{F900}-\\x{FAFF}\\x{FE30}-\\x{FE6F}\\x{FF01}-\\x{FF60}"
-                        + "\\x{FFE0}-\\x{FFE6}\\x{20000}-\\x{3FFFD}]");
+            Pattern.compile("[\\p{IsEmoji_Presentation}\\x{FE0F}\\x{1100}-\\x{115F}\\x{2E80}-\\x{A4CF}"
+                    + "\\x{AC00}-\\x{D7A3}\\x{F900}-\\x{FAFF}\\x{FE30}-\\x{FE6F}\\x{FF01}-\\x{FF60}"
+                    + "\\x{FFE0}-\\x{FFE6}\\x{20000}-\\x{3FFFD}]");
 
     private final List<TableColumn> columns;
 
@@ -55,7 +54,10 @@ public final class TextTable {
 
     /** Returns how many columns a text takes in a terminal (Unicode annexes 11 and 29). */
     private static int width(String text) {
-        return GRAPHEME.matcher(text).results().mapToInt(each -> graphemeWidth(each.group())).sum();
+        return GRAPHEME.matcher(text)
+                .results()
+                .mapToInt(each -> graphemeWidth(each.group()))
+                .sum();
     }
 
     private static int graphemeWidth(String grapheme) {

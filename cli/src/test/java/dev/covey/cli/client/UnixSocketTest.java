@@ -14,15 +14,12 @@ import org.junit.jupiter.api.io.TempDir;
 final class UnixSocketTest {
 
     @Test
-    void aFrozenServerBlocksNeitherReadsNorWritesForEver(@TempDir Path directory)
-            throws IOException {
+    void aFrozenServerBlocksNeitherReadsNorWritesForEver(@TempDir Path directory) throws IOException {
         Path path = directory.resolve("api.sock");
         try (ServerSocketChannel _ =
-                        ServerSocketChannel.open(StandardProtocolFamily.UNIX)
-                                .bind(UnixDomainSocketAddress.of(path));
+                        ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(path));
                 UnixSocket socket = UnixSocket.open(path, 10)) {
-            assertThatThrownBy(() -> socket.getInputStream().read())
-                    .isInstanceOf(SocketTimeoutException.class);
+            assertThatThrownBy(() -> socket.getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
             assertThatThrownBy(() -> socket.getOutputStream().write(new byte[16 << 20]))
                     .isInstanceOf(SocketTimeoutException.class);
         }

@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class ApiRequestsTest {
 
-    private static final InstantSource AT =
-            InstantSource.fixed(Instant.parse("2030-01-01T00:00:00Z"));
+    private static final InstantSource AT = InstantSource.fixed(Instant.parse("2030-01-01T00:00:00Z"));
 
     @Test
     void sizesAndTimesReadAsPeopleWriteThem() {
@@ -30,13 +29,10 @@ final class ApiRequestsTest {
 
     @Test
     void whatCannotBeReadIsRefused() {
-        for (String bad :
-                List.of("", "-1", "1X", "10 potatoes", "5iB", "1e9", "99999999999999999999G")) {
+        for (String bad : List.of("", "-1", "1X", "10 potatoes", "5iB", "1e9", "99999999999999999999G")) {
             assertThatThrownBy(() -> ApiRequests.size(bad)).isInstanceOf(RuntimeException.class);
-            assertThatThrownBy(() -> ApiRequests.parseDuration(bad))
-                    .isInstanceOf(CliException.class);
-            assertThatThrownBy(() -> ApiRequests.parseInstant(bad, AT))
-                    .isInstanceOf(CliException.class);
+            assertThatThrownBy(() -> ApiRequests.parseDuration(bad)).isInstanceOf(CliException.class);
+            assertThatThrownBy(() -> ApiRequests.parseInstant(bad, AT)).isInstanceOf(CliException.class);
         }
     }
 

@@ -11,21 +11,15 @@ final class TextTableTest {
 
     @Test
     void columnsLineUpAndNoControlCharacterReachesTheTerminal() {
-        var items =
-                Json.readTree(
-                        Json.utf8(
-                                """
+        var items = Json.readTree(Json.utf8("""
                                 [{"name":"Köln","bytes":1500,"roles":["a","b"]},
                                  {"name":"x\\u001b[31m","bytes":5}]
                                 """));
-        TextTable table =
-                new TextTable(
-                        TableColumn.at("NAME", "/name"),
-                        TableColumn.bytes("SIZE", "/bytes"),
-                        TableColumn.at("ROLES", "/roles"));
-        assertThat(String.join("\n", table.lines(items)))
-                .isEqualTo(
-                        """
+        TextTable table = new TextTable(
+                TableColumn.at("NAME", "/name"),
+                TableColumn.bytes("SIZE", "/bytes"),
+                TableColumn.at("ROLES", "/roles"));
+        assertThat(String.join("\n", table.lines(items))).isEqualTo("""
                         NAME    SIZE    ROLES
                         Köln    1.5 kB  a,b
                         x?[31m  5 B\
@@ -34,12 +28,10 @@ final class TextTableTest {
 
     @Test
     void columnsLineUpInEveryScript() {
-        var items =
-                Stream.of("🇩🇪", "👩\u200d👩\u200d👧", "東", "e\u0301x", "a\u200cb")
-                        .map(name -> (JsonNode) Json.object().put("name", name))
-                        .toList();
-        TextTable table =
-                new TextTable(TableColumn.at("NAME", "/name"), new TableColumn("X", _ -> "x"));
+        var items = Stream.of("🇩🇪", "👩\u200d👩\u200d👧", "東", "e\u0301x", "a\u200cb")
+                .map(name -> (JsonNode) Json.object().put("name", name))
+                .toList();
+        TextTable table = new TextTable(TableColumn.at("NAME", "/name"), new TableColumn("X", _ -> "x"));
 
         assertThat(table.lines(items).stream().skip(1)).allMatch(line -> line.matches("\\S+ {4}x"));
     }
@@ -47,9 +39,7 @@ final class TextTableTest {
     @Test
     void yamlQuotesWhatItMust() {
         var tree = Json.readTree(Json.utf8("{\"a\":{\"b\":[1,{\"c\":\"x: y\"}],\"d\":[]}}"));
-        assertThat(String.join("\n", YamlWriter.lines(tree)))
-                .isEqualTo(
-                        """
+        assertThat(String.join("\n", YamlWriter.lines(tree))).isEqualTo("""
                         a:
                           b:
                             - 1

@@ -16,12 +16,7 @@ import tools.jackson.databind.JsonNode;
  * @param links all of them; a master that tells of none has one at its address
  */
 record AdvertisedMember(
-        String name,
-        boolean witness,
-        String address,
-        boolean lost,
-        List<NodeLink> links,
-        NodePorts ports) {
+        String name, boolean witness, String address, boolean lost, List<NodeLink> links, NodePorts ports) {
 
     AdvertisedMember {
         links = List.copyOf(links);

@@ -29,15 +29,11 @@ public final class ClusterBootstrap {
     }
 
     /**
-     * Creates the keys, CA and node file, and stores the initial admin password for the first
-     * start. Erases the directory on failure.
+     * Creates the keys, CA and node file, and stores the initial admin password for the first start. Erases the
+     * directory on failure.
      */
     public NodeFile bootstrap(
-            DataDirectory directory,
-            String clusterName,
-            NodePlan plan,
-            Set<NodeRole> roles,
-            String adminPassword) {
+            DataDirectory directory, String clusterName, NodePlan plan, Set<NodeRole> roles, String adminPassword) {
         directory.checkEmpty();
         DirectoryLock lock = directory.beginCreation();
         try (lock) {
@@ -45,9 +41,7 @@ public final class ClusterBootstrap {
             MasterKeys keys = MasterKeys.generate(node.clusterId(), clock.instant(), ids::secret);
             IdentityDirectory identities = new IdentityDirectory(directory.pki());
             P256Key key = identities.key();
-            var order =
-                    CertificateTemplate.node(
-                            node.clusterId(), node.nodeId(), key.publicKey(), Set.of(), Set.of());
+            var order = CertificateTemplate.node(node.clusterId(), node.nodeId(), key.publicKey(), Set.of(), Set.of());
             var chain = keys.authority().issue(order, clock.instant(), ids::secret);
             var known = TrustBundle.of(keys.authority().certificate());
             identities.store(new NodeIdentity(key, chain, known));

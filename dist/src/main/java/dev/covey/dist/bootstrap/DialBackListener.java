@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Listens on a joining master's future ports and proves its identity to masters that connect back.
- * Skips ports that are in use; the preflight check reports those.
+ * Listens on a joining master's future ports and proves its identity to masters that connect back. Skips ports that are
+ * in use; the preflight check reports those.
  */
 final class DialBackListener implements AutoCloseable {
 
@@ -35,17 +35,15 @@ final class DialBackListener implements AutoCloseable {
     private DialBackListener(DialProof proof, TaskRunner tasks) {
         this.proof = proof;
         this.tasks = tasks;
-        this.acceptor =
-                new SocketAcceptor(
-                        new ConnectionLimiter(MAX_AT_ONCE, MAX_PER_NETWORK),
-                        RateLimiter.forConnections(Clock.system()),
-                        LIFETIME,
-                        tasks);
+        this.acceptor = new SocketAcceptor(
+                new ConnectionLimiter(MAX_AT_ONCE, MAX_PER_NETWORK),
+                RateLimiter.forConnections(Clock.system()),
+                LIFETIME,
+                tasks);
     }
 
     /** Starts listening on the ports. */
-    static DialBackListener open(
-            String listen, NodePorts ports, DialProof proof, TaskRunner tasks) {
+    static DialBackListener open(String listen, NodePorts ports, DialProof proof, TaskRunner tasks) {
         DialBackListener listener = new DialBackListener(proof, tasks);
         for (int port : List.of(ports.https(), ports.agents(), ports.raft())) {
             listener.open(listen, port);

@@ -14,8 +14,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Repeats a join request until a master admits or rejects this machine. The same machine may ask as
- * often as it likes, of any master: it is known by its key, and let in once.
+ * Repeats a join request until a master admits or rejects this machine. The same machine may ask as often as it likes,
+ * of any master: it is known by its key, and let in once.
  */
 final class JoinAdmissionPoller {
 
@@ -42,11 +42,7 @@ final class JoinAdmissionPoller {
      * @param notes receives progress messages
      */
     JoinAdmissionPoller(
-            JoinClient client,
-            List<HostPort> masters,
-            Clock clock,
-            Runnable waiting,
-            Consumer<String> notes) {
+            JoinClient client, List<HostPort> masters, Clock clock, Runnable waiting, Consumer<String> notes) {
         this.client = client;
         this.masters = List.copyOf(masters);
         this.clock = clock;
@@ -110,18 +106,16 @@ final class JoinAdmissionPoller {
     }
 
     private static ProblemException unanswered(HostPort master, String why) {
-        return new ProblemException(
-                new Problem.Failed(
-                        UNANSWERED,
-                        "Expected an answer from %s, but: %s. This machine may have been admitted. Repeat the same command to resume, even if the join string is now used up."
-                                .formatted(master, why)));
+        return new ProblemException(new Problem.Failed(
+                UNANSWERED,
+                "Expected an answer from %s, but: %s. This machine may have been admitted. Repeat the same command to resume, even if the join string is now used up."
+                        .formatted(master, why)));
     }
 
     private static ProblemException undecided() {
-        return new ProblemException(
-                new Problem.Failed(
-                        UNANSWERED,
-                        "Expected an administrator to approve this machine within %d minutes, but the request is still pending. Repeat the same command to ask again."
-                                .formatted(MAX_WAIT.toMinutes())));
+        return new ProblemException(new Problem.Failed(
+                UNANSWERED,
+                "Expected an administrator to approve this machine within %d minutes, but the request is still pending. Repeat the same command to ask again."
+                        .formatted(MAX_WAIT.toMinutes())));
     }
 }

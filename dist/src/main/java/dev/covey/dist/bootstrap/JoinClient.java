@@ -28,8 +28,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The HTTPS client for the masters that a join string names. Each connection verifies that the
- * server belongs to the cluster of the string before anything is sent. Safe from any thread.
+ * The HTTPS client for the masters that a join string names. Each connection verifies that the server belongs to the
+ * cluster of the string before anything is sent. Safe from any thread.
  */
 final class JoinClient {
 
@@ -49,23 +49,21 @@ final class JoinClient {
     }
 
     /**
-     * Returns the first master of the cluster that answers, or adds the reasons to {@code faults}.
-     * Attempts overlap, because some of a master's addresses may be silent from here.
+     * Returns the first master of the cluster that answers, or adds the reasons to {@code faults}. Attempts overlap,
+     * because some of a master's addresses may be silent from here.
      */
     Optional<HostPort> reachable(List<String> faults, TaskRunner tasks) {
         CompletableFuture<Optional<HostPort>> first = new CompletableFuture<>();
         Map<HostPort, String> failed = new ConcurrentHashMap<>();
         List<HostPort> masters = string.masters().stream().distinct().toList();
         for (HostPort master : masters) {
-            Runnable attempt =
-                    () -> {
-                        Optional<String> fault =
-                                first.isDone() ? Optional.empty() : fault(master, MAX_CONNECT);
-                        fault.ifPresent(why -> failed.put(master, why));
-                        if (fault.isEmpty() || failed.size() == masters.size()) {
-                            first.complete(Optional.of(master).filter(_ -> fault.isEmpty()));
-                        }
-                    };
+            Runnable attempt = () -> {
+                Optional<String> fault = first.isDone() ? Optional.empty() : fault(master, MAX_CONNECT);
+                fault.ifPresent(why -> failed.put(master, why));
+                if (fault.isEmpty() || failed.size() == masters.size()) {
+                    first.complete(Optional.of(master).filter(_ -> fault.isEmpty()));
+                }
+            };
             tasks.after(STAGGER.multipliedBy(masters.indexOf(master)), attempt);
         }
         tasks.after(MAX_CONNECT.multipliedBy(3), () -> first.complete(Optional.empty()));
@@ -73,19 +71,17 @@ final class JoinClient {
         if (found.isPresent()) {
             return found;
         }
-        List<String> why =
-                masters.stream()
-                        .map(master -> master + ": " + failed.getOrDefault(master, "no answer"))
-                        .toList();
-        faults.add(
-                "Expected to reach a master of the join string, but none answers. %s. Open the port"
-                                .formatted(String.join("; ", why))
-                        + " there, or create a new join string."
-                        + (masters.stream().map(HostPort::host).allMatch(HostLiterals::isPrivate)
-                                ? " It names only private addresses: if the masters are behind NAT,"
-                                      + " first run 'covey node update NODE --public-address HOST'"
-                                      + " for each."
-                                : ""));
+        List<String> why = masters.stream()
+                .map(master -> master + ": " + failed.getOrDefault(master, "no answer"))
+                .toList();
+        faults.add("Expected to reach a master of the join string, but none answers. %s. Open the port"
+                        .formatted(String.join("; ", why))
+                + " there, or create a new join string."
+                + (masters.stream().map(HostPort::host).allMatch(HostLiterals::isPrivate)
+                        ? " It names only private addresses: if the masters are behind NAT,"
+                                + " first run 'covey node update NODE --public-address HOST'"
+                                + " for each."
+                        : ""));
         return Optional.empty();
     }
 
@@ -120,22 +116,18 @@ final class JoinClient {
         try {
             return ask(master, path, body);
         } catch (IOException e) {
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "join_failed",
-                            "Expected a response from %s, but: %s. Try again."
-                                    .formatted(master, reason(e))));
+            throw new ProblemException(new Problem.Failed(
+                    "join_failed", "Expected a response from %s, but: %s. Try again.".formatted(master, reason(e))));
         }
     }
 
     /** Sends a request. An {@code IOException} means that the outcome is unknown. */
     JsonNode ask(HostPort master, String path, JsonNode body) throws IOException {
-        HttpResponse<byte[]> answer =
-                exchange(
-                        HttpRequest.newBuilder(uri(master, path))
-                                .header("Content-Type", "application/json")
-                                .POST(HttpRequest.BodyPublishers.ofByteArray(Json.bytes(body))),
-                        LONGEST);
+        HttpResponse<byte[]> answer = exchange(
+                HttpRequest.newBuilder(uri(master, path))
+                        .header("Content-Type", "application/json")
+                        .POST(HttpRequest.BodyPublishers.ofByteArray(Json.bytes(body))),
+                LONGEST);
         JsonNode reply = Json.readTree(answer.body());
         if (answer.statusCode() >= 400) {
             throw refused(answer.statusCode(), reply);
@@ -157,20 +149,16 @@ final class JoinClient {
                 });
     }
 
-    private HttpResponse<byte[]> exchange(HttpRequest.Builder request, Duration longest)
-            throws IOException {
+    private HttpResponse<byte[]> exchange(HttpRequest.Builder request, Duration longest) throws IOException {
         var trust = new PinnedTrustManager(string.authorityDigest(), clock);
-        try (HttpClient client =
-                HttpClient.newBuilder()
-                        .sslContext(TlsContexts.context(null, trust))
-                        .sslParameters(TlsContexts.clusterClient())
-                        .connectTimeout(longest)
-                        .build()) {
-            var answer =
-                    client.send(
-                            request.timeout(longest).build(),
-                            HttpResponse.BodyHandlers.limiting(
-                                    HttpResponse.BodyHandlers.ofByteArray(), LARGEST_REPLY));
+        try (HttpClient client = HttpClient.newBuilder()
+                .sslContext(TlsContexts.context(null, trust))
+                .sslParameters(TlsContexts.clusterClient())
+                .connectTimeout(longest)
+                .build()) {
+            var answer = client.send(
+                    request.timeout(longest).build(),
+                    HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), LARGEST_REPLY));
             return answer;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -178,10 +166,7 @@ final class JoinClient {
         }
     }
 
-    /**
-     * Builds the URI from the IP address, because a host name would override the cluster's SNI
-     * name.
-     */
+    /** Builds the URI from the IP address, because a host name would override the cluster's SNI name. */
     private static URI uri(HostPort master, String path) throws UnknownHostException {
         String address = InetAddress.getByName(master.host()).getHostAddress();
         return URI.create("https://" + new HostPort(address, master.port()) + path);
@@ -189,12 +174,11 @@ final class JoinClient {
 
     /** Why a connection failed, in words. */
     static String reason(Exception e) {
-        String plain =
-                switch (e) {
-                    case UnknownHostException _ -> "its name does not resolve";
-                    case Exception _ when e.getMessage() != null -> e.getMessage();
-                    default -> "no connection";
-                };
+        String plain = switch (e) {
+            case UnknownHostException _ -> "its name does not resolve";
+            case Exception _ when e.getMessage() != null -> e.getMessage();
+            default -> "no connection";
+        };
         return TlsContexts.problem(e).map(Problem::message).orElse(plain);
     }
 }

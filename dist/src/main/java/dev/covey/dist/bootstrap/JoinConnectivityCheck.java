@@ -31,10 +31,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Checks before a join that this machine reaches every master and, if it will vote, that they reach
- * it. Nobody dials a worker. One working address of a link is enough. Also finds out from the
- * masters whether this machine is behind NAT. A closed port takes seconds; only a process that has
- * accepted a connection gets longer, because it may be slow. Single-use.
+ * Checks before a join that this machine reaches every master and, if it will vote, that they reach it. Nobody dials a
+ * worker. One working address of a link is enough. Also finds out from the masters whether this machine is behind NAT.
+ * A closed port takes seconds; only a process that has accepted a connection gets longer, because it may be slow.
+ * Single-use.
  */
 final class JoinConnectivityCheck {
 
@@ -64,10 +64,7 @@ final class JoinConnectivityCheck {
      * @param request builds the join request with its secret, sent only to authenticated masters
      */
     JoinConnectivityCheck(
-            JoinClient client,
-            Function<NodePlan, ObjectNode> request,
-            boolean asMember,
-            TaskRunner tasks) {
+            JoinClient client, Function<NodePlan, ObjectNode> request, boolean asMember, TaskRunner tasks) {
         this.client = client;
         this.request = request;
         this.asMember = asMember;
@@ -95,19 +92,16 @@ final class JoinConnectivityCheck {
 
     /** Runs the checks, and returns the plan with the addresses to advertise. */
     NodePlan run(List<AdvertisedMember> masters, NodePlan wanted) {
-        List<AdvertisedMember> there = masters.stream().filter(master -> !master.lost()).toList();
+        List<AdvertisedMember> there =
+                masters.stream().filter(master -> !master.lost()).toList();
         masters.stream()
                 .filter(AdvertisedMember::lost)
-                .forEach(
-                        master ->
-                                notes.add(
-                                        "Master '%s' is lost, so its ports were not tried."
-                                                .formatted(master.name())));
+                .forEach(master ->
+                        notes.add("Master '%s' is lost, so its ports were not tried.".formatted(master.name())));
         dialOut(there, wanted);
-        NodePlan plan =
-                wanted.mayDiscoverNat()
-                        ? translatedSource(wanted).map(wanted::behindNat).orElse(wanted)
-                        : wanted;
+        NodePlan plan = wanted.mayDiscoverNat()
+                ? translatedSource(wanted).map(wanted::behindNat).orElse(wanted)
+                : wanted;
         if (!asMember) {
             return plan;
         }
@@ -134,10 +128,7 @@ final class JoinConnectivityCheck {
         List<Call<Attempt>> calls = new ArrayList<>();
         for (Target target : masters.stream().flatMap(this::targets).toList()) {
             for (String host : target.link().hostsFrom(own)) {
-                calls.add(
-                        new Call<>(
-                                () -> attempt(target, host),
-                                new Attempt(target, host, Optional.of(LATE))));
+                calls.add(new Call<>(() -> attempt(target, host), new Attempt(target, host, Optional.of(LATE))));
             }
         }
         Map<Target, List<Attempt>> byTarget = new LinkedHashMap<>();
@@ -150,7 +141,8 @@ final class JoinConnectivityCheck {
             }
         }
         byTarget.values().stream()
-                .filter(attempts -> attempts.stream().allMatch(each -> each.why().isPresent()))
+                .filter(attempts ->
+                        attempts.stream().allMatch(each -> each.why().isPresent()))
                 .forEach(attempts -> record(unreached(attempts, plan)));
     }
 
@@ -172,8 +164,7 @@ final class JoinConnectivityCheck {
     private Attempt attempt(Target target, String host) {
         HostPort at = new HostPort(host, target.port());
         boolean https = target.use().equals(HTTPS);
-        return new Attempt(
-                target, host, answers(at).or(() -> https ? client.fault(at) : Optional.empty()));
+        return new Attempt(target, host, answers(at).or(() -> https ? client.fault(at) : Optional.empty()));
     }
 
     private static Optional<String> answers(HostPort at) {
@@ -196,9 +187,7 @@ final class JoinConnectivityCheck {
                                 master.witness() ? "witness" : "master",
                                 master.name(),
                                 target.link().number(),
-                                attempts.stream()
-                                        .map(Attempt::host)
-                                        .collect(Collectors.joining(" or ")),
+                                attempts.stream().map(Attempt::host).collect(Collectors.joining(" or ")),
                                 target.port(),
                                 target.use(),
                                 attempts.getFirst().why().orElse(LATE),
@@ -212,8 +201,7 @@ final class JoinConnectivityCheck {
                 && HostLiterals.parse(link.address()).isPresent()
                 && !own.isEmpty()
                 && own.stream().noneMatch(address -> HostLiterals.isIpv6(address) == ipv6)) {
-            return "This machine has no %s address, and the link has no other."
-                    .formatted(ipv6 ? "IPv6" : "IPv4");
+            return "This machine has no %s address, and the link has no other.".formatted(ipv6 ? "IPv6" : "IPv4");
         }
         String remedy = "Start it, or open that port there for this machine.";
         return master.links().size() == 1
@@ -233,18 +221,15 @@ final class JoinConnectivityCheck {
     /** Asks the masters outside this network where its requests come from. */
     private Optional<String> translatedSource(NodePlan plan) {
         ObjectNode body = request.apply(plan);
-        List<Call<String>> calls =
-                open.values().stream()
-                        .flatMap(List::stream)
-                        .filter(at -> !isNeighbour(at.host()))
-                        .map(at -> new Call<>(() -> source(at, body), ""))
-                        .toList();
+        List<Call<String>> calls = open.values().stream()
+                .flatMap(List::stream)
+                .filter(at -> !isNeighbour(at.host()))
+                .map(at -> new Call<>(() -> source(at, body), ""))
+                .toList();
         return ParallelCalls.answers(tasks, calls, MAX_BACK).stream()
                 .filter(seen -> HostLiterals.parse(seen).isPresent())
-                .filter(
-                        seen ->
-                                AddressDetector.mayTranslate(
-                                        seen, plan.links().getFirst().address()))
+                .filter(seen -> AddressDetector.mayTranslate(
+                        seen, plan.links().getFirst().address()))
                 .findFirst();
     }
 
@@ -259,22 +244,12 @@ final class JoinConnectivityCheck {
     private void dialBack(List<AdvertisedMember> masters, NodePlan plan) {
         DialProof proof = DialProof.generate(IdGenerator.secure()::secret);
         ObjectNode body = request.apply(plan).put("nonce", proof.text());
-        try (DialBackListener listener =
-                DialBackListener.open(plan.listen(), plan.ports(), proof, tasks)) {
-            List<Call<List<CheckMessage>>> calls =
-                    masters.stream()
-                            .filter(master -> open.containsKey(master.name()))
-                            .map(
-                                    master ->
-                                            new Call<>(
-                                                    () ->
-                                                            dialledBack(
-                                                                    master,
-                                                                    plan,
-                                                                    body,
-                                                                    listener.ports()),
-                                                    List.of(unasked(master, LATE))))
-                            .toList();
+        try (DialBackListener listener = DialBackListener.open(plan.listen(), plan.ports(), proof, tasks)) {
+            List<Call<List<CheckMessage>>> calls = masters.stream()
+                    .filter(master -> open.containsKey(master.name()))
+                    .map(master -> new Call<>(
+                            () -> dialledBack(master, plan, body, listener.ports()), List.of(unasked(master, LATE))))
+                    .toList();
             ParallelCalls.answers(tasks, calls, MAX_BACK).stream()
                     .flatMap(List::stream)
                     .forEach(this::record);
@@ -289,7 +264,9 @@ final class JoinConnectivityCheck {
             for (JsonNode found : client.send(at, "/v1/join:dial", body).path("results")) {
                 byLinkAndPort
                         .computeIfAbsent(
-                                List.of(found.path("link").asInt(0), found.path("port").asInt(0)),
+                                List.of(
+                                        found.path("link").asInt(0),
+                                        found.path("port").asInt(0)),
                                 _ -> new ArrayList<>())
                         .add(found);
                 if (isReached(found)) {
@@ -318,32 +295,27 @@ final class JoinConnectivityCheck {
                 true);
     }
 
-    private static CheckMessage unreachable(
-            AdvertisedMember master, NodePlan plan, JsonNode found) {
+    private static CheckMessage unreachable(AdvertisedMember master, NodePlan plan, JsonNode found) {
         int link = found.path("link").asInt(0);
         String address = found.path("address").asString("");
         String reached = found.path("reached").asString("");
-        String why =
-                switch (reached) {
-                    case "another" -> "another machine answers there";
-                    case "barred" -> "masters do not connect to this kind of address";
-                    default -> "it gets no answer";
-                };
+        String why = switch (reached) {
+            case "another" -> "another machine answers there";
+            case "barred" -> "masters do not connect to this kind of address";
+            default -> "it gets no answer";
+        };
         String remedy;
         if (!reached.equals("silent")) {
-            remedy =
-                    "Give an address at which the masters reach this machine with --link%d."
-                            .formatted(link);
+            remedy = "Give an address at which the masters reach this machine with --link%d.".formatted(link);
         } else if (plan.links().stream()
                 .anyMatch(own -> own.number() == link && own.local().isPresent())) {
-            remedy =
-                    "Forward that port in the NAT, and open it for %s. A worker needs no forwarded management port."
-                            .formatted(master.address());
+            remedy = "Forward that port in the NAT, and open it for %s. A worker needs no forwarded management port."
+                    .formatted(master.address());
         } else {
             remedy = "Open that port here for %s.".formatted(master.address());
         }
-        boolean best =
-                link == plan.links().stream().min(NodeLink.BEST_FIRST).orElseThrow().number();
+        boolean best = link
+                == plan.links().stream().min(NodeLink.BEST_FIRST).orElseThrow().number();
         return new CheckMessage(
                 "Expected master '%s' to reach this machine on link%d, %s, TCP port %d (%s), but %s. %s"
                         .formatted(

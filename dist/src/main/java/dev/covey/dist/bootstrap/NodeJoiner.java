@@ -35,9 +35,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Joins this machine to a cluster with a join string. An interrupted join can be repeated with the
- * same string: the key stays in the data directory, and masters accept it again until the node
- * first reports.
+ * Joins this machine to a cluster with a join string. An interrupted join can be repeated with the same string: the key
+ * stays in the data directory, and masters accept it again until the node first reports.
  */
 public final class NodeJoiner {
 
@@ -52,8 +51,8 @@ public final class NodeJoiner {
     private final PortHolder holder;
 
     /**
-     * A server that holds this machine's ports before the join and must release them for the
-     * dial-back check of a master or witness.
+     * A server that holds this machine's ports before the join and must release them for the dial-back check of a
+     * master or witness.
      */
     public interface PortHolder {
         /** Frees the ports. */
@@ -63,14 +62,13 @@ public final class NodeJoiner {
         void rebindPorts();
     }
 
-    private static final PortHolder NOBODY =
-            new PortHolder() {
-                @Override
-                public void releasePorts() {}
+    private static final PortHolder NOBODY = new PortHolder() {
+        @Override
+        public void releasePorts() {}
 
-                @Override
-                public void rebindPorts() {}
-            };
+        @Override
+        public void rebindPorts() {}
+    };
 
     /**
      * Creates a joiner for this version of Covey.
@@ -90,29 +88,21 @@ public final class NodeJoiner {
     }
 
     /**
-     * Runs all local and remote checks without joining, and returns the master that responded.
-     * Throws one error that lists every failure, including those in {@code known}.
+     * Runs all local and remote checks without joining, and returns the master that responded. Throws one error that
+     * lists every failure, including those in {@code known}.
      */
-    public HostPort check(
-            JoinString string, DataDirectory directory, NodePlan plan, List<String> known) {
+    public HostPort check(JoinString string, DataDirectory directory, NodePlan plan, List<String> known) {
         return check(string, directory, plan, known, keyForChecks(directory)).master();
     }
 
     private static P256Key keyForChecks(DataDirectory directory) {
-        return directory.unfinished()
-                ? new IdentityDirectory(directory.pki()).key()
-                : P256Key.generate();
+        return directory.unfinished() ? new IdentityDirectory(directory.pki()).key() : P256Key.generate();
     }
 
     /** The master that answered, and the plan with the addresses that the checks found. */
     private record Checked(HostPort master, NodePlan plan) {}
 
-    private Checked check(
-            JoinString string,
-            DataDirectory directory,
-            NodePlan plan,
-            List<String> known,
-            P256Key key) {
+    private Checked check(JoinString string, DataDirectory directory, NodePlan plan, List<String> known, P256Key key) {
         if (!mayVote(string)) {
             return checked(string, directory, plan, known, key);
         }
@@ -129,11 +119,7 @@ public final class NodeJoiner {
     }
 
     private Checked checked(
-            JoinString string,
-            DataDirectory directory,
-            NodePlan plan,
-            List<String> known,
-            P256Key key) {
+            JoinString string, DataDirectory directory, NodePlan plan, List<String> known, P256Key key) {
         List<String> faults = new ArrayList<>(known);
         faults.addAll(plan.faults(directory.root(), string.roles(), clock.instant()));
         JoinClient client = new JoinClient(string, clock);
@@ -143,8 +129,7 @@ public final class NodeJoiner {
             if (master.isPresent()) {
                 Function<NodePlan, ObjectNode> request = each -> request(string, each, key);
                 JsonNode check = remoteCheck(client, master.get(), request.apply(plan));
-                var connectivity =
-                        new JoinConnectivityCheck(client, request, mayVote(string), tasks);
+                var connectivity = new JoinConnectivityCheck(client, request, mayVote(string), tasks);
                 chosen = connectivity.run(masters(check, faults), plan);
                 if (!chosen.equals(plan)) {
                     check = remoteCheck(client, master.get(), request.apply(chosen));
@@ -180,8 +165,7 @@ public final class NodeJoiner {
     private List<AdvertisedMember> masters(JsonNode check, List<String> faults) {
         if (check.path("masters").isEmpty()) {
             faults.addAll(faults(check));
-            throw new ProblemException(
-                    new Problem.Forbidden("join_refused", String.join("\n", faults)));
+            throw new ProblemException(new Problem.Forbidden("join_refused", String.join("\n", faults)));
         }
         if (check.path("approval").asBoolean(false)) {
             notes.accept("An administrator must approve this machine.");
@@ -197,8 +181,8 @@ public final class NodeJoiner {
     }
 
     /**
-     * Joins and populates the data directory. A rejected join leaves nothing behind; an unanswered
-     * one keeps the key for a retry.
+     * Joins and populates the data directory. A rejected join leaves nothing behind; an unanswered one keeps the key
+     * for a retry.
      */
     public NodeFile join(JoinString string, DataDirectory directory, NodePlan wanted) {
         boolean again = directory.unfinished();
@@ -223,14 +207,10 @@ public final class NodeJoiner {
     }
 
     private JsonNode admitted(
-            JoinString string,
-            DataDirectory directory,
-            NodePlan plan,
-            P256Key key,
-            boolean again,
-            HostPort first) {
-        List<HostPort> masters =
-                Stream.concat(Stream.of(first), string.masters().stream()).distinct().toList();
+            JoinString string, DataDirectory directory, NodePlan plan, P256Key key, boolean again, HostPort first) {
+        List<HostPort> masters = Stream.concat(Stream.of(first), string.masters().stream())
+                .distinct()
+                .toList();
         try {
             return new JoinAdmissionPoller(
                             new JoinClient(string, clock),
@@ -256,8 +236,7 @@ public final class NodeJoiner {
 
         Compare it with what 'covey join-info --pending' shows on a master, then approve it there \
         with 'covey node approve %s'.\
-        """
-                .formatted(X509Fingerprint.brief(key.pin()), ShellWords.lastArgument(plan.name()));
+        """.formatted(X509Fingerprint.brief(key.pin()), ShellWords.lastArgument(plan.name()));
     }
 
     private ObjectNode request(JoinString string, NodePlan plan, P256Key key) {
@@ -281,14 +260,12 @@ public final class NodeJoiner {
 
     private record Links(List<NodeLink> links) {}
 
-    private static void store(
-            JoinReply reply, DataDirectory directory, IdentityDirectory identities, P256Key key) {
-        var chain = reply.chain().stream().map(c -> PemCodec.certificate(bytes(c))).toList();
-        TrustBundle bundle =
-                new TrustBundle(
-                        reply.authorities().stream()
-                                .map(c -> PemCodec.certificate(bytes(c)))
-                                .toList());
+    private static void store(JoinReply reply, DataDirectory directory, IdentityDirectory identities, P256Key key) {
+        var chain =
+                reply.chain().stream().map(c -> PemCodec.certificate(bytes(c))).toList();
+        TrustBundle bundle = new TrustBundle(reply.authorities().stream()
+                .map(c -> PemCodec.certificate(bytes(c)))
+                .toList());
         identities.store(new NodeIdentity(key, chain, bundle));
         reply.sealedKeys()
                 .map(box -> MasterKeys.unwrap(bytes(box), key, bundle))
@@ -321,9 +298,7 @@ public final class NodeJoiner {
         try {
             return Base64.getDecoder().decode(base64);
         } catch (IllegalArgumentException e) {
-            throw new ProblemException(
-                    new Problem.Malformed(
-                            "malformed_reply", "The master's response is malformed."));
+            throw new ProblemException(new Problem.Malformed("malformed_reply", "The master's response is malformed."));
         }
     }
 }

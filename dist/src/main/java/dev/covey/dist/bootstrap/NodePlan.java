@@ -50,30 +50,18 @@ public record NodePlan(
             String listen,
             Optional<Path> certificate,
             Optional<Path> certificateKey) {
-        this(
-                name,
-                zone,
-                links,
-                publicAddress,
-                ports,
-                listen,
-                certificate,
-                certificateKey,
-                Set.of());
+        this(name, zone, links, publicAddress, ports, listen, certificate, certificateKey, Set.of());
     }
 
     /** Returns a copy with a different public address. */
     public NodePlan withPublicAddress(String address) {
-        return new NodePlan(
-                name, zone, links, address, ports, listen, certificate, certificateKey, detected);
+        return new NodePlan(name, zone, links, address, ports, listen, certificate, certificateKey, detected);
     }
 
     /** Returns whether no option says how this machine is reached, and its address is private. */
     boolean mayDiscoverNat() {
         NodeLink link = links.getFirst();
-        return detected.contains(Setting.LINKS)
-                && link.local().isEmpty()
-                && HostLiterals.isPrivate(link.address());
+        return detected.contains(Setting.LINKS) && link.local().isEmpty() && HostLiterals.isPrivate(link.address());
     }
 
     /** Returns a copy whose only link advertises the address that the masters see. */
@@ -94,8 +82,8 @@ public record NodePlan(
     public List<String> faults(Path dataDirectory, Set<NodeRole> roles, Instant now) {
         List<String> faults = new ArrayList<>(PreflightChecks.disk(dataDirectory));
         faults.addAll(PreflightChecks.ports(listen, ports, roles));
-        faults.addAll(
-                PreflightChecks.addresses(links.stream().map(NodeLink::interfaceAddress).toList()));
+        faults.addAll(PreflightChecks.addresses(
+                links.stream().map(NodeLink::interfaceAddress).toList()));
         if (roles.stream().anyMatch(NodeRole::mayVote)) {
             links.stream()
                     .filter(link -> AddressDetector.excludes(listen, link.interfaceAddress()))
@@ -116,52 +104,41 @@ public record NodePlan(
     public static List<String> certificateFaults(
             Optional<Path> certificate, Optional<Path> key, String publicAddress, Instant now) {
         if (certificate.isPresent() != key.isPresent()) {
-            return List.of(
-                    "Expected --tls-cert and --tls-key together, but only one is given. Give"
-                            + " both.");
+            return List.of("Expected --tls-cert and --tls-key together, but only one is given. Give" + " both.");
         }
         return certificate
-                .map(
-                        file ->
-                                ProvidedCertificate.faults(
-                                        file, key.orElseThrow(), publicAddress, now))
+                .map(file -> ProvidedCertificate.faults(file, key.orElseThrow(), publicAddress, now))
                 .orElse(List.of());
     }
 
     /** Throws an error that lists all failures, if there are any. */
     public static void check(List<String> faults) {
         if (!faults.isEmpty()) {
-            throw new ProblemException(
-                    new Problem.Conflict("preflight_failed", String.join("\n", faults)));
+            throw new ProblemException(new Problem.Conflict("preflight_failed", String.join("\n", faults)));
         }
     }
 
     /** Returns what was concluded about the addresses, and who cannot reach them. */
     public List<String> warnings() {
         if (HostLiterals.isLoopback(listen)) {
-            return List.of(
-                    "With --listen %s only nodes on this machine can reach this one."
-                            .formatted(listen));
+            return List.of("With --listen %s only nodes on this machine can reach this one.".formatted(listen));
         }
         List<String> notes = new ArrayList<>();
         for (NodeLink link : links) {
             link.local()
-                    .ifPresent(
-                            local ->
-                                    notes.add(
-                                            "This machine is behind NAT: link%d advertises %s, and nodes in its private network use %s."
-                                                    .formatted(
-                                                            link.number(), link.address(), local)));
+                    .ifPresent(local -> notes.add(
+                            "This machine is behind NAT: link%d advertises %s, and nodes in its private network use %s."
+                                    .formatted(link.number(), link.address(), local)));
         }
         if (HostLiterals.isLoopback(publicAddress) && detected.contains(Setting.LINKS)) {
             notes.add(
                     "This machine has no network address, so the node uses %s and no other machine can reach it. Once it has one, 'covey doctor' shows how to switch."
                             .formatted(publicAddress));
-        } else if (HostLiterals.isPrivate(publicAddress) && links.getFirst().local().isEmpty()) {
-            notes.add(
-                    "The address %s is private: only machines on the same network can reach it."
-                                    .formatted(publicAddress)
-                            + " Set --public-address if users or nodes connect from elsewhere.");
+        } else if (HostLiterals.isPrivate(publicAddress)
+                && links.getFirst().local().isEmpty()) {
+            notes.add("The address %s is private: only machines on the same network can reach it."
+                            .formatted(publicAddress)
+                    + " Set --public-address if users or nodes connect from elsewhere.");
         }
         return notes;
     }

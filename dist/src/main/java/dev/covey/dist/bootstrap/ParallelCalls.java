@@ -23,14 +23,13 @@ final class ParallelCalls {
         List<CompletableFuture<T>> running = new ArrayList<>();
         for (Call<T> call : questions) {
             CompletableFuture<T> answer = new CompletableFuture<>();
-            tasks.execute(
-                    () -> {
-                        try {
-                            answer.complete(call.ask().get());
-                        } catch (RuntimeException e) {
-                            answer.completeExceptionally(e);
-                        }
-                    });
+            tasks.execute(() -> {
+                try {
+                    answer.complete(call.ask().get());
+                } catch (RuntimeException e) {
+                    answer.completeExceptionally(e);
+                }
+            });
             running.add(answer);
         }
         awaitAll(running, longest);

@@ -1,7 +1,4 @@
-/**
- * Initializes a node's data directory by creating a cluster or joining one. What fails leaves
- * nothing behind.
- */
+/** Initializes a node's data directory by creating a cluster or joining one. What fails leaves nothing behind. */
 @NullMarked
 package dev.covey.dist.bootstrap;
 

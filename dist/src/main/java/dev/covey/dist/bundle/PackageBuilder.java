@@ -28,9 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Packages the running Covey installation for other machines and caches the tarball. Nodes that
- * share the installation share the cache. Thread-safe; callers block during packaging (about 30 s
- * on two cores).
+ * Packages the running Covey installation for other machines and caches the tarball. Nodes that share the installation
+ * share the cache. Thread-safe; callers block during packaging (about 30 s on two cores).
  */
 public final class PackageBuilder {
     private static final Logger LOG = LoggerFactory.getLogger(PackageBuilder.class);
@@ -52,8 +51,7 @@ public final class PackageBuilder {
      * Creates a packager without building anything.
      *
      * @param home the installation directory: {@code bin}, {@code lib}, {@code share}
-     * @param folder holds packages for other architectures, and the cache if {@code home} is
-     *     read-only; need not exist
+     * @param folder holds packages for other architectures, and the cache if {@code home} is read-only; need not exist
      */
     public PackageBuilder(Path home, Path folder) {
         this.home = home;
@@ -81,8 +79,8 @@ public final class PackageBuilder {
     }
 
     /**
-     * Returns the package for an architecture. The local one is built here; others must be built
-     * with {@code ./dev package} and copied into the folder.
+     * Returns the package for an architecture. The local one is built here; others must be built with {@code ./dev
+     * package} and copied into the folder.
      *
      * @param architecture the Debian architecture name
      */
@@ -117,12 +115,11 @@ public final class PackageBuilder {
 
     /** Stops a running build, which would otherwise outlive this process. */
     public void stop() {
-        packing.ifPresent(
-                process -> {
-                    List<ProcessHandle> all = process.descendants().toList();
-                    process.destroy();
-                    all.forEach(ProcessHandle::destroy);
-                });
+        packing.ifPresent(process -> {
+            List<ProcessHandle> all = process.descendants().toList();
+            process.destroy();
+            all.forEach(ProcessHandle::destroy);
+        });
     }
 
     /** Digests by architecture, for the script; empty for a package that is not there. */
@@ -131,15 +128,14 @@ public final class PackageBuilder {
     }
 
     /**
-     * Returns the install script for a new machine. It embeds the package digest, so the package
-     * can be downloaded over an untrusted connection.
+     * Returns the install script for a new machine. It embeds the package digest, so the package can be downloaded over
+     * an untrusted connection.
      *
      * @param folderUrl the URL of the folder with {@code covey-linux-ARCHITECTURE.tar.gz}
      */
     public String installScript(String folderUrl) {
         if (!URL.matcher(folderUrl).matches()) {
-            throw new ProblemException(
-                    new Problem.Invalid("folderUrl", "an http or https URL", folderUrl));
+            throw new ProblemException(new Problem.Invalid("folderUrl", "an http or https URL", folderUrl));
         }
         try (InputStream template = PackageBuilder.class.getResourceAsStream("install.sh")) {
             byte[] text = Objects.requireNonNull(template).readAllBytes();
@@ -154,9 +150,7 @@ public final class PackageBuilder {
 
     private synchronized Path packed() throws IOException {
         String architecture = architecture();
-        Path file =
-                cacheDirectory.resolve(
-                        "covey-linux-" + architecture + "-" + fingerprint() + ".tar.gz");
+        Path file = cacheDirectory.resolve("covey-linux-" + architecture + "-" + fingerprint() + ".tar.gz");
         DurableFiles.createDirectories(cacheDirectory);
         try (FileChannel turn = FileChannel.open(cacheDirectory.resolve("packing"), CREATE, WRITE);
                 FileLock _ = turn.lock()) {
@@ -172,10 +166,9 @@ public final class PackageBuilder {
         Path said = Files.createTempFile("covey-bundle", ".log");
         try {
             String packer = home.resolve("bin/covey-bundle").toString();
-            ProcessBuilder builder =
-                    new ProcessBuilder("nice", packer, file.toString())
-                            .redirectErrorStream(true)
-                            .redirectOutput(said.toFile());
+            ProcessBuilder builder = new ProcessBuilder("nice", packer, file.toString())
+                    .redirectErrorStream(true)
+                    .redirectOutput(said.toFile());
             builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
             Process process = builder.start();
             packing = Optional.of(process);
@@ -247,8 +240,6 @@ public final class PackageBuilder {
 
     private static ProblemException failed(String why) {
         return new ProblemException(
-                new Problem.Failed(
-                        "package_failed",
-                        "Expected to pack the program for other machines, but: " + why));
+                new Problem.Failed("package_failed", "Expected to pack the program for other machines, but: " + why));
     }
 }

@@ -1,7 +1,4 @@
-/**
- * Builds the package and install script that new machines get from a master by download or over
- * SSH.
- */
+/** Builds the package and install script that new machines get from a master by download or over SSH. */
 @NullMarked
 package dev.covey.dist.bundle;
 

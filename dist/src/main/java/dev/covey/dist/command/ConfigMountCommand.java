@@ -26,7 +26,8 @@ import picocli.CommandLine.Parameters;
                     + "."
         })
 final class ConfigMountCommand implements Callable<Integer> {
-    @Mixin GlobalOptions options = new GlobalOptions();
+    @Mixin
+    GlobalOptions options = new GlobalOptions();
 
     @Parameters(paramLabel = "DIR", description = "An empty directory outside the data directory.")
     Path mountPoint = Path.of("");
@@ -38,16 +39,14 @@ final class ConfigMountCommand implements Callable<Integer> {
         if (!directory.isHeld()) {
             throw new CliException(
                     ExitCode.UNAVAILABLE,
-                    "Expected the node in %s to be running. Start it first."
-                            .formatted(directory.root()));
+                    "Expected the node in %s to be running. Start it first.".formatted(directory.root()));
         }
-        try (var mount =
-                new ConfigMount(
-                        List.of(
-                                InstallDirectory.fileSystem().toString(),
-                                "--outside=" + directory.root().toRealPath()),
-                        directory.filesSocket(),
-                        mountPoint)) {
+        try (var mount = new ConfigMount(
+                List.of(
+                        InstallDirectory.fileSystem().toString(),
+                        "--outside=" + directory.root().toRealPath()),
+                directory.filesSocket(),
+                mountPoint)) {
             options.output()
                     .done(
                             Json.object().put("mountPoint", mountPoint.toString()),
@@ -55,8 +54,7 @@ final class ConfigMountCommand implements Callable<Integer> {
             return (mount.await() == 0 ? ExitCode.DONE : ExitCode.FAILED).number();
         } catch (IOException e) {
             throw new CliException(
-                    ExitCode.FAILED,
-                    "Expected to mount at %s, but: %s.".formatted(mountPoint, e.getMessage()));
+                    ExitCode.FAILED, "Expected to mount at %s, but: %s.".formatted(mountPoint, e.getMessage()));
         }
     }
 }

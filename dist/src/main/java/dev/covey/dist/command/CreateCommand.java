@@ -18,8 +18,11 @@ import picocli.CommandLine.Parameters;
 @Command(name = "create", description = "Creates a cluster and runs its first node.")
 final class CreateCommand implements Runnable {
 
-    @Mixin GlobalOptions connection = new GlobalOptions();
-    @Mixin NodeOptions options = new NodeOptions();
+    @Mixin
+    GlobalOptions connection = new GlobalOptions();
+
+    @Mixin
+    NodeOptions options = new NodeOptions();
 
     @Parameters(paramLabel = "NAME", description = "The cluster's name.")
     String name = "";
@@ -38,9 +41,7 @@ final class CreateCommand implements Runnable {
         plan.warnings().forEach(connection.output()::note);
         bootstrap(directory, name, plan, noWorker);
         connection.output().note("Cluster '" + name + "' is created.");
-        connection
-                .output()
-                .note("The password of 'admin' is in " + directory.adminPassword() + ".");
+        connection.output().note("The password of 'admin' is in " + directory.adminPassword() + ".");
         if (service) {
             connection.output().note(NodeRunner.serve(directory, false));
             NodeRunner.ready(connection.output(), directory);
@@ -53,8 +54,7 @@ final class CreateCommand implements Runnable {
     static String bootstrap(DataDirectory directory, String name, NodePlan plan, boolean noWorker) {
         IdGenerator ids = IdGenerator.secure();
         String password = PasswordPolicy.generate(ids::secret);
-        Set<NodeRole> roles =
-                noWorker ? Set.of(NodeRole.MASTER) : Set.of(NodeRole.MASTER, NodeRole.WORKER);
+        Set<NodeRole> roles = noWorker ? Set.of(NodeRole.MASTER) : Set.of(NodeRole.MASTER, NodeRole.WORKER);
         NodePlan.check(plan.faults(directory.root(), roles, Clock.system().instant()));
         new ClusterBootstrap(Clock.system(), ids).bootstrap(directory, name, plan, roles, password);
         return password;

@@ -14,8 +14,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Creates the first route, inbound and user for {@code covey up}. Each step is left out when the
- * thing is there, so that steps which failed can be taken again.
+ * Creates the first route, inbound and user for {@code covey up}. Each step is left out when the thing is there, so
+ * that steps which failed can be taken again.
  */
 final class DefaultVpnSetup {
 
@@ -61,12 +61,11 @@ final class DefaultVpnSetup {
         try {
             client.post(API + "/inbounds", body);
         } catch (CliException exception) {
-            remarks.add(
-                    "The masquerade site failed its check: %s The inbound is made, but"
-                                    .formatted(exception.getMessage())
-                            + " nobody can connect until the site answers: the cluster will be"
-                            + " Degraded. Choose another with 'covey inbound update inbound-1"
-                            + " --masquerade HOST'.");
+            remarks.add("The masquerade site failed its check: %s The inbound is made, but"
+                            .formatted(exception.getMessage())
+                    + " nobody can connect until the site answers: the cluster will be"
+                    + " Degraded. Choose another with 'covey inbound update inbound-1"
+                    + " --masquerade HOST'.");
             client.post(API + "/inbounds?force=true", body);
         }
     }
@@ -83,10 +82,7 @@ final class DefaultVpnSetup {
         }
     }
 
-    /**
-     * Returns 443 if it is free and the port base is the default, otherwise the base's inbound
-     * port.
-     */
+    /** Returns 443 if it is free and the port base is the default, otherwise the base's inbound port. */
     static int port(String listen, NodePorts ports) {
         boolean usual = ports.equals(NodePorts.at(NodePorts.DEFAULT_BASE));
         return usual && PreflightChecks.free(listen, HTTPS) ? HTTPS : ports.inbound();

@@ -36,16 +36,16 @@ final class DivergedCommand implements Runnable {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final Duration AGAIN = Duration.ofMillis(200);
 
-    private static final TextTable CHANGES =
-            new TextTable(
-                    TableColumn.at("REVISION", "/revision"),
-                    TableColumn.time("WHEN", "/at"),
-                    TableColumn.at("WHAT", "/what"),
-                    TableColumn.at("KIND", "/kind"),
-                    TableColumn.at("NAME", "/name"),
-                    TableColumn.at("BY", "/by"));
+    private static final TextTable CHANGES = new TextTable(
+            TableColumn.at("REVISION", "/revision"),
+            TableColumn.time("WHEN", "/at"),
+            TableColumn.at("WHAT", "/what"),
+            TableColumn.at("KIND", "/kind"),
+            TableColumn.at("NAME", "/name"),
+            TableColumn.at("BY", "/by"));
 
-    @Mixin GlobalOptions connection = new GlobalOptions();
+    @Mixin
+    GlobalOptions connection = new GlobalOptions();
 
     private final Clock clock = Clock.system();
 
@@ -53,8 +53,7 @@ final class DivergedCommand implements Runnable {
     public void run() {
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
         NodeFile node = NodeRunner.requireNode(directory);
-        ReplicaPosition.ForcedRecovery recovery =
-                new ExclusionCheck(directory, clock).find(node.nodeId());
+        ReplicaPosition.ForcedRecovery recovery = new ExclusionCheck(directory, clock).find(node.nodeId());
         try (DirectoryLock _ = lock(directory)) {
             show(recovery, DivergedChanges.of(directory.store(), node.nodeId(), recovery.had()));
         }
@@ -92,21 +91,18 @@ final class DivergedCommand implements Runnable {
         }
         OutputPrinter output = connection.output();
         if (!output.isMachineReadable()) {
-            output.note(
-                    "The cluster was recovered without this master in epoch %s, at %s. %s:"
-                            .formatted(
-                                    Epoch.name(recovery.incarnation()),
-                                    recovery.at().truncatedTo(ChronoUnit.SECONDS),
-                                    changes.exact()
-                                            ? "These changes exist only here"
-                                            : "These changes may exist only here, and deletions may"
-                                                    + " be missing"));
+            output.note("The cluster was recovered without this master in epoch %s, at %s. %s:"
+                    .formatted(
+                            Epoch.name(recovery.incarnation()),
+                            recovery.at().truncatedTo(ChronoUnit.SECONDS),
+                            changes.exact()
+                                    ? "These changes exist only here"
+                                    : "These changes may exist only here, and deletions may" + " be missing"));
         }
         output.list(answer, CHANGES, "None: the cluster has all of this master's changes.");
         if (!output.isMachineReadable()) {
-            output.note(
-                    "Repeat the changes that you still need. Then run 'covey leave --yes'"
-                            + " (--keep-data keeps a copy) and join again.");
+            output.note("Repeat the changes that you still need. Then run 'covey leave --yes'"
+                    + " (--keep-data keeps a copy) and join again.");
         }
     }
 }

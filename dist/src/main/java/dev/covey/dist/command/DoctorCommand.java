@@ -23,19 +23,20 @@ import tools.jackson.databind.node.ObjectNode;
 /** The {@code covey doctor} command. */
 @Command(
         name = "doctor",
-        description =
-                "Checks this machine, the network and the quorum. Suggests fixes, and exits with 1"
-                        + " if a check fails.")
+        description = "Checks this machine, the network and the quorum. Suggests fixes, and exits with 1"
+                + " if a check fails.")
 final class DoctorCommand implements Runnable {
 
-    @Mixin GlobalOptions connection = new GlobalOptions();
-    @Mixin StatusOptions options = new StatusOptions();
+    @Mixin
+    GlobalOptions connection = new GlobalOptions();
+
+    @Mixin
+    StatusOptions options = new StatusOptions();
 
     @Override
     public void run() {
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
-        List<CheckResult> findings =
-                new DoctorChecks(directory, Clock.system(), options.timeout()).examine();
+        List<CheckResult> findings = new DoctorChecks(directory, Clock.system(), options.timeout()).examine();
         ObjectNode answer = Json.object();
         ArrayNode items = answer.putArray("items");
         for (CheckResult result : findings) {
@@ -45,11 +46,10 @@ final class DoctorCommand implements Runnable {
                     .put("found", result.found())
                     .put("remedy", result.remedy());
         }
-        TextTable table =
-                new TextTable(
-                        TableColumn.at("CHECK", "/check"),
-                        TableColumn.at("VERDICT", "/verdict"),
-                        TableColumn.at("FOUND", "/found"));
+        TextTable table = new TextTable(
+                TableColumn.at("CHECK", "/check"),
+                TableColumn.at("VERDICT", "/verdict"),
+                TableColumn.at("FOUND", "/found"));
         connection.output().list(answer, table, "Nothing was checked.");
         if (!connection.output().isMachineReadable()) {
             connection.output().lines(remedies(findings));

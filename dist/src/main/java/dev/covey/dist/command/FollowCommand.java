@@ -10,19 +10,16 @@ import picocli.CommandLine.Command;
 /** The {@code covey standby follow} command, which joins as an observer. */
 @Command(
         name = "follow",
-        description =
-                "Joins this machine as an observer. Use a join string from 'join-info --role"
-                        + " observer'.")
+        description = "Joins this machine as an observer. Use a join string from 'join-info --role" + " observer'.")
 final class FollowCommand extends JoinCommand {
 
     @Override
     void check(JoinString string) {
         if (!string.roles().contains(NodeRole.OBSERVER)) {
-            throw new ProblemException(
-                    new Problem.Conflict(
-                            "not_for_observers",
-                            "Expected a join string for an observer, but this one is for %s. Create one with 'covey join-info --role observer', or use 'covey join'."
-                                    .formatted(new TreeSet<>(string.roles()))));
+            throw new ProblemException(new Problem.Conflict(
+                    "not_for_observers",
+                    "Expected a join string for an observer, but this one is for %s. Create one with 'covey join-info --role observer', or use 'covey join'."
+                            .formatted(new TreeSet<>(string.roles()))));
         }
     }
 }

@@ -30,20 +30,19 @@ class JoinCommand implements Runnable {
 
     private static final int LONGEST = 16 * 1024;
 
-    @Mixin GlobalOptions connection = new GlobalOptions();
-    @Mixin NodeOptions options = new NodeOptions();
+    @Mixin
+    GlobalOptions connection = new GlobalOptions();
 
-    @Parameters(
-            paramLabel = "STRING",
-            description = "The join string; '-' reads it from standard input.")
+    @Mixin
+    NodeOptions options = new NodeOptions();
+
+    @Parameters(paramLabel = "STRING", description = "The join string; '-' reads it from standard input.")
     String string = "";
 
     @Option(names = "--dry-run", description = "Run all checks without joining.")
     boolean dryRun;
 
-    @Option(
-            names = "--leave-current",
-            description = "Move this machine's current node data aside first.")
+    @Option(names = "--leave-current", description = "Move this machine's current node data aside first.")
     boolean leaveCurrent;
 
     @Option(names = "--service", description = "Run as a background service.")
@@ -54,8 +53,7 @@ class JoinCommand implements Runnable {
         JoinString parsed = JoinString.parse(string.equals("-") ? fromInput() : string);
         check(parsed);
         DataDirectory here = new DataDirectory(connection.dataDirectory());
-        Optional<WitnessSlot> seat =
-                leaveCurrent ? Optional.empty() : WitnessSlot.beside(here, parsed);
+        Optional<WitnessSlot> seat = leaveCurrent ? Optional.empty() : WitnessSlot.beside(here, parsed);
         DataDirectory directory = seat.map(WitnessSlot::directory).orElse(here);
         seat.map(WitnessSlot::portBase).ifPresent(options::offerPorts);
         if (!leaveCurrent && resumed(directory, parsed, seat.isPresent())) {
@@ -63,8 +61,7 @@ class JoinCommand implements Runnable {
         }
         List<String> known = leaveCurrent ? List.of() : occupied(directory);
         NodePlan plan = options.plan();
-        NodeJoiner joiner =
-                new NodeJoiner(Clock.system(), BuildVersion.text(), connection.output()::note);
+        NodeJoiner joiner = new NodeJoiner(Clock.system(), BuildVersion.text(), connection.output()::note);
 
         if (dryRun) {
             tellOf(joiner.check(parsed, directory, plan, known));
@@ -72,17 +69,13 @@ class JoinCommand implements Runnable {
         }
         if (leaveCurrent && directory.inUse()) {
             directory.lock().close(); // refuses while a node runs from it
-            connection
-                    .output()
-                    .note("The previous node's data is kept in " + directory.moveAside());
+            connection.output().note("The previous node's data is kept in " + directory.moveAside());
         }
         if (directory.unfinished() && !directory.isRetired()) {
             connection.output().note("Resuming an interrupted join.");
         }
         NodeFile node = joined(joiner, parsed, directory, plan);
-        connection
-                .output()
-                .note("Joined cluster '%s' as '%s'.".formatted(node.clusterName(), node.name()));
+        connection.output().note("Joined cluster '%s' as '%s'.".formatted(node.clusterName(), node.name()));
         if (seat.isPresent()) {
             awaitExtraWitness(here, directory);
         } else {
@@ -97,8 +90,7 @@ class JoinCommand implements Runnable {
             return false;
         }
         String joined =
-                "This machine has joined cluster '%s' as '%s' already."
-                        .formatted(node.clusterName(), node.name());
+                "This machine has joined cluster '%s' as '%s' already.".formatted(node.clusterName(), node.name());
         if (dryRun || secondary || (directory.holder().isPresent() && !service)) {
             connection
                     .output()
@@ -138,17 +130,14 @@ class JoinCommand implements Runnable {
             NodeRunner.awaitReady(other);
             NodeRunner.ready(connection.output(), other);
         } else {
-            connection
-                    .output()
-                    .note("The node starts when this machine's existing witness starts.");
+            connection.output().note("The node starts when this machine's existing witness starts.");
         }
     }
 
     /** Refuses a join string that is not meant for this command. */
     void check(JoinString string) {}
 
-    private static NodeFile joined(
-            NodeJoiner joiner, JoinString string, DataDirectory directory, NodePlan plan) {
+    private static NodeFile joined(NodeJoiner joiner, JoinString string, DataDirectory directory, NodePlan plan) {
         try {
             return joiner.join(string, directory, plan);
         } catch (ProblemException e) {
@@ -177,8 +166,7 @@ class JoinCommand implements Runnable {
             return new String(System.in.readNBytes(LONGEST), StandardCharsets.UTF_8).strip();
         } catch (IOException e) {
             throw new ProblemException(
-                    new Problem.Malformed(
-                            "join_string_empty", "Expected a join string on standard input."));
+                    new Problem.Malformed("join_string_empty", "Expected a join string on standard input."));
         }
     }
 }

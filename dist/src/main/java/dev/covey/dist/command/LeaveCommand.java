@@ -23,20 +23,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * The {@code covey leave} command, which removes this machine from its cluster and keeps Covey
- * installed.
- */
+/** The {@code covey leave} command, which removes this machine from its cluster and keeps Covey installed. */
 @Command(name = "leave", description = "Leaves the cluster permanently and deletes local data.")
 final class LeaveCommand implements Runnable {
 
     private static final Duration END = Duration.ofSeconds(60);
 
-    @Mixin GlobalOptions connection = new GlobalOptions();
+    @Mixin
+    GlobalOptions connection = new GlobalOptions();
 
-    @Option(
-            names = "--keep-data",
-            description = "Move the data directory aside instead of deleting it.")
+    @Option(names = "--keep-data", description = "Move the data directory aside instead of deleting it.")
     boolean keepData;
 
     @Option(
@@ -61,34 +57,25 @@ final class LeaveCommand implements Runnable {
         needNoCopy(directory);
         Clock clock = Clock.system();
         // A master that a recovery excluded is already removed, and its requests are rejected.
-        boolean outside =
-                node.master()
-                        && new ExclusionCheck(directory, clock).check(node.nodeId()).isPresent();
+        boolean outside = node.master()
+                && new ExclusionCheck(directory, clock).check(node.nodeId()).isPresent();
         if (!outside) {
             ask(directory, clock);
         }
-        connection
-                .output()
-                .deleted(
-                        node.name(),
-                        "Node '%s' has left '%s'.".formatted(node.name(), node.clusterName()));
+        connection.output().deleted(node.name(), "Node '%s' has left '%s'.".formatted(node.name(), node.clusterName()));
         SystemService.of(InstallDirectory.find(), directory.root()).remove();
         awaitEnd(directory, clock);
         if (keepData) {
             NodeRetirement.stopWorkloads(directory, node);
             SecretFile.delete(directory.keepData());
-            connection
-                    .output()
-                    .note("Its data, with its keys, is kept in " + directory.moveAside() + ".");
+            connection.output().note("Its data, with its keys, is kept in " + directory.moveAside() + ".");
         } else {
             NodeRetirement.deleteWorkloads(directory, node);
             directory.erase();
         }
     }
 
-    /**
-     * A running node hears of its removal at once, and erases its data unless it finds the marker.
-     */
+    /** A running node hears of its removal at once, and erases its data unless it finds the marker. */
     private void ask(DataDirectory directory, Clock clock) {
         if (keepData) {
             SecretFile.write(directory.keepData(), "");
@@ -103,27 +90,24 @@ final class LeaveCommand implements Runnable {
 
     /** A copy has the key of the original, so its request would remove the original. */
     private static void needNoCopy(DataDirectory directory) {
-        String why =
-                NodeHealth.ask(directory.healthSocket(), Duration.ofSeconds(10))
-                        .map(NodeHealth::duplicate)
-                        .orElse("");
+        String why = NodeHealth.ask(directory.healthSocket(), Duration.ofSeconds(10))
+                .map(NodeHealth::duplicate)
+                .orElse("");
         if (!why.isEmpty()) {
             throw new CliException(
-                    ExitCode.CONFLICT,
-                    why + " Leaving would remove the original. Run 'covey uninstall' here.");
+                    ExitCode.CONFLICT, why + " Leaving would remove the original. Run 'covey uninstall' here.");
         }
     }
 
     /** Fails if witnesses of other clusters share this node's process and directory. */
     private static void needNoOthers(DataDirectory directory) {
         for (DataDirectory other : directory.others()) {
-            throw new ProblemException(
-                    new Problem.Conflict(
-                            "votes_elsewhere",
-                            "Expected this machine to vote in no other cluster, but it votes in '%s', too. Run 'covey leave --yes --data-dir %s' first."
-                                    .formatted(
-                                            NodeRunner.requireNode(other).clusterName(),
-                                            ShellWords.quote(other.root().toString()))));
+            throw new ProblemException(new Problem.Conflict(
+                    "votes_elsewhere",
+                    "Expected this machine to vote in no other cluster, but it votes in '%s', too. Run 'covey leave --yes --data-dir %s' first."
+                            .formatted(
+                                    NodeRunner.requireNode(other).clusterName(),
+                                    ShellWords.quote(other.root().toString()))));
         }
     }
 

@@ -17,11 +17,10 @@ final class LocalFirewallCommands {
 
     private LocalFirewallCommands() {}
 
-    @Command(
-            name = "stop",
-            description = "Turns the firewall off on this machine, also across reboots.")
+    @Command(name = "stop", description = "Turns the firewall off on this machine, also across reboots.")
     static final class Stop implements Runnable {
-        @Mixin GlobalOptions options = new GlobalOptions();
+        @Mixin
+        GlobalOptions options = new GlobalOptions();
 
         @Override
         public void run() {
@@ -29,14 +28,14 @@ final class LocalFirewallCommands {
             options.output()
                     .done(
                             Json.object().put("stopped", true),
-                            "The firewall is off on this machine until you run 'covey firewall"
-                                    + " start'.");
+                            "The firewall is off on this machine until you run 'covey firewall" + " start'.");
         }
     }
 
     @Command(name = "start", description = "Undoes 'covey firewall stop' on this machine.")
     static final class Start implements Runnable {
-        @Mixin GlobalOptions options = new GlobalOptions();
+        @Mixin
+        GlobalOptions options = new GlobalOptions();
 
         @Override
         public void run() {

@@ -18,21 +18,15 @@ public final class NodeCommandLine {
         commands.put("join", () -> new CommandLine(new JoinCommand()));
         commands.put("server", () -> new CommandLine(new ServerCommand()));
         commands.computeIfPresent("quorum", (_, masters) -> () -> quorum(masters.get()));
-        commands.computeIfPresent(
-                "backup", (_, backups) -> () -> backups.get().addSubcommand(new RestoreCommand()));
+        commands.computeIfPresent("backup", (_, backups) -> () -> backups.get().addSubcommand(new RestoreCommand()));
         commands.computeIfPresent("standby", (_, standby) -> () -> standby(standby.get()));
         commands.computeIfPresent(
                 "upgrade",
-                (_, upgrade) ->
-                        () ->
-                                upgrade.get()
-                                        .addSubcommand(new LocalUpgradeCommand())
-                                        .addSubcommand(new SwitchVersionCommand()));
-        commands.computeIfPresent(
-                "config",
-                (_, config) -> () -> config.get().addSubcommand(new ConfigMountCommand()));
-        commands.computeIfPresent(
-                "firewall", (_, firewall) -> () -> LocalFirewallCommands.addTo(firewall.get()));
+                (_, upgrade) -> () -> upgrade.get()
+                        .addSubcommand(new LocalUpgradeCommand())
+                        .addSubcommand(new SwitchVersionCommand()));
+        commands.computeIfPresent("config", (_, config) -> () -> config.get().addSubcommand(new ConfigMountCommand()));
+        commands.computeIfPresent("firewall", (_, firewall) -> () -> LocalFirewallCommands.addTo(firewall.get()));
         commands.computeIfPresent("node", (_, node) -> () -> node(node.get()));
         commands.put("reconnect", () -> new CommandLine(new ReconnectCommand()));
         commands.put("doctor", () -> new CommandLine(new DoctorCommand()));

@@ -39,46 +39,43 @@ final class NodeOptions {
     @Option(
             names = "--listen",
             paramLabel = "ADDRESS",
-            description =
-                    "Address to listen on. Defaults to all. It also becomes the default of"
-                            + " --link0.")
-    @Nullable String listen;
+            description = "Address to listen on. Defaults to all. It also becomes the default of" + " --link0.")
+    @Nullable
+    String listen;
 
     @Option(
             names = "--port-base",
             paramLabel = "P",
-            description =
-                    "Base port. The node uses P+3 (console), P+4 (agents), P+5 (database) and P+6"
-                            + " (first inbound). Defaults to 8440.")
-    @Nullable Integer portBase;
+            description = "Base port. The node uses P+3 (console), P+4 (agents), P+5 (database) and P+6"
+                    + " (first inbound). Defaults to 8440.")
+    @Nullable
+    Integer portBase;
 
     @Option(
             names = "--public-address",
             paramLabel = "HOST",
-            description =
-                    "Public address that users and other nodes connect to. Defaults to the first"
-                            + " link.")
-    @Nullable String publicAddress;
+            description = "Public address that users and other nodes connect to. Defaults to the first" + " link.")
+    @Nullable
+    String publicAddress;
 
-    @Option(
-            names = "--tls-cert",
-            paramLabel = "FILE",
-            description = "TLS certificate for the console and API.")
-    @Nullable Path certificate;
+    @Option(names = "--tls-cert", paramLabel = "FILE", description = "TLS certificate for the console and API.")
+    @Nullable
+    Path certificate;
 
     @Option(names = "--tls-key", paramLabel = "FILE", description = "Private key for --tls-cert.")
-    @Nullable Path certificateKey;
+    @Nullable
+    Path certificateKey;
 
-    @Option(
-            names = "--zone",
-            description = "Failure domain of the node, such as a rack or data center.")
-    @Nullable String zone;
+    @Option(names = "--zone", description = "Failure domain of the node, such as a rack or data center.")
+    @Nullable
+    String zone;
 
     @Option(
             names = "--node-name",
             paramLabel = "NAME",
             description = "Node name. Defaults to the host name, with a suffix if that is taken.")
-    @Nullable String nodeName;
+    @Nullable
+    String nodeName;
 
     private final LinkOptions links = new LinkOptions();
 
@@ -94,8 +91,8 @@ final class NodeOptions {
     }
 
     /**
-     * Turns the options into a plan; what is missing is found out from the machine. Refuses a
-     * machine without a network address, unless the options name one.
+     * Turns the options into a plan; what is missing is found out from the machine. Refuses a machine without a network
+     * address, unless the options name one.
      */
     NodePlan plan() {
         return plan(ownLink());
@@ -108,18 +105,15 @@ final class NodeOptions {
 
     private NodePlan plan(Optional<NodeLink> own) {
         List<NodeLink> given = links.links();
-        List<NodeLink> all =
-                given.isEmpty()
-                        ? List.of(defaultLink(own.orElseThrow(NodeOptions::noAddress)))
-                        : given.stream().map(link -> translated(link, own)).toList();
+        List<NodeLink> all = given.isEmpty()
+                ? List.of(defaultLink(own.orElseThrow(NodeOptions::noAddress)))
+                : given.stream().map(link -> translated(link, own)).toList();
         Set<Setting> detected = EnumSet.allOf(Setting.class);
-        detected.removeIf(
-                setting ->
-                        switch (setting) {
-                            case NAME -> nodeName != null;
-                            case LINKS -> !given.isEmpty();
-                            case PUBLIC_ADDRESS -> publicAddress != null;
-                        });
+        detected.removeIf(setting -> switch (setting) {
+            case NAME -> nodeName != null;
+            case LINKS -> !given.isEmpty();
+            case PUBLIC_ADDRESS -> publicAddress != null;
+        });
         return new NodePlan(
                 or(nodeName, KernelHostName.nodeName()),
                 or(zone, ""),
@@ -147,32 +141,23 @@ final class NodeOptions {
     /** Takes an address that this machine lacks for the outside of a NAT, if that is possible. */
     static NodeLink translated(NodeLink link, Optional<NodeLink> own) {
         return own.map(NodeLink::address)
-                .filter(
-                        local ->
-                                link.local().isEmpty()
-                                        && AddressDetector.mayTranslate(link.address(), local))
+                .filter(local -> link.local().isEmpty() && AddressDetector.mayTranslate(link.address(), local))
                 .map(local -> link.onInterface(local).behindNat(link.address()))
                 .orElse(link);
     }
 
     private static ProblemException noAddress() {
-        return new ProblemException(
-                new Problem.Conflict(
-                        "no_address",
-                        "This machine has no network address besides loopback. Connect it to a"
-                                + " network, or add --listen 127.0.0.1 for a node that only this"
-                                + " machine can reach."));
+        return new ProblemException(new Problem.Conflict(
+                "no_address",
+                "This machine has no network address besides loopback. Connect it to a"
+                        + " network, or add --listen 127.0.0.1 for a node that only this"
+                        + " machine can reach."));
     }
 
-    /**
-     * Returns the plan for a replacement machine. Keeps the former public address if it is a host
-     * name.
-     */
+    /** Returns the plan for a replacement machine. Keeps the former public address if it is a host name. */
     NodePlan plan(String formerAddress) {
         NodePlan plan = plan();
-        return publicAddress != null || IpAddress.is(formerAddress)
-                ? plan
-                : plan.withPublicAddress(formerAddress);
+        return publicAddress != null || IpAddress.is(formerAddress) ? plan : plan.withPublicAddress(formerAddress);
     }
 
     private static <T> T or(@Nullable T asked, T there) {
@@ -180,23 +165,18 @@ final class NodeOptions {
     }
 
     /**
-     * Applies the options to an existing node's file and returns whether it needs a restart.
-     * Rejects settings that cannot be changed locally. {@link #syncToCluster} sends the changes to
-     * the cluster.
+     * Applies the options to an existing node's file and returns whether it needs a restart. Rejects settings that
+     * cannot be changed locally. {@link #syncToCluster} sends the changes to the cluster.
      */
     boolean change(DataDirectory directory) {
         NodeFile node = NodeRunner.requireNode(directory);
         boolean other = certificate != null || certificateKey != null;
         NodeFile known =
-                node.with(
-                        or(nodeName, node.name()),
-                        or(zone, node.zone()),
-                        or(publicAddress, node.publicAddress()));
-        NodeFile wanted =
-                known.with(
-                        or(listen, node.listen()),
-                        other ? absolute(certificate) : node.certificate(),
-                        other ? absolute(certificateKey) : node.certificateKey());
+                node.with(or(nodeName, node.name()), or(zone, node.zone()), or(publicAddress, node.publicAddress()));
+        NodeFile wanted = known.with(
+                or(listen, node.listen()),
+                other ? absolute(certificate) : node.certificate(),
+                other ? absolute(certificateKey) : node.certificateKey());
         NodePlan.check(refusals(node));
         if (wanted.equals(node)) {
             return false;
@@ -215,8 +195,7 @@ final class NodeOptions {
                             .formatted(ports.https() - NodePorts.at(1).https() + 1, portBase));
         }
         for (NodeLink link : links.links()) {
-            if (!node.links().contains(link)
-                    && !node.links().contains(translated(link, ownLink()))) {
+            if (!node.links().contains(link) && !node.links().contains(translated(link, ownLink()))) {
                 refusals.add(
                         "Expected --link%1$d to match the node's original link, but it is %2$s. Omit the option: other nodes depend on these links. To change them, run 'covey node readdress' on a master."
                                 .formatted(link.number(), link.address()));
@@ -226,30 +205,17 @@ final class NodeOptions {
             refuseOnWorker(refusals, "--node-name", nodeName, node.name(), "rename %s %s");
             refuseOnWorker(refusals, "--zone", zone, node.zone(), "update %s --zone %s");
             refuseOnWorker(
-                    refusals,
-                    "--public-address",
-                    publicAddress,
-                    node.publicAddress(),
-                    "update %s --public-address %s");
+                    refusals, "--public-address", publicAddress, node.publicAddress(), "update %s --public-address %s");
         }
         return refusals;
     }
 
     /** Rejects a change that only a master can send to the cluster. */
     private void refuseOnWorker(
-            List<String> refusals,
-            String option,
-            @Nullable String asked,
-            String there,
-            String remedy) {
+            List<String> refusals, String option, @Nullable String asked, String there, String remedy) {
         if (asked != null && !DisplayNames.normalized(asked).equals(there)) {
-            refusals.add(
-                    "Expected %s '%s', but this worker joined with '%s'. Run 'covey node %s' on a master instead."
-                            .formatted(
-                                    option,
-                                    asked,
-                                    there,
-                                    remedy.formatted("NODE", ShellWords.quote(asked))));
+            refusals.add("Expected %s '%s', but this worker joined with '%s'. Run 'covey node %s' on a master instead."
+                    .formatted(option, asked, there, remedy.formatted("NODE", ShellWords.quote(asked))));
         }
     }
 
@@ -264,12 +230,11 @@ final class NodeOptions {
         if (!wanted.certificate().equals(node.certificate())
                 || !wanted.certificateKey().equals(node.certificateKey())
                 || !wanted.publicAddress().equals(node.publicAddress())) {
-            faults.addAll(
-                    NodePlan.certificateFaults(
-                            wanted.certificate().map(Path::of),
-                            wanted.certificateKey().map(Path::of),
-                            wanted.publicAddress(),
-                            Clock.system().instant()));
+            faults.addAll(NodePlan.certificateFaults(
+                    wanted.certificate().map(Path::of),
+                    wanted.certificateKey().map(Path::of),
+                    wanted.publicAddress(),
+                    Clock.system().instant()));
         }
         return faults;
     }

@@ -42,10 +42,7 @@ final class NodeRunner {
         run(directory, whenReady, false);
     }
 
-    /**
-     * Like {@link #run}, but etcd, the VPN core and load balancers keep running for a restart to
-     * adopt.
-     */
+    /** Like {@link #run}, but etcd, the VPN core and load balancers keep running for a restart to adopt. */
     static void runRestartable(DataDirectory directory, Runnable whenReady) {
         run(directory, whenReady, true);
     }
@@ -54,17 +51,14 @@ final class NodeRunner {
         boolean witness = directory.isRetired() || requireNode(directory).witness();
         ShutdownHook exit = new ShutdownHook(MAX_END);
         try (DirectoryLock _ = directory.lock();
-                OtherClusters _ =
-                        witness ? OtherClusters.start(directory, InstallDirectory.find()) : null) {
+                OtherClusters _ = witness ? OtherClusters.start(directory, InstallDirectory.find()) : null) {
             if (directory.retirementReason().isEmpty()) {
                 runNode(directory, whenReady, restartable, exit);
             }
             if (NodeRetirement.finishIfDue(directory)) {
                 String notice = directory.retirementNotice().orElse("");
                 endService(directory, notice, exit.requested());
-                if (!directory
-                        .retirementReason()
-                        .equals(Optional.of(RetirementReason.CLUSTER_DELETED))) {
+                if (!directory.retirementReason().equals(Optional.of(RetirementReason.CLUSTER_DELETED))) {
                     throw new ProblemException(new Problem.Forbidden(RefusalCodes.REMOVED, notice));
                 }
             }
@@ -73,8 +67,7 @@ final class NodeRunner {
         }
     }
 
-    private static void runNode(
-            DataDirectory directory, Runnable whenReady, boolean restartable, ShutdownHook exit) {
+    private static void runNode(DataDirectory directory, Runnable whenReady, boolean restartable, ShutdownHook exit) {
         NodeFile file = requireNode(directory);
         if (file.mayVote()) {
             NodePlan.check(PreflightChecks.freeSpace(directory.root()));
@@ -121,22 +114,19 @@ final class NodeRunner {
     }
 
     /**
-     * Starts the node as a service and waits until it is ready. Restarts a running service only if
-     * its version differs or {@code restart} is set.
+     * Starts the node as a service and waits until it is ready. Restarts a running service only if its version differs
+     * or {@code restart} is set.
      */
     static String serve(DataDirectory directory, boolean restart) {
         requireNode(directory);
         SystemService service = SystemService.of(InstallDirectory.find(), directory.root());
         Optional<String> holder = directory.holder();
-        if (holder.isEmpty()
-                || restart
-                || !SystemService.runs(InstallDirectory.find(), holder.get())) {
+        if (holder.isEmpty() || restart || !SystemService.runs(InstallDirectory.find(), holder.get())) {
             if (holder.isPresent() && !service.installed()) {
-                throw new ProblemException(
-                        new Problem.Conflict(
-                                "already_running",
-                                "Expected to start %s as a service, but process %s runs from it. Stop that one first."
-                                        .formatted(directory.root(), holder.get())));
+                throw new ProblemException(new Problem.Conflict(
+                        "already_running",
+                        "Expected to start %s as a service, but process %s runs from it. Stop that one first."
+                                .formatted(directory.root(), holder.get())));
             }
             service.install();
         }
@@ -161,11 +151,10 @@ final class NodeRunner {
         long since = clock.nanos();
         while (!directory.isReady()) {
             if (clock.since(since).compareTo(READY) > 0) {
-                throw new ProblemException(
-                        new Problem.Failed(
-                                "not_ready",
-                                "Expected the node to be ready in %d s, but it is still starting. See %s or 'journalctl -u covey'."
-                                        .formatted(READY.toSeconds(), directory.log())));
+                throw new ProblemException(new Problem.Failed(
+                        "not_ready",
+                        "Expected the node to be ready in %d s, but it is still starting. See %s or 'journalctl -u covey'."
+                                .formatted(READY.toSeconds(), directory.log())));
             }
             TaskRunner.pause(Duration.ofMillis(100));
         }
@@ -183,39 +172,28 @@ final class NodeRunner {
 
     private static ProblemException none(DataDirectory directory) {
         if (directory.isIncomplete()) {
-            return new ProblemException(
-                    new Problem.Conflict(
-                            "no_node",
-                            "%s holds no node: creating, restoring or erasing one was interrupted. Run that command again; it clears what is left."
-                                    .formatted(directory.root())));
+            return new ProblemException(new Problem.Conflict(
+                    "no_node",
+                    "%s holds no node: creating, restoring or erasing one was interrupted. Run that command again; it clears what is left."
+                            .formatted(directory.root())));
         }
-        String message =
-                directory.unfinished()
-                        ? "Expected a node in %s, but it holds an unfinished join. Repeat 'covey"
-                                + " join' with the same join string."
-                        : "Expected a node in %s, but there is none. Create one with 'covey up',"
-                                + " 'covey create' or 'covey join'.";
-        return new ProblemException(
-                new Problem.Conflict(
-                        "no_node",
-                        directory.retirementNotice().orElse(message.formatted(directory.root()))));
+        String message = directory.unfinished()
+                ? "Expected a node in %s, but it holds an unfinished join. Repeat 'covey"
+                        + " join' with the same join string."
+                : "Expected a node in %s, but there is none. Create one with 'covey up',"
+                        + " 'covey create' or 'covey join'.";
+        return new ProblemException(new Problem.Conflict(
+                "no_node", directory.retirementNotice().orElse(message.formatted(directory.root()))));
     }
 
     /** Refuses a directory that holds a node. */
     static void requireNoNode(DataDirectory directory) {
-        directory
-                .node()
-                .ifPresent(
-                        node -> {
-                            throw new ProblemException(
-                                    new Problem.Conflict(
-                                            "already_in_cluster",
-                                            "Expected no node on this machine, but %s holds '%s'"
-                                                            .formatted(
-                                                                    directory.root(), node.name())
-                                                    + " of cluster '%s'. Use --leave-current to put"
-                                                            .formatted(node.clusterName())
-                                                    + " it aside and join another."));
-                        });
+        directory.node().ifPresent(node -> {
+            throw new ProblemException(new Problem.Conflict(
+                    "already_in_cluster",
+                    "Expected no node on this machine, but %s holds '%s'".formatted(directory.root(), node.name())
+                            + " of cluster '%s'. Use --leave-current to put".formatted(node.clusterName())
+                            + " it aside and join another."));
+        });
     }
 }

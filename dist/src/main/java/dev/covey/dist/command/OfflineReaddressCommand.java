@@ -51,29 +51,19 @@ final class OfflineReaddressCommand extends ReaddressCommand {
         List<NodeLink> wanted = links.links();
         FieldChecks.that(!wanted.isEmpty(), "links", "at least one address", "none");
         List<KnownNode> nodes = directory.isHeld() ? fromApi(directory) : fromDisk(directory);
-        KnownNode found =
-                nodes.stream()
-                        .filter(each -> each.id().equals(node) || each.name().equals(node))
-                        .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        new CliException(
-                                                ExitCode.NOT_FOUND,
-                                                "This master's copy of the database has no node '%s'."
-                                                        .formatted(node)));
+        KnownNode found = nodes.stream()
+                .filter(each -> each.id().equals(node) || each.name().equals(node))
+                .findFirst()
+                .orElseThrow(() -> new CliException(
+                        ExitCode.NOT_FOUND, "This master's copy of the database has no node '%s'.".formatted(node)));
         PendingAddresses pending = new PendingAddresses(directory);
         pending.put(new PendingAddresses.Change(found.id(), found.links(), wanted));
         Set<String> moved = pending.all().keySet();
-        List<String> unchanged =
-                nodes.stream()
-                        .filter(each -> each.mayVote() && !moved.contains(each.id()))
-                        .map(
-                                each ->
-                                        "'%s' (%s)"
-                                                .formatted(
-                                                        each.name(),
-                                                        each.links().getFirst().address()))
-                        .toList();
+        List<String> unchanged = nodes.stream()
+                .filter(each -> each.mayVote() && !moved.contains(each.id()))
+                .map(each -> "'%s' (%s)"
+                        .formatted(each.name(), each.links().getFirst().address()))
+                .toList();
         options.output()
                 .done(
                         Json.object()
@@ -107,13 +97,11 @@ final class OfflineReaddressCommand extends ReaddressCommand {
             var contents = new OfflineStore(InstallDirectory.etcd(), self).read(directory.store());
             return new Resources(new KeySpaceView(contents.keys()))
                     .list(Type.NODE).stream()
-                            .map(
-                                    each ->
-                                            new KnownNode(
-                                                    each.id(),
-                                                    each.name(),
-                                                    each.spec().roles(),
-                                                    each.spec().links()))
+                            .map(each -> new KnownNode(
+                                    each.id(),
+                                    each.name(),
+                                    each.spec().roles(),
+                                    each.spec().links()))
                             .toList();
         }
     }

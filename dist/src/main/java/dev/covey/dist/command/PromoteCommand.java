@@ -7,7 +7,6 @@ import picocli.CommandLine.Command;
         name = "promote",
         description = {
             "Promotes this observer after all masters are lost.",
-            "Without --yes, it only shows the plan. If a master is still active, use 'master swap'"
-                    + " instead."
+            "Without --yes, it only shows the plan. If a master is still active, use 'master swap'" + " instead."
         })
 final class PromoteCommand extends RecoverCommand {}

@@ -30,7 +30,8 @@ import picocli.CommandLine.Parameters;
         })
 final class ReconnectCommand implements Runnable {
 
-    @Mixin GlobalOptions connection = new GlobalOptions();
+    @Mixin
+    GlobalOptions connection = new GlobalOptions();
 
     @Parameters(
             paramLabel = "HOST[:PORT]",
@@ -42,11 +43,10 @@ final class ReconnectCommand implements Runnable {
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
         NodeFile node = NodeRunner.requireNode(directory);
         if (node.master()) {
-            throw conflict(
-                    "is_master", "Expected a worker, but '%s' is a master.".formatted(node.name()));
+            throw conflict("is_master", "Expected a worker, but '%s' is a master.".formatted(node.name()));
         }
-        HostPort at =
-                HostPort.parse("master", master, NodePorts.at(NodePorts.DEFAULT_BASE).agents());
+        HostPort at = HostPort.parse(
+                "master", master, NodePorts.at(NodePorts.DEFAULT_BASE).agents());
         SystemService service = SystemService.of(InstallDirectory.find(), directory.root());
         boolean runs = directory.holder().isPresent();
         if (runs && !service.installed()) {
@@ -75,11 +75,8 @@ final class ReconnectCommand implements Runnable {
         try (DesiredStateLog log = new DesiredStateLog(file, new DesiredState())) {
             log.forgetEpoch();
         } catch (IOException e) {
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "file_not_written",
-                            "Cannot write %s: %s. Check the disk."
-                                    .formatted(file, e.getMessage())));
+            throw new ProblemException(new Problem.Failed(
+                    "file_not_written", "Cannot write %s: %s. Check the disk.".formatted(file, e.getMessage())));
         }
     }
 

@@ -38,7 +38,8 @@ import tools.jackson.databind.node.ObjectNode;
         })
 class RecoverCommand implements Runnable {
 
-    @Mixin GlobalOptions connection = new GlobalOptions();
+    @Mixin
+    GlobalOptions connection = new GlobalOptions();
 
     @Option(
             names = {"-y", "--yes"},
@@ -57,18 +58,13 @@ class RecoverCommand implements Runnable {
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
         NodeFile node = NodeRunner.requireNode(directory);
         RecoveryPlanner planner =
-                new RecoveryPlanner(
-                        directory,
-                        node,
-                        new EpochClient(new KnownMasters(directory, clock).identity()));
+                new RecoveryPlanner(directory, node, new EpochClient(new KnownMasters(directory, clock).identity()));
         planner.needMaster();
         boolean runs = directory.holder().isPresent();
         if (!yes) {
-            RecoveryPlan plan =
-                    runs
-                            ? planner.planFromApi(NodeRunner.client(directory))
-                                    .orElseThrow(planner::unread)
-                            : read(planner);
+            RecoveryPlan plan = runs
+                    ? planner.planFromApi(NodeRunner.client(directory)).orElseThrow(planner::unread)
+                    : read(planner);
             show(plan, true);
             requireAllowed(plan);
             return;
@@ -104,10 +100,9 @@ class RecoverCommand implements Runnable {
         }
         output.lines(text.lines());
         if (first && plan.refusal(acceptLoss).isEmpty()) {
-            output.note(
-                    "Nothing was changed. If the other masters are permanently lost, run: covey"
-                            + " quorum recover --yes"
-                            + (acceptLoss ? " " + RecoveryPlan.ACCEPT : ""));
+            output.note("Nothing was changed. If the other masters are permanently lost, run: covey"
+                    + " quorum recover --yes"
+                    + (acceptLoss ? " " + RecoveryPlan.ACCEPT : ""));
         }
     }
 
@@ -160,8 +155,6 @@ class RecoverCommand implements Runnable {
         } else {
             output.note("Now start it: 'systemctl start covey' or 'covey server'.");
         }
-        output.note(
-                "Then add two masters, each with its own join string: covey join-info --role"
-                        + " master");
+        output.note("Then add two masters, each with its own join string: covey join-info --role" + " master");
     }
 }

@@ -17,27 +17,24 @@ final class RepeatedJoin {
     private RepeatedJoin() {}
 
     /**
-     * Returns the node that an identical command created, or empty if the directory holds no node
-     * of this cluster. Throws if the join string or name differs.
+     * Returns the node that an identical command created, or empty if the directory holds no node of this cluster.
+     * Throws if the join string or name differs.
      */
-    static Optional<NodeFile> find(
-            DataDirectory directory, JoinString string, @Nullable String name) {
+    static Optional<NodeFile> find(DataDirectory directory, JoinString string, @Nullable String name) {
         Optional<NodeFile> node = directory.node().filter(_ -> trusts(directory, string));
         if (node.isEmpty()) {
             return node;
         }
-        boolean sameString =
-                SecretFile.readText(directory.joinedWith(), 256)
-                        .equals(Optional.of(string.secretId()));
+        boolean sameString = SecretFile.readText(directory.joinedWith(), 256).equals(Optional.of(string.secretId()));
         if (sameString
-                && (name == null || DisplayNames.normalized(name).equals(node.get().name()))) {
+                && (name == null
+                        || DisplayNames.normalized(name).equals(node.get().name()))) {
             return node;
         }
-        throw new ProblemException(
-                new Problem.Conflict(
-                        "already_in_cluster",
-                        "Expected no node on this machine, but it is node '%s' of this cluster already. 'covey doctor' checks it, 'covey up --service' starts it, 'covey master add' on a master changes its role. Only if a recovery left it outside, or it is a copy of another machine's disk: stop it and repeat with --leave-current."
-                                .formatted(node.get().name())));
+        throw new ProblemException(new Problem.Conflict(
+                "already_in_cluster",
+                "Expected no node on this machine, but it is node '%s' of this cluster already. 'covey doctor' checks it, 'covey up --service' starts it, 'covey master add' on a master changes its role. Only if a recovery left it outside, or it is a copy of another machine's disk: stop it and repeat with --leave-current."
+                        .formatted(node.get().name())));
     }
 
     private static boolean trusts(DataDirectory directory, JoinString string) {

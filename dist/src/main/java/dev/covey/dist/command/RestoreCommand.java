@@ -36,30 +36,34 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         description = {
             "Restores a cluster from a backup on an empty machine.",
-            "This machine replaces the master that wrote the backup. The old masters are excluded"
-                    + " permanently."
+            "This machine replaces the master that wrote the backup. The old masters are excluded" + " permanently."
         })
 final class RestoreCommand implements Runnable {
 
-    @Mixin GlobalOptions connection = new GlobalOptions();
-    @Mixin NodeOptions options = new NodeOptions();
-    @Mixin PassphraseOption passphrase = new PassphraseOption();
-    @Mixin BucketOptions bucket = new BucketOptions();
+    @Mixin
+    GlobalOptions connection = new GlobalOptions();
+
+    @Mixin
+    NodeOptions options = new NodeOptions();
+
+    @Mixin
+    PassphraseOption passphrase = new PassphraseOption();
+
+    @Mixin
+    BucketOptions bucket = new BucketOptions();
 
     @Parameters(
             paramLabel = "PLACE",
             arity = "0..1",
-            description =
-                    "Backup file, or a directory or s3://BUCKET/PREFIX to take the newest backup"
-                            + " from.")
+            description = "Backup file, or a directory or s3://BUCKET/PREFIX to take the newest backup" + " from.")
     String from = "";
 
     @Option(
             names = "--from-dir",
             paramLabel = "DIR",
-            description =
-                    "Restore from a copy of a stopped single master's data directory instead.")
-    @Nullable Path copy;
+            description = "Restore from a copy of a stopped single master's data directory instead.")
+    @Nullable
+    Path copy;
 
     @Option(names = "--service", description = "Run as a background service.")
     boolean service;
@@ -79,22 +83,18 @@ final class RestoreCommand implements Runnable {
         NodePlan plan = options.plan(BackupRestorer.formerAddress(archive));
         NodePlan.check(plan.faults(directory.root(), Set.of(NodeRole.MASTER), clock.instant()));
         NodeFile node = restorer.restore(archive, plan);
-        output.note(
-                "Cluster '%s' restored to its state at %s. This machine is its node '%s', at %s."
-                        .formatted(
-                                node.clusterName(),
-                                archive.origin().savedAt().truncatedTo(ChronoUnit.SECONDS),
-                                node.name(),
-                                node.publicAddress()));
-        output.note(
-                "If a worker does not reconnect, run this on it: covey reconnect "
-                        + node.links().getFirst().address());
-        output.note(
-                "If the cluster was deleted, join its workers again with 'covey join' instead.");
+        output.note("Cluster '%s' restored to its state at %s. This machine is its node '%s', at %s."
+                .formatted(
+                        node.clusterName(),
+                        archive.origin().savedAt().truncatedTo(ChronoUnit.SECONDS),
+                        node.name(),
+                        node.publicAddress()));
+        output.note("If a worker does not reconnect, run this on it: covey reconnect "
+                + node.links().getFirst().address());
+        output.note("If the cluster was deleted, join its workers again with 'covey join' instead.");
         if (StoredFirewall.read(new KeySpaceView(archive.state())).isEnabled()) {
-            output.note(
-                    "The backup's firewall rules apply to this machine at once. Keep this session"
-                            + " open and try a new login. If it fails, run 'covey firewall stop'.");
+            output.note("The backup's firewall rules apply to this machine at once. Keep this session"
+                    + " open and try a new login. If it fails, run 'covey firewall stop'.");
         }
         if (service) {
             output.note(NodeRunner.serve(directory, false));
@@ -129,17 +129,15 @@ final class RestoreCommand implements Runnable {
             return Optional.empty();
         }
         String region = bucket.region().orElse(BackupSchedule.DEFAULT_REGION);
-        return Optional.of(
-                new S3Credentials(
-                        URI.create(bucket.endpoint().orElse(BackupSchedule.endpoint(region))),
-                        region,
-                        bucket.accessKey().orElseThrow(() -> missing("AWS_ACCESS_KEY_ID")),
-                        bucket.secretKey().orElseThrow(() -> missing("AWS_SECRET_ACCESS_KEY"))));
+        return Optional.of(new S3Credentials(
+                URI.create(bucket.endpoint().orElse(BackupSchedule.endpoint(region))),
+                region,
+                bucket.accessKey().orElseThrow(() -> missing("AWS_ACCESS_KEY_ID")),
+                bucket.secretKey().orElseThrow(() -> missing("AWS_SECRET_ACCESS_KEY"))));
     }
 
     private static CliException missing(String variable) {
         return new CliException(
-                ExitCode.USAGE,
-                "Expected an access key for the bucket, but " + variable + " is not set.");
+                ExitCode.USAGE, "Expected an access key for the bucket, but " + variable + " is not set.");
     }
 }

@@ -25,13 +25,13 @@ final class ServerCommand implements Runnable {
     private static final Path RUN = Path.of("/run/covey");
     private static final Duration MAX_END = Duration.ofSeconds(10);
 
-    @Mixin GlobalOptions connection = new GlobalOptions();
+    @Mixin
+    GlobalOptions connection = new GlobalOptions();
 
-    @Mixin NodeOptions options = new NodeOptions();
+    @Mixin
+    NodeOptions options = new NodeOptions();
 
-    @Option(
-            names = "--no-page",
-            description = "Exit with 4 if there is no node, instead of serving the join page.")
+    @Option(names = "--no-page", description = "Exit with 4 if there is no node, instead of serving the join page.")
     boolean noPage;
 
     @Override
@@ -54,12 +54,7 @@ final class ServerCommand implements Runnable {
         directory.holder().ifPresent(_ -> directory.lock().close());
         ShutdownHook exit = new ShutdownHook(MAX_END);
         try {
-            return new UnjoinedMachine(
-                            directory,
-                            options.plan(),
-                            BuildVersion.text(),
-                            connection.output()::note,
-                            RUN)
+            return new UnjoinedMachine(directory, options.plan(), BuildVersion.text(), connection.output()::note, RUN)
                     .awaitJoinedOr(exit.requested());
         } finally {
             exit.done();

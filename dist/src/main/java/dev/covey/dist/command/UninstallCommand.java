@@ -21,7 +21,8 @@ import picocli.CommandLine.Option;
 @Command(name = "uninstall", description = "Removes the node and its data from this machine.")
 final class UninstallCommand implements Runnable {
 
-    @Mixin GlobalOptions connection = new GlobalOptions();
+    @Mixin
+    GlobalOptions connection = new GlobalOptions();
 
     @Option(names = "--keep-data", description = "Keep the data directory.")
     boolean keepData;
@@ -34,29 +35,23 @@ final class UninstallCommand implements Runnable {
     @Override
     public void run() {
         if (!yes) {
-            throw new CliException(
-                    ExitCode.USAGE, "Expected --yes, because this deletes the node and its keys.");
+            throw new CliException(ExitCode.USAGE, "Expected --yes, because this deletes the node and its keys.");
         }
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
         Path home = InstallDirectory.find();
         SystemService.of(home, directory.root()).remove();
-        directory
-                .node()
-                .ifPresent(
-                        node -> {
-                            directory.lock().close(); // refuses while a node runs from it
-                            NodeRetirement.stopWorkloads(directory, node);
-                            stopWitnesses(directory);
-                            connection
-                                    .output()
-                                    .note(
-                                            "The cluster still lists this machine: 'covey node remove %s' on a master removes it there."
-                                                    .formatted(
-                                                            ShellWords.lastArgument(node.name())));
-                            if (!keepData) {
-                                erase(directory);
-                            }
-                        });
+        directory.node().ifPresent(node -> {
+            directory.lock().close(); // refuses while a node runs from it
+            NodeRetirement.stopWorkloads(directory, node);
+            stopWitnesses(directory);
+            connection
+                    .output()
+                    .note("The cluster still lists this machine: 'covey node remove %s' on a master removes it there."
+                            .formatted(ShellWords.lastArgument(node.name())));
+            if (!keepData) {
+                erase(directory);
+            }
+        });
         if (directory.isRetired() && !keepData) {
             directory.lock().close();
             stopWitnesses(directory);
@@ -72,15 +67,12 @@ final class UninstallCommand implements Runnable {
                     "The node is stopped, but it has the disks of guests. Save what you need, delete %s and try again, or use --keep-data."
                             .formatted(directory.guests()));
         }
-        directory
-                .findBackup()
-                .ifPresent(
-                        backup -> {
-                            throw new CliException(
-                                    ExitCode.FAILED,
-                                    "The node is stopped, but its data includes the backup %s. Move your backups elsewhere and try again, or use --keep-data."
-                                            .formatted(backup));
-                        });
+        directory.findBackup().ifPresent(backup -> {
+            throw new CliException(
+                    ExitCode.FAILED,
+                    "The node is stopped, but its data includes the backup %s. Move your backups elsewhere and try again, or use --keep-data."
+                            .formatted(backup));
+        });
         directory.erase();
     }
 
@@ -104,8 +96,7 @@ final class UninstallCommand implements Runnable {
             program.get().remove();
             return "Covey is removed from this machine.";
         } catch (IOException e) {
-            throw new CliException(
-                    ExitCode.FAILED, "Expected to remove " + home + ", but: " + e.getMessage());
+            throw new CliException(ExitCode.FAILED, "Expected to remove " + home + ", but: " + e.getMessage());
         }
     }
 }

@@ -21,23 +21,29 @@ import picocli.CommandLine.Option;
 @Command(name = "up", description = "Creates a one-server cluster if needed and runs it.")
 final class UpCommand implements Runnable {
 
-    @Mixin GlobalOptions connection = new GlobalOptions();
-    @Mixin NodeOptions options = new NodeOptions();
+    @Mixin
+    GlobalOptions connection = new GlobalOptions();
+
+    @Mixin
+    NodeOptions options = new NodeOptions();
 
     @Option(names = "--name", description = "Name of the cluster. Defaults to covey.")
-    @Nullable String name;
+    @Nullable
+    String name;
 
     @Option(
             names = "--masquerade",
             paramLabel = "HOST[:PORT]",
             description = "TLS 1.3 site that the first inbound masquerades as.")
-    @Nullable String masquerade;
+    @Nullable
+    String masquerade;
 
     @Option(
             names = "--inbound-port",
             paramLabel = "P",
             description = "Port of the first inbound. Defaults to 443 if it is free.")
-    @Nullable Integer inboundPort;
+    @Nullable
+    Integer inboundPort;
 
     @Option(names = "--service", description = "Run as a background service.")
     boolean service;
@@ -60,16 +66,13 @@ final class UpCommand implements Runnable {
             NodeRunner.awaitReady(directory);
             afterStart(directory, output);
             String what = changed ? "restart it to apply the options" : "nothing to start";
-            output.note(
-                    "The node is already running as process %s: %s."
-                            .formatted(directory.holder().orElse("?"), what));
+            output.note("The node is already running as process %s: %s."
+                    .formatted(directory.holder().orElse("?"), what));
         } else {
-            NodeRunner.run(
-                    directory,
-                    () -> {
-                        afterStart(directory, output);
-                        output.note("Running. Press Ctrl-C to stop.");
-                    });
+            NodeRunner.run(directory, () -> {
+                afterStart(directory, output);
+                output.note("Running. Press Ctrl-C to stop.");
+            });
         }
     }
 
@@ -91,18 +94,16 @@ final class UpCommand implements Runnable {
     private void checkCluster(DataDirectory directory, OutputPrinter output) {
         String there = NodeRunner.requireNode(directory).clusterName();
         if (name != null && !DisplayNames.normalized(name).equals(there)) {
-            throw new ProblemException(
-                    new Problem.Conflict(
-                            "other_cluster",
-                            "Expected cluster '%s' in %s, but it holds cluster '%s'. Leave --name out, or choose another --data-dir."
-                                    .formatted(name, directory.root(), there)));
+            throw new ProblemException(new Problem.Conflict(
+                    "other_cluster",
+                    "Expected cluster '%s' in %s, but it holds cluster '%s'. Leave --name out, or choose another --data-dir."
+                            .formatted(name, directory.root(), there)));
         }
         DefaultVpnSetup.check(site(), inboundPort);
         boolean asked = masquerade != null || inboundPort != null;
         if (asked && !Files.exists(directory.firstSteps())) {
-            output.note(
-                    "The first inbound already exists, so --masquerade and --inbound-port have no"
-                            + " effect. Use 'covey inbound update'.");
+            output.note("The first inbound already exists, so --masquerade and --inbound-port have no"
+                    + " effect. Use 'covey inbound update'.");
         }
     }
 
@@ -117,10 +118,7 @@ final class UpCommand implements Runnable {
         String password = "";
         if (Files.exists(directory.firstSteps())) {
             DefaultVpnSetup steps = new DefaultVpnSetup(client);
-            int port =
-                    inboundPort == null
-                            ? DefaultVpnSetup.port(node.listen(), node.ports())
-                            : inboundPort;
+            int port = inboundPort == null ? DefaultVpnSetup.port(node.listen(), node.ports()) : inboundPort;
             steps.create(node.nodeId(), site(), port);
             steps.remarks().forEach(output::note);
             password = password(directory);
@@ -129,15 +127,13 @@ final class UpCommand implements Runnable {
         new WelcomeBanner(client, output).print(node, password);
     }
 
-    /**
-     * Returns the password once on a terminal; otherwise the path of the file that holds it until
-     * the first login.
-     */
+    /** Returns the password once on a terminal; otherwise the path of the file that holds it until the first login. */
     private static String password(DataDirectory directory) {
         if (UserTerminal.find().isEmpty()) {
             return "with the password in " + directory.adminPassword() + " (deleted at the first login)";
         }
-        String password = SecretFile.readText(directory.adminPassword(), 1024).orElse("").strip();
+        String password =
+                SecretFile.readText(directory.adminPassword(), 1024).orElse("").strip();
         SecretFile.delete(directory.adminPassword());
         return "password " + password + " (shown only once)";
     }

@@ -18,10 +18,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Prints the console address, client links and join command after {@code covey up} starts a
- * cluster.
- */
+/** Prints the console address, client links and join command after {@code covey up} starts a cluster. */
 final class WelcomeBanner {
 
     private static final int LINK_TRIES = 150;
@@ -80,11 +77,7 @@ final class WelcomeBanner {
     /** Waiting does not bring a masquerade site back. */
     private boolean mayBecomeActive() {
         return firstInbounds()
-                .anyMatch(
-                        inbound ->
-                                !inbound.at("/status/reason")
-                                        .asString("")
-                                        .equals("masqueradeDown"));
+                .anyMatch(inbound -> !inbound.at("/status/reason").asString("").equals("masqueradeDown"));
     }
 
     private Stream<JsonNode> firstInbounds() {
@@ -119,33 +112,24 @@ final class WelcomeBanner {
     /** Apps fetch a subscription only from a server whose certificate they trust. */
     private static boolean trusted(NodeFile node) {
         return node.certificate()
-                .flatMap(
-                        file ->
-                                node.certificateKey()
-                                        .map(
-                                                key ->
-                                                        ProvidedCertificate.trusted(
-                                                                Path.of(file), Path.of(key))))
+                .flatMap(file ->
+                        node.certificateKey().map(key -> ProvidedCertificate.trusted(Path.of(file), Path.of(key))))
                 .orElse(false);
     }
 
     private static String why(NodeFile node) {
-        String why =
-                node.certificate()
-                        .map(file -> "they do not trust the certificate " + file)
-                        .orElse(
-                                "its certificate is the cluster's own; set --tls-cert and --tls-key"
-                                        + " to fix this");
+        String why = node.certificate()
+                .map(file -> "they do not trust the certificate " + file)
+                .orElse("its certificate is the cluster's own; set --tls-cert and --tls-key" + " to fix this");
         return "Apps accept this link, but not the subscription below: " + why + ".";
     }
 
     private void joinCommand() {
         try {
-            JsonNode made =
-                    client.post(
-                                    API + "/join-strings",
-                                    Json.object().put("role", "worker").put("ttlSeconds", 3600))
-                            .json();
+            JsonNode made = client.post(
+                            API + "/join-strings",
+                            Json.object().put("role", "worker").put("ttlSeconds", 3600))
+                    .json();
             row("joinCommand", "Add a server", made.path("command").asString(""));
             lines(INDENT + "(on the new server, as root, within an hour; more: covey join-info)");
         } catch (CliException exception) {
@@ -154,7 +138,8 @@ final class WelcomeBanner {
     }
 
     private void ports(NodeFile node) {
-        TreeSet<Integer> open = new TreeSet<>(List.of(node.ports().https(), node.ports().agents()));
+        TreeSet<Integer> open =
+                new TreeSet<>(List.of(node.ports().https(), node.ports().agents()));
         open.add(node.ports().raft());
         for (JsonNode inbound : client.get(API + "/inbounds").json().path("items")) {
             if (inbound.path("node").asString("").equals(node.nodeId())) {

@@ -43,10 +43,7 @@ public record BlobDownloader(KnownMasters masters, String collection, BlobStore 
                 }
             }
         }
-        throw new IOException(
-                why.isEmpty()
-                        ? "no master has it"
-                        : "no master serves it: " + String.join("; ", why));
+        throw new IOException(why.isEmpty() ? "no master has it" : "no master serves it: " + String.join("; ", why));
     }
 
     /** False if that master does not have it. */
@@ -67,12 +64,9 @@ public record BlobDownloader(KnownMasters masters, String collection, BlobStore 
     }
 
     /** Downloads one chunk with a timeout that, unlike the client's own, also covers the body. */
-    private static HttpResponse<byte[]> part(HttpClient client, URI from)
-            throws IOException, InterruptedException {
+    private static HttpResponse<byte[]> part(HttpClient client, URI from) throws IOException, InterruptedException {
         var asked =
-                client.sendAsync(
-                        HttpRequest.newBuilder(from).GET().build(),
-                        HttpResponse.BodyHandlers.ofByteArray());
+                client.sendAsync(HttpRequest.newBuilder(from).GET().build(), HttpResponse.BodyHandlers.ofByteArray());
         try {
             return asked.get(PART_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {

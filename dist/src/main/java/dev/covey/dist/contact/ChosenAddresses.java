@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers which address of another member's link works from this machine. The node writes the
- * file; commands read it, and so does the node's next start. Thread-safe.
+ * Remembers which address of another member's link works from this machine. The node writes the file; commands read it,
+ * and so does the node's next start. Thread-safe.
  */
 public final class ChosenAddresses {
 
@@ -72,12 +72,9 @@ public final class ChosenAddresses {
         if (!host.equals(link.address())) {
             LOG.info("node {} ({}) is reached at {}", node, link.address(), host);
         }
-        choices =
-                Stream.concat(
-                                Stream.of(choice),
-                                choices.stream().filter(old -> !old.isFor(node, link)))
-                        .limit(MAX_CHOICES)
-                        .toList();
+        choices = Stream.concat(Stream.of(choice), choices.stream().filter(old -> !old.isFor(node, link)))
+                .limit(MAX_CHOICES)
+                .toList();
         try {
             SecretFile.write(file, Json.bytes(new Stored(choices)));
         } catch (ProblemException e) {

@@ -21,9 +21,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Asks masters for the epoch and position of their database replicas. They prove by the cluster's
- * authority who they are; this machine shows no certificate, because a master that was left outside
- * must get an answer too. Blocks for some seconds at most; safe from any thread.
+ * Asks masters for the epoch and position of their database replicas. They prove by the cluster's authority who they
+ * are; this machine shows no certificate, because a master that was left outside must get an answer too. Blocks for
+ * some seconds at most; safe from any thread.
  */
 public final class EpochClient {
 
@@ -67,8 +67,7 @@ public final class EpochClient {
          *
          * @param staleSeconds time since a majority last confirmed its data; absent with quorum
          */
-        record Answer(String id, ReplicaPosition reach, OptionalLong staleSeconds)
-                implements EpochReply {}
+        record Answer(String id, ReplicaPosition reach, OptionalLong staleSeconds) implements EpochReply {}
 
         /**
          * The master did not respond.
@@ -81,17 +80,15 @@ public final class EpochClient {
     /** Queries all masters in parallel and returns the results in order. */
     public List<EpochReply> ask(List<MasterAddress> masters) {
         // Without dates: a wrong clock must not make running masters look lost.
-        var trust =
-                new MasterTrustManager(
-                        identity::authorities,
-                        id -> masters.stream().anyMatch(master -> master.id().equals(id)));
-        try (HttpClient client =
-                HttpClient.newBuilder()
-                        .sslContext(TlsContexts.context(null, trust))
-                        .sslParameters(TlsContexts.clusterClient())
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .connectTimeout(CONNECT)
-                        .build()) {
+        var trust = new MasterTrustManager(
+                identity::authorities,
+                id -> masters.stream().anyMatch(master -> master.id().equals(id)));
+        try (HttpClient client = HttpClient.newBuilder()
+                .sslContext(TlsContexts.context(null, trust))
+                .sslParameters(TlsContexts.clusterClient())
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(CONNECT)
+                .build()) {
             List<CompletableFuture<EpochReply>> asked = new ArrayList<>();
             for (MasterAddress each : masters) {
                 asked.add(ask(client, each, 0, new ArrayList<>()));
@@ -109,11 +106,10 @@ public final class EpochClient {
         HostPort at = masterAddress.endpoints().get(door);
         return get(client, at)
                 .<EpochReply>thenApply(answer -> heard(masterAddress.id(), answer))
-                .exceptionallyCompose(
-                        failure -> {
-                            why.add(at + ": " + reason(failure));
-                            return ask(client, masterAddress, door + 1, why);
-                        });
+                .exceptionallyCompose(failure -> {
+                    why.add(at + ": " + reason(failure));
+                    return ask(client, masterAddress, door + 1, why);
+                });
     }
 
     private static EpochReply heard(String id, HttpResponse<byte[]> answer) {
@@ -141,8 +137,7 @@ public final class EpochClient {
             URI uri = URI.create("https://" + new HostPort(address, at.port()) + "/v1/epoch");
             return client.sendAsync(
                     HttpRequest.newBuilder(uri).timeout(ANSWER).GET().build(),
-                    HttpResponse.BodyHandlers.limiting(
-                            HttpResponse.BodyHandlers.ofByteArray(), LARGEST));
+                    HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), LARGEST));
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -26,16 +26,15 @@ public record ExclusionCheck(DataDirectory directory, InstantSource clock) {
 
     private Optional<ReplicaPosition.ForcedRecovery> ask(String self, List<String> silent) {
         KnownMasters masters = new KnownMasters(directory, clock);
-        List<EpochClient.MasterAddress> others =
-                masters.all().stream()
-                        .filter(master -> !master.id().equals(self))
-                        .map(EpochClient.MasterAddress::of)
-                        .toList();
+        List<EpochClient.MasterAddress> others = masters.all().stream()
+                .filter(master -> !master.id().equals(self))
+                .map(EpochClient.MasterAddress::of)
+                .toList();
         Optional<ReplicaPosition.ForcedRecovery> found = Optional.empty();
         for (EpochReply reply : new EpochClient(masters.identity()).ask(others)) {
             switch (reply) {
                 case EpochReply.Answer answer ->
-                        found = found.or(() -> answer.reach().recoveryExcluding(self));
+                    found = found.or(() -> answer.reach().recoveryExcluding(self));
                 case EpochReply.NoAnswer noAnswer -> silent.add(noAnswer.why());
             }
         }
@@ -49,8 +48,8 @@ public record ExclusionCheck(DataDirectory directory, InstantSource clock) {
                         ? new Problem.Conflict(
                                 "not_left_outside",
                                 "Expected a master that 'covey quorum recover' excluded, but the"
-                                    + " others know of no such recovery. This master still belongs"
-                                    + " to its cluster: start it.")
+                                        + " others know of no such recovery. This master still belongs"
+                                        + " to its cluster: start it.")
                         : new Problem.Unavailable(
                                 "Expected a master to report the state after the recovery, but: %s. Make sure that this machine can reach the master that ran 'covey quorum recover'."
                                         .formatted(why),

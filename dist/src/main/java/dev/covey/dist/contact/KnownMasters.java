@@ -28,10 +28,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/**
- * Reads this node's stored list of masters and calls them over HTTPS with its certificate. Blocks;
- * not thread-safe.
- */
+/** Reads this node's stored list of masters and calls them over HTTPS with its certificate. Blocks; not thread-safe. */
 public final class KnownMasters {
 
     private static final int LARGEST_LIST = 1 << 20;
@@ -57,8 +54,7 @@ public final class KnownMasters {
     public record Known(String id, HostPort https, List<HostPort> agents) {}
 
     /**
-     * Returns all masters at the addresses that this machine reaches them at, starting with the
-     * last known active one.
+     * Returns all masters at the addresses that this machine reaches them at, starting with the last known active one.
      */
     public List<Known> all() {
         ChosenAddresses chosen = new ChosenAddresses(directory);
@@ -74,10 +70,7 @@ public final class KnownMasters {
 
     private static Known known(Master master, ChosenAddresses chosen) {
         UnaryOperator<HostPort> route =
-                at ->
-                        new HostPort(
-                                chosen.host(master.getId(), MastersList.link(master, at.host())),
-                                at.port());
+                at -> new HostPort(chosen.host(master.getId(), MastersList.link(master, at.host())), at.port());
         int https = NodePorts.at(NodePorts.DEFAULT_BASE).https();
         return new Known(
                 master.getId(),
@@ -86,46 +79,40 @@ public final class KnownMasters {
     }
 
     /**
-     * Points all stored masters at one new address. The server there must still authenticate as one
-     * of them, and its list then replaces this one.
+     * Points all stored masters at one new address. The server there must still authenticate as one of them, and its
+     * list then replaces this one.
      *
      * @param agents the agent endpoint
      */
     public void moved(HostPort agents) {
         String text =
-                SecretFile.readText(directory.masters(), LARGEST_LIST)
-                        .orElseThrow(() -> missing(directory.masters()));
+                SecretFile.readText(directory.masters(), LARGEST_LIST).orElseThrow(() -> missing(directory.masters()));
         Masters list = MastersList.parse(text);
         Masters.Builder moved = Masters.newBuilder();
         for (Master master : list.getMastersList()) {
-            moved.addMasters(
-                    master.toBuilder().clearAddresses().addAddresses(agents.toString()).build());
+            moved.addMasters(master.toBuilder()
+                    .clearAddresses()
+                    .addAddresses(agents.toString())
+                    .build());
         }
         SecretFile.write(directory.masters(), MastersList.text(moved.build()));
     }
 
     private static ProblemException missing(Path file) {
-        return new ProblemException(
-                new Problem.Failed(
-                        "masters_missing",
-                        "Expected %s, but it is missing. Join this machine again."
-                                .formatted(file)));
+        return new ProblemException(new Problem.Failed(
+                "masters_missing", "Expected %s, but it is missing. Join this machine again.".formatted(file)));
     }
 
     /** Loads this node's key and certificates from disk. */
     public NodeIdentity identity() {
         return new IdentityDirectory(directory.pki())
                 .load()
-                .orElseThrow(
-                        () ->
-                                new ProblemException(
-                                        new Problem.Failed(
-                                                "identity_missing",
-                                                "Expected the node's key and certificate in %s, but"
-                                                                .formatted(directory.pki())
-                                                        + " they are missing. Restore the"
-                                                        + " directory, or join this machine"
-                                                        + " again.")));
+                .orElseThrow(() -> new ProblemException(new Problem.Failed(
+                        "identity_missing",
+                        "Expected the node's key and certificate in %s, but".formatted(directory.pki())
+                                + " they are missing. Restore the"
+                                + " directory, or join this machine"
+                                + " again.")));
     }
 
     /** Sends a request without a body to one master, under this node's certificate. */
@@ -136,8 +123,7 @@ public final class KnownMasters {
                             .timeout(ANSWER)
                             .method(method, HttpRequest.BodyPublishers.noBody())
                             .build(),
-                    HttpResponse.BodyHandlers.limiting(
-                            HttpResponse.BodyHandlers.ofByteArray(), LARGEST_ANSWER));
+                    HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), LARGEST_ANSWER));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
@@ -157,10 +143,7 @@ public final class KnownMasters {
                 .build();
     }
 
-    /**
-     * Builds the URI from the IP address, because a host name would override the cluster's SNI
-     * name.
-     */
+    /** Builds the URI from the IP address, because a host name would override the cluster's SNI name. */
     public static URI uri(HostPort master, String path) throws IOException {
         String address = InetAddress.getByName(master.host()).getHostAddress();
         return URI.create("https://" + new HostPort(address, master.port()) + path);

@@ -31,8 +31,7 @@ public final class LeaveClient {
         List<String> faults = new ArrayList<>();
         for (KnownMasters.Known master : masters.all()) {
             try {
-                HttpResponse<byte[]> answer =
-                        masters.send(master, "POST", "/v1/leave" + (forced ? "?force=true" : ""));
+                HttpResponse<byte[]> answer = masters.send(master, "POST", "/v1/leave" + (forced ? "?force=true" : ""));
                 if (answer.statusCode() < 300) {
                     return;
                 }
@@ -45,19 +44,17 @@ public final class LeaveClient {
                 faults.add(master.https() + ": " + KnownMasters.reason(e));
             }
         }
-        throw new ProblemException(
-                new Problem.Unavailable(
-                        "Expected the active master to remove this node, but none is reachable: "
-                                + String.join("; ", faults)
-                                + ". Try again, or run 'covey node remove' on a master later and"
-                                + " 'covey uninstall' here.",
-                        Duration.ofSeconds(5)));
+        throw new ProblemException(new Problem.Unavailable(
+                "Expected the active master to remove this node, but none is reachable: "
+                        + String.join("; ", faults)
+                        + ". Try again, or run 'covey node remove' on a master later and"
+                        + " 'covey uninstall' here.",
+                Duration.ofSeconds(5)));
     }
 
     private static ProblemException refused(JsonNode problem) {
-        return new ProblemException(
-                new Problem.Conflict(
-                        problem.path("code").asString("refused"),
-                        problem.path("detail").asString("The master refused without a reason.")));
+        return new ProblemException(new Problem.Conflict(
+                problem.path("code").asString("refused"),
+                problem.path("detail").asString("The master refused without a reason.")));
     }
 }

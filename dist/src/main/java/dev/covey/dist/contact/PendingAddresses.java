@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The changes of addresses that a master has recorded without quorum. Each node has a file of its
- * own, so that the command and the running node need no lock. Blocks on the disk; thread-safe.
+ * The changes of addresses that a master has recorded without quorum. Each node has a file of its own, so that the
+ * command and the running node need no lock. Blocks on the disk; thread-safe.
  */
 public record PendingAddresses(DataDirectory directory) {
 

@@ -39,11 +39,7 @@ public record ReplicaPosition(
      * @param had the state of the survivor's log
      */
     public record ForcedRecovery(
-            long incarnation,
-            Instant at,
-            String survivor,
-            List<String> lost,
-            RecoveryRecord.LogPosition had) {
+            long incarnation, Instant at, String survivor, List<String> lost, RecoveryRecord.LogPosition had) {
 
         /** Copies the list. */
         public ForcedRecovery {
@@ -53,6 +49,8 @@ public record ReplicaPosition(
 
     /** Returns the forced recovery that excluded a node, if any. */
     public Optional<ForcedRecovery> recoveryExcluding(String outside) {
-        return recoveries.reversed().stream().filter(r -> r.lost().contains(outside)).findFirst();
+        return recoveries.reversed().stream()
+                .filter(r -> r.lost().contains(outside))
+                .findFirst();
     }
 }

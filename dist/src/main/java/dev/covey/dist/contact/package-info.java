@@ -1,6 +1,6 @@
 /**
- * Clients that call the masters with the local node's certificate and stored master list instead of
- * an administrator's token.
+ * Clients that call the masters with the local node's certificate and stored master list instead of an administrator's
+ * token.
  */
 @NullMarked
 package dev.covey.dist.contact;

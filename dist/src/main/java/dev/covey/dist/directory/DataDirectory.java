@@ -23,8 +23,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Locates, creates and erases the files in a node's data directory. Holds no file open except
- * through {@link #lock()}.
+ * Locates, creates and erases the files in a node's data directory. Holds no file open except through {@link #lock()}.
  */
 public final class DataDirectory {
 
@@ -33,12 +32,10 @@ public final class DataDirectory {
 
     private static final String OTHERS = "others";
 
-    private static final String UNENDED =
-            "of an unfinished join (repeat 'covey join' to finish it) in";
+    private static final String UNENDED = "of an unfinished join (repeat 'covey join' to finish it) in";
 
     /** What a new file system, or a process that only looked, leaves in an unused directory. */
-    private static final Set<String> IGNORED =
-            Set.of("lock", "lost+found", ".joining.new", ".incomplete.new");
+    private static final Set<String> IGNORED = Set.of("lock", "lost+found", ".joining.new", ".incomplete.new");
 
     private final Path root;
 
@@ -89,13 +86,11 @@ public final class DataDirectory {
 
     /** Returns a backup that an administrator keeps inside this directory, if there is one. */
     public Optional<Path> findBackup() {
-        return io(
-                "look for backups",
-                () -> {
-                    try (Stream<Path> files = Files.walk(root)) {
-                        return files.filter(file -> file.toString().endsWith(".backup")).findAny();
-                    }
-                });
+        return io("look for backups", () -> {
+            try (Stream<Path> files = Files.walk(root)) {
+                return files.filter(file -> file.toString().endsWith(".backup")).findAny();
+            }
+        });
     }
 
     /** The files of the VPN core. */
@@ -106,8 +101,7 @@ public final class DataDirectory {
     /** Returns the node's firewall, which stays in force when the node and its daemons stop. */
     public HostFirewall firewall() {
         return new HostFirewall(
-                root.resolve("firewall"),
-                new HostPrograms(System.getenv().getOrDefault("PATH", "")));
+                root.resolve("firewall"), new HostPrograms(System.getenv().getOrDefault("PATH", "")));
     }
 
     /** The contents of images. */
@@ -183,19 +177,17 @@ public final class DataDirectory {
     /** Returns the directories of this machine's witnesses for other clusters. */
     public List<DataDirectory> others() {
         Path all = root.resolve(OTHERS);
-        return io(
-                "look for other clusters",
-                () -> {
-                    if (!Files.isDirectory(all)) {
-                        return List.of();
-                    }
-                    try (Stream<Path> each = Files.list(all)) {
-                        return each.sorted()
-                                .map(DataDirectory::new)
-                                .filter(DataDirectory::inUse)
-                                .toList();
-                    }
-                });
+        return io("look for other clusters", () -> {
+            if (!Files.isDirectory(all)) {
+                return List.of();
+            }
+            try (Stream<Path> each = Files.list(all)) {
+                return each.sorted()
+                        .map(DataDirectory::new)
+                        .filter(DataDirectory::inUse)
+                        .toList();
+            }
+        });
     }
 
     /** Returns the directory of one such witness; it need not exist. */
@@ -208,17 +200,12 @@ public final class DataDirectory {
         return Files.exists(nodeFile(), LinkOption.NOFOLLOW_LINKS);
     }
 
-    /**
-     * Returns whether the directory holds a key to join with: from an unfinished join or a retired
-     * node.
-     */
+    /** Returns whether the directory holds a key to join with: from an unfinished join or a retired node. */
     public boolean unfinished() {
         return isRetired() || (Files.exists(joining(), LinkOption.NOFOLLOW_LINKS) && !inUse());
     }
 
-    /**
-     * Durably records that the node has ended for good, with a notice for the machine's operator.
-     */
+    /** Durably records that the node has ended for good, with a notice for the machine's operator. */
     public void markRetiring(RetirementReason reason, String notice) {
         SecretFile.write(root.resolve(reason.fileName()), notice + "\n");
     }
@@ -244,18 +231,13 @@ public final class DataDirectory {
 
     /** Erases the node's secrets and what else the reason demands. The node must be stopped. */
     public void retire(RetirementReason reason) {
-        io(
-                "erase the node's secrets",
-                () -> {
-                    new RetiredFiles(this).erase(reason);
-                    return root;
-                });
+        io("erase the node's secrets", () -> {
+            new RetiredFiles(this).erase(reason);
+            return root;
+        });
     }
 
-    /**
-     * A marker file with which {@code covey leave --keep-data} stops the node from erasing its
-     * data.
-     */
+    /** A marker file with which {@code covey leave --keep-data} stops the node from erasing its data. */
     public Path keepData() {
         return root.resolve("run").resolve("keep-data");
     }
@@ -278,16 +260,15 @@ public final class DataDirectory {
     }
 
     /**
-     * Locks an empty or partly joined directory for a join. {@link #unfinished} is true from now
-     * until {@link #write}.
+     * Locks an empty or partly joined directory for a join. {@link #unfinished} is true from now until {@link #write}.
      */
     public DirectoryLock begin() {
         return begin(joining());
     }
 
     /**
-     * Locks an empty directory for a new cluster or a restore. If the process ends before {@link
-     * #write}, the next attempt clears what is left.
+     * Locks an empty directory for a new cluster or a restore. If the process ends before {@link #write}, the next
+     * attempt clears what is left.
      */
     public DirectoryLock beginCreation() {
         return begin(incomplete());
@@ -315,47 +296,37 @@ public final class DataDirectory {
         }
     }
 
-    /**
-     * Fails unless the directory is empty or absent, so that a rollback never erases unrelated
-     * files.
-     */
+    /** Fails unless the directory is empty or absent, so that a rollback never erases unrelated files. */
     public void checkEmpty() {
         if (isRetired() && content().stream().allMatch(RetiredFiles::isDisposable)) {
             return;
         }
         if (isRetired()) {
-            throw new ProblemException(
-                    new Problem.Conflict(
-                            "data_directory_not_empty",
-                            "%s holds the files of a deleted cluster or a removed node. Move the directory aside, or choose another --data-dir."
-                                    .formatted(root)));
+            throw new ProblemException(new Problem.Conflict(
+                    "data_directory_not_empty",
+                    "%s holds the files of a deleted cluster or a removed node. Move the directory aside, or choose another --data-dir."
+                            .formatted(root)));
         }
         if (!isIncomplete() && !content().isEmpty()) {
-            throw new ProblemException(
-                    new Problem.Conflict(
-                            "data_directory_not_empty",
-                            "Expected %s to be empty, but there are files %s it. Choose another"
-                                            .formatted(root, unfinished() ? UNENDED : "in")
-                                    + " --data-dir or clear it."));
+            throw new ProblemException(new Problem.Conflict(
+                    "data_directory_not_empty",
+                    "Expected %s to be empty, but there are files %s it. Choose another"
+                                    .formatted(root, unfinished() ? UNENDED : "in")
+                            + " --data-dir or clear it."));
         }
     }
 
     private List<Path> content() {
-        return io(
-                "list the data directory",
-                () -> {
-                    if (!Files.exists(root)) {
-                        return List.of();
-                    }
-                    try (Stream<Path> files = Files.list(root)) {
-                        return files.filter(
-                                        file ->
-                                                !IGNORED.contains(
-                                                        String.valueOf(file.getFileName())))
-                                .sorted()
-                                .toList();
-                    }
-                });
+        return io("list the data directory", () -> {
+            if (!Files.exists(root)) {
+                return List.of();
+            }
+            try (Stream<Path> files = Files.list(root)) {
+                return files.filter(file -> !IGNORED.contains(String.valueOf(file.getFileName())))
+                        .sorted()
+                        .toList();
+            }
+        });
     }
 
     /** Moves the whole directory aside, to a name that says which cluster it belonged to. */
@@ -364,33 +335,26 @@ public final class DataDirectory {
         ManagedDaemon.stopAll(guests());
         firewall().remove();
         String cluster = node().map(n -> n.clusterId().substring(0, 8)).orElse("unknown");
-        return io(
-                "move the data directory aside",
-                () -> {
-                    Path target = root.resolveSibling(root.getFileName() + ".left-" + cluster);
-                    for (int i = 2; Files.exists(target); i++) {
-                        target =
-                                root.resolveSibling(
-                                        root.getFileName() + ".left-" + cluster + "." + i);
-                    }
-                    return DurableFiles.move(root, target);
-                });
+        return io("move the data directory aside", () -> {
+            Path target = root.resolveSibling(root.getFileName() + ".left-" + cluster);
+            for (int i = 2; Files.exists(target); i++) {
+                target = root.resolveSibling(root.getFileName() + ".left-" + cluster + "." + i);
+            }
+            return DurableFiles.move(root, target);
+        });
     }
 
     /** Creates the directory tree, readable only by its owner. */
     public void prepare() {
-        io(
-                "create the data directory",
-                () -> {
-                    for (Path dir : new Path[] {root, pki(), store(), agent(), log()}) {
-                        DurableFiles.createDirectories(dir);
-                        Files.setPosixFilePermissions(
-                                dir, PosixFilePermissions.fromString("rwx------"));
-                    }
-                    DurableFiles.createDirectories(root.resolve("run"));
-                    writeFormat();
-                    return root;
-                });
+        io("create the data directory", () -> {
+            for (Path dir : new Path[] {root, pki(), store(), agent(), log()}) {
+                DurableFiles.createDirectories(dir);
+                Files.setPosixFilePermissions(dir, PosixFilePermissions.fromString("rwx------"));
+            }
+            DurableFiles.createDirectories(root.resolve("run"));
+            writeFormat();
+            return root;
+        });
     }
 
     private void writeFormat() {
@@ -403,24 +367,23 @@ public final class DataDirectory {
         if (found.isEmpty()) {
             writeFormat();
         } else if (!found.equals(String.valueOf(FORMAT))) {
-            throw new ProblemException(
-                    new Problem.Conflict(
-                            "data_directory_format",
-                            "Expected %s to have format %d, but it has format '%s'%s. Run the version of Covey that wrote it, or choose another --data-dir."
-                                    .formatted(
-                                            root,
-                                            FORMAT,
-                                            found,
-                                            found.equals("1")
-                                                    ? ", from before the database was etcd, which"
-                                                            + " cannot be converted"
-                                                    : "")));
+            throw new ProblemException(new Problem.Conflict(
+                    "data_directory_format",
+                    "Expected %s to have format %d, but it has format '%s'%s. Run the version of Covey that wrote it, or choose another --data-dir."
+                            .formatted(
+                                    root,
+                                    FORMAT,
+                                    found,
+                                    found.equals("1")
+                                            ? ", from before the database was etcd, which" + " cannot be converted"
+                                            : "")));
         }
     }
 
     private String readFormat() throws IOException {
         try {
-            String text = Files.readString(root.resolve("format")).replace("\0", "").strip();
+            String text =
+                    Files.readString(root.resolve("format")).replace("\0", "").strip();
             return text.length() > 20 ? text.substring(0, 20) : text;
         } catch (NoSuchFileException e) {
             return "unknown";
@@ -437,19 +400,17 @@ public final class DataDirectory {
         try {
             return Optional.of(Json.read(json, NodeFile.class));
         } catch (ProblemException e) {
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "data_directory_damaged",
-                            "%s is damaged: %s Restore the file from a copy. Otherwise move %s aside and run 'covey join' again, or 'covey backup restore' on the only master."
-                                    .formatted(nodeFile(), e.getMessage(), root)));
+            throw new ProblemException(new Problem.Failed(
+                    "data_directory_damaged",
+                    "%s is damaged: %s Restore the file from a copy. Otherwise move %s aside and run 'covey join' again, or 'covey backup restore' on the only master."
+                            .formatted(nodeFile(), e.getMessage(), root)));
         }
     }
 
     /** Writes {@code node.json} and marks the join as finished. */
     public void write(NodeFile node) {
         if (isRetired()) {
-            Stream.of(RetirementReason.values())
-                    .forEach(reason -> SecretFile.delete(root.resolve(reason.fileName())));
+            Stream.of(RetirementReason.values()).forEach(reason -> SecretFile.delete(root.resolve(reason.fileName())));
         }
         SecretFile.write(nodeFile(), Json.text(node) + "\n");
         SecretFile.delete(joining());
@@ -463,16 +424,13 @@ public final class DataDirectory {
 
     /** Returns whether the node is running and ready. */
     public boolean isReady() {
-        Optional<String> ready =
-                io(
-                        "check whether the node is ready",
-                        () -> {
-                            try {
-                                return Optional.of(Files.readString(ready()).strip());
-                            } catch (NoSuchFileException e) {
-                                return Optional.<String>empty();
-                            }
-                        });
+        Optional<String> ready = io("check whether the node is ready", () -> {
+            try {
+                return Optional.of(Files.readString(ready()).strip());
+            } catch (NoSuchFileException e) {
+                return Optional.<String>empty();
+            }
+        });
         // A process that was killed leaves the file behind.
         return ready.isPresent() && ready.equals(holder());
     }
@@ -494,8 +452,8 @@ public final class DataDirectory {
     }
 
     /**
-     * Whether a process holds the directory. Testing the lock takes it for a moment, which could
-     * refuse a node that starts just then; so this tests it only if its last holder is alive.
+     * Whether a process holds the directory. Testing the lock takes it for a moment, which could refuse a node that
+     * starts just then; so this tests it only if its last holder is alive.
      */
     public boolean isHeld() {
         try {
@@ -535,8 +493,7 @@ public final class DataDirectory {
 
     private boolean isMountPoint() throws IOException {
         return Files.isDirectory(root, LinkOption.NOFOLLOW_LINKS)
-                && !Files.getAttribute(root, "unix:dev")
-                        .equals(Files.getAttribute(root.resolve(".."), "unix:dev"));
+                && !Files.getAttribute(root, "unix:dev").equals(Files.getAttribute(root.resolve(".."), "unix:dev"));
     }
 
     private void eraseContent() {
@@ -545,12 +502,10 @@ public final class DataDirectory {
     }
 
     private void erase(Path top) {
-        io(
-                "erase " + top,
-                () -> {
-                    DurableFiles.deleteTree(top);
-                    return root;
-                });
+        io("erase " + top, () -> {
+            DurableFiles.deleteTree(top);
+            return root;
+        });
     }
 
     private interface Work<T> {
@@ -561,11 +516,9 @@ public final class DataDirectory {
         try {
             return work.get();
         } catch (IOException e) {
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "data_directory",
-                            "Expected to %s in %s, but it failed: %s. %s"
-                                    .formatted(what, root, reason(e), remedy(e))));
+            throw new ProblemException(new Problem.Failed(
+                    "data_directory",
+                    "Expected to %s in %s, but it failed: %s. %s".formatted(what, root, reason(e), remedy(e))));
         }
     }
 

@@ -28,17 +28,13 @@ public final class DirectoryLock implements AutoCloseable {
     /** Locks the file, or fails with the id of the process that holds it. */
     public static DirectoryLock take(Path file) {
         try {
-            FileChannel channel =
-                    FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (tryLock(channel) == null) {
                 channel.close();
                 throw taken(file);
             }
             channel.truncate(0);
-            channel.write(
-                    ByteBuffer.wrap(
-                            (ProcessHandle.current().pid() + "\n")
-                                    .getBytes(StandardCharsets.UTF_8)));
+            channel.write(ByteBuffer.wrap((ProcessHandle.current().pid() + "\n").getBytes(StandardCharsets.UTF_8)));
             return new DirectoryLock(channel);
         } catch (IOException e) {
             throw failed(file, e);
@@ -46,21 +42,16 @@ public final class DirectoryLock implements AutoCloseable {
     }
 
     private static ProblemException failed(Path file, IOException e) {
-        String why =
-                e instanceof AccessDeniedException ? "permission was denied" : "" + e.getMessage();
-        return new ProblemException(
-                new Problem.Failed(
-                        "data_directory",
-                        "Expected to lock %s, but %s. Run as root or choose another --data-dir."
-                                .formatted(file, why)));
+        String why = e instanceof AccessDeniedException ? "permission was denied" : "" + e.getMessage();
+        return new ProblemException(new Problem.Failed(
+                "data_directory",
+                "Expected to lock %s, but %s. Run as root or choose another --data-dir.".formatted(file, why)));
     }
 
     /** The process that holds the lock, if one does. */
     public static Optional<String> holder(Path file) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            return tryLock(channel) == null
-                    ? Optional.of(Files.readString(file).strip())
-                    : Optional.empty();
+            return tryLock(channel) == null ? Optional.of(Files.readString(file).strip()) : Optional.empty();
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {
@@ -78,11 +69,10 @@ public final class DirectoryLock implements AutoCloseable {
 
     private static ProblemException taken(Path file) throws IOException {
         String pid = Files.readString(file).strip();
-        return new ProblemException(
-                new Problem.Conflict(
-                        "already_running",
-                        "Expected %s to be free, but process %s runs from it. Stop that one first."
-                                .formatted(file.getParent(), pid.isEmpty() ? "?" : pid)));
+        return new ProblemException(new Problem.Conflict(
+                "already_running",
+                "Expected %s to be free, but process %s runs from it. Stop that one first."
+                        .formatted(file.getParent(), pid.isEmpty() ? "?" : pid)));
     }
 
     @Override

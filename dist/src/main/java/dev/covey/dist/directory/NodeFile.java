@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The contents of {@code node.json}: the identity and settings that a node needs to start without a
- * master. Roles, name, zone and public address may lag behind the cluster's.
+ * The contents of {@code node.json}: the identity and settings that a node needs to start without a master. Roles,
+ * name, zone and public address may lag behind the cluster's.
  *
  * @param listen address to listen on, such as {@code 0.0.0.0}
  * @param certificate PEM file for the console's port; absent to use one from the cluster CA
@@ -74,8 +74,7 @@ public record NodeFile(
     }
 
     /** Returns a copy with a different listen address and console certificate. */
-    public NodeFile with(
-            String otherListen, Optional<String> otherCertificate, Optional<String> otherKey) {
+    public NodeFile with(String otherListen, Optional<String> otherCertificate, Optional<String> otherKey) {
         return new NodeFile(
                 clusterId,
                 clusterName,
@@ -92,10 +91,7 @@ public record NodeFile(
                 founder);
     }
 
-    /**
-     * Returns a copy with different roles. Clears {@code founder}, so that the node never
-     * bootstraps again.
-     */
+    /** Returns a copy with different roles. Clears {@code founder}, so that the node never bootstraps again. */
     public NodeFile with(Set<NodeRole> otherRoles) {
         return new NodeFile(
                 clusterId,

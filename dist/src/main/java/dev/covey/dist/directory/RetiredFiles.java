@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Erases the files of a stopped node that has ended for good. Nobody watches, so it deletes only
- * what Covey wrote: backups that an administrator keeps here stay. Idempotent.
+ * Erases the files of a stopped node that has ended for good. Nobody watches, so it deletes only what Covey wrote:
+ * backups that an administrator keeps here stay. Idempotent.
  */
 record RetiredFiles(DataDirectory directory) {
 
@@ -21,27 +21,12 @@ record RetiredFiles(DataDirectory directory) {
             Set.of("removed", "format", "log", "run", "pki", "store", "agent", "joining");
 
     private static final Set<String> ERASED_ON_REMOVAL =
-            Set.of(
-                    "archive",
-                    "firewall",
-                    "first-steps",
-                    "images",
-                    "joined-with",
-                    "masters.json",
-                    "package",
-                    "upgrade");
+            Set.of("archive", "firewall", "first-steps", "images", "joined-with", "masters.json", "package", "upgrade");
 
-    /**
-     * Erases the secrets. {@code node.json} goes last: until then, a restarted node comes here
-     * again.
-     */
+    /** Erases the secrets. {@code node.json} goes last: until then, a restarted node comes here again. */
     void erase(RetirementReason reason) throws IOException {
         for (Path path :
-                List.of(
-                        directory.agent(),
-                        directory.vpnCore(),
-                        directory.adminPassword(),
-                        directory.local())) {
+                List.of(directory.agent(), directory.vpnCore(), directory.adminPassword(), directory.local())) {
             DurableFiles.deleteTree(path);
         }
         if (reason == RetirementReason.REMOVED) {
@@ -61,9 +46,7 @@ record RetiredFiles(DataDirectory directory) {
         // A recovery keeps earlier databases beside the current one.
         eraseIn(
                 directory.root(),
-                name ->
-                        ERASED_ON_REMOVAL.contains(name)
-                                || name.matches("store(-recover.*|-before-epoch-.*)?"));
+                name -> ERASED_ON_REMOVAL.contains(name) || name.matches("store(-recover.*|-before-epoch-.*)?"));
         DurableFiles.delete(directory.nodeFile());
     }
 

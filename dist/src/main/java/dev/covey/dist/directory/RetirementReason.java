@@ -4,9 +4,7 @@ package dev.covey.dist.directory;
 public enum RetirementReason {
     /** Its instances, images and own key stay for a restored cluster. */
     CLUSTER_DELETED("cluster-deleted"),
-    /**
-     * A recovered cluster does not know the worker. Its instances may be the only copy, and stay.
-     */
+    /** A recovered cluster does not know the worker. Its instances may be the only copy, and stay. */
     LEFT_OUTSIDE("left-outside"),
     /** An administrator removed it. Only the data of volumes stays. */
     REMOVED("removed");

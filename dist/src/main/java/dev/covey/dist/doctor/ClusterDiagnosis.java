@@ -11,8 +11,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The health of the cluster, derived from one {@link ClusterObservation}. All status commands print
- * from it, so they agree.
+ * The health of the cluster, derived from one {@link ClusterObservation}. All status commands print from it, so they
+ * agree.
  */
 final class ClusterDiagnosis {
 
@@ -36,22 +36,18 @@ final class ClusterDiagnosis {
         ObjectNode status = seen.answered() ? (ObjectNode) seen.best().deepCopy() : fromDisk();
         ObjectNode masters = status.withObjectProperty("masters");
         if (seen.hasQuorum() && !status.path("active").asBoolean(false)) {
-            masters.withObjectProperty("quorum")
-                    .put("certain", true)
-                    .put("summary", quorum.summary());
+            masters.withObjectProperty("quorum").put("certain", true).put("summary", quorum.summary());
         }
         if (!seen.hasQuorum()) {
             correctMasters(masters);
             correctCluster(status.withObjectProperty("cluster").putObject("status"));
             status.at("/nodes/items").forEach(node -> forgetState((ObjectNode) node));
         }
-        List<String> problems =
-                findings().stream()
-                        .filter(result -> result.verdict() != CheckResult.Verdict.OK)
-                        .map(CheckResult::line)
-                        .toList();
-        return new StatusReport(
-                status.path("cluster"), masters, status.path("nodes"), problems, seen.answered());
+        List<String> problems = findings().stream()
+                .filter(result -> result.verdict() != CheckResult.Verdict.OK)
+                .map(CheckResult::line)
+                .toList();
+        return new StatusReport(status.path("cluster"), masters, status.path("nodes"), problems, seen.answered());
     }
 
     /** Without an answer, a node knows itself and the addresses of the masters. */
@@ -61,12 +57,11 @@ final class ClusterDiagnosis {
         status.putObject("cluster").put("id", file.clusterId()).put("name", file.clusterName());
         ArrayNode masters = status.putObject("masters").putArray("items");
         ArrayNode nodes = status.putObject("nodes").putArray("items");
-        ArrayNode roles =
-                nodes.addObject()
-                        .put("id", file.nodeId())
-                        .put("name", file.name())
-                        .put("publicAddress", file.publicAddress())
-                        .putArray("roles");
+        ArrayNode roles = nodes.addObject()
+                .put("id", file.nodeId())
+                .put("name", file.name())
+                .put("publicAddress", file.publicAddress())
+                .putArray("roles");
         file.roles().stream().sorted().forEach(role -> roles.add(EnumNames.of(role)));
         for (String id : seen.replies().keySet()) {
             masters.addObject().put("node", id).put("name", seen.name(id));
@@ -129,8 +124,7 @@ final class ClusterDiagnosis {
                 absent
                         ? "Nothing can be changed without quorum. Workers keep serving users."
                                 + " Configuration files are read-only."
-                        : "No master with quorum answers this machine. Configuration files are"
-                                + " read-only here.");
+                        : "No master with quorum answers this machine. Configuration files are" + " read-only here.");
         status.putArray("warnings");
     }
 

@@ -15,29 +15,22 @@ import tools.jackson.databind.JsonNode;
  * @param replies of the masters that this node knows, by node id
  * @param probes the ports that this machine and the answering masters tried, by who tried them
  */
-record ClusterObservation(
-        LocalNodeState self,
-        Map<String, MasterReply> replies,
-        Map<String, List<PortProbe>> probes) {
+record ClusterObservation(LocalNodeState self, Map<String, MasterReply> replies, Map<String, List<PortProbe>> probes) {
 
     Stream<JsonNode> answers() {
         return replies.values().stream()
-                .flatMap(
-                        reply ->
-                                reply instanceof MasterReply.Answered answered
-                                        ? Stream.of(answered.status())
-                                        : Stream.empty());
+                .flatMap(reply ->
+                        reply instanceof MasterReply.Answered answered ? Stream.of(answered.status()) : Stream.empty());
     }
 
     /** The active master's answer, or else one with quorum, or else the newest, or else none. */
     JsonNode best() {
         return answers()
-                .max(
-                        Comparator.comparing(
-                                        (JsonNode answer) -> answer.path("active").asBoolean(false))
-                                .thenComparing(ClusterObservation::hasQuorum)
-                                .thenComparingLong(
-                                        answer -> answer.at("/masters/revision").asLong(0)))
+                .max(Comparator.comparing(
+                                (JsonNode answer) -> answer.path("active").asBoolean(false))
+                        .thenComparing(ClusterObservation::hasQuorum)
+                        .thenComparingLong(
+                                answer -> answer.at("/masters/revision").asLong(0)))
                 .orElseGet(Json::object);
     }
 
@@ -123,22 +116,18 @@ record ClusterObservation(
     /** Whether a majority of the voters knows a leader, confirmed or not. */
     boolean mostKnowALeader() {
         return answers()
-                        .filter(answer -> !answer.path("believedLeader").asString("").isEmpty())
+                        .filter(answer ->
+                                !answer.path("believedLeader").asString("").isEmpty())
                         .count()
                 > voters().size() / 2;
     }
 
     /** Whether something that runs has not answered yet, so that waiting longer may tell more. */
     boolean isInconclusive() {
-        boolean awaited =
-                replies.entrySet().stream()
-                        .filter(reply -> reply.getValue() instanceof MasterReply.TimedOut)
-                        .anyMatch(
-                                reply ->
-                                        !member(reply.getKey())
-                                                .path("state")
-                                                .asString("")
-                                                .equals("unreachable"));
+        boolean awaited = replies.entrySet().stream()
+                .filter(reply -> reply.getValue() instanceof MasterReply.TimedOut)
+                .anyMatch(reply ->
+                        !member(reply.getKey()).path("state").asString("").equals("unreachable"));
         return awaited || self.hung() || (!hasQuorum() && mostKnowALeader());
     }
 }

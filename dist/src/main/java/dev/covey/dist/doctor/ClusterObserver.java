@@ -25,10 +25,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Queries all masters and probes their ports in parallel for the status commands. Single-use; not
- * thread-safe.
- */
+/** Queries all masters and probes their ports in parallel for the status commands. Single-use; not thread-safe. */
 final class ClusterObserver {
 
     private static final Duration PATIENCE = Duration.ofSeconds(9);
@@ -46,11 +43,10 @@ final class ClusterObserver {
     }
 
     /**
-     * Observes the cluster. While machines are only slow, it asks again with three times the
-     * time-out, until that has reached nine seconds.
+     * Observes the cluster. While machines are only slow, it asks again with three times the time-out, until that has
+     * reached nine seconds.
      */
-    static ClusterObservation observe(
-            DataDirectory directory, NodeFile file, Clock clock, Duration timeout) {
+    static ClusterObservation observe(DataDirectory directory, NodeFile file, Clock clock, Duration timeout) {
         ClusterObservation seen = new ClusterObserver(directory, file, clock, timeout).observe();
         return seen.isInconclusive() && timeout.compareTo(PATIENCE) < 0
                 ? observe(directory, file, clock, timeout.multipliedBy(3))
@@ -87,11 +83,10 @@ final class ClusterObserver {
         List<Known> masters = new ArrayList<>(known.all());
         masters.removeIf(master -> master.id().equals(file.nodeId()));
         if (file.master()) {
-            masters.add(
-                    new Known(
-                            file.nodeId(),
-                            file.localEndpoint(file.ports().https()),
-                            List.of(file.localEndpoint(file.ports().agents()))));
+            masters.add(new Known(
+                    file.nodeId(),
+                    file.localEndpoint(file.ports().https()),
+                    List.of(file.localEndpoint(file.ports().agents()))));
         }
         return masters;
     }
@@ -99,45 +94,35 @@ final class ClusterObserver {
     /** A master's first address, and those others that it does not share, as a virtual IP is. */
     private static Stream<String> hosts(Known master, List<Known> all) {
         return master.agents().stream()
-                .filter(
-                        address ->
-                                address.equals(master.agents().getFirst())
-                                        || all.stream()
-                                                        .filter(
-                                                                other ->
-                                                                        other.agents()
-                                                                                .contains(address))
-                                                        .count()
-                                                == 1)
+                .filter(address -> address.equals(master.agents().getFirst())
+                        || all.stream()
+                                        .filter(other -> other.agents().contains(address))
+                                        .count()
+                                == 1)
                 .map(HostPort::host);
     }
 
     /** The list of masters omits the database's port; it always follows the agents' port. */
     private List<HostPort> endpoints(Known master, List<Known> all) {
         int agents = master.agents().getFirst().port();
-        List<Integer> ports =
-                file.mayVote()
-                        ? List.of(master.https().port(), agents, agents + 1)
-                        : List.of(master.https().port(), agents);
+        List<Integer> ports = file.mayVote()
+                ? List.of(master.https().port(), agents, agents + 1)
+                : List.of(master.https().port(), agents);
         return hosts(master, all)
                 .flatMap(host -> ports.stream().map(port -> new HostPort(host, port)))
                 .toList();
     }
 
-    private Future<MasterReply> ask(
-            Known master, String host, NodeIdentity identity, TaskRunner tasks) {
+    private Future<MasterReply> ask(Known master, String host, NodeIdentity identity, TaskRunner tasks) {
         HostPort address = new HostPort(host, master.https().port());
-        var task =
-                new FutureTask<>(
-                        () -> orLocally(master, client.ask(master.id(), address, identity)));
+        var task = new FutureTask<>(() -> orLocally(master, client.ask(master.id(), address, identity)));
         tasks.executeHeavy(task);
         return task;
     }
 
     /** This machine's own master still has its Unix socket when its address is gone. */
     private MasterReply orLocally(Known master, MasterReply reply) {
-        boolean failed =
-                reply instanceof MasterReply.Unreachable || reply instanceof MasterReply.Rejected;
+        boolean failed = reply instanceof MasterReply.Unreachable || reply instanceof MasterReply.Rejected;
         return failed && master.id().equals(file.nodeId()) ? client.ask(directory) : reply;
     }
 
@@ -168,8 +153,7 @@ final class ClusterObserver {
         }
     }
 
-    private Map<String, List<PortProbe>> probes(
-            Map<String, MasterReply> replies, List<PortProbe> own) {
+    private Map<String, List<PortProbe>> probes(Map<String, MasterReply> replies, List<PortProbe> own) {
         Map<String, List<PortProbe>> probes = new TreeMap<>();
         for (var reply : replies.entrySet()) {
             if (reply.getValue() instanceof MasterReply.Answered answered) {
@@ -187,9 +171,7 @@ final class ClusterObserver {
         Set<String> covered = byMaster.stream().map(PortProbe::node).collect(Collectors.toSet());
         probes.put(
                 file.nodeId(),
-                Stream.concat(
-                                byMaster.stream(),
-                                own.stream().filter(probe -> !covered.contains(probe.node())))
+                Stream.concat(byMaster.stream(), own.stream().filter(probe -> !covered.contains(probe.node())))
                         .toList());
         return probes;
     }

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Runs the checks of {@code covey doctor}: the status diagnosis plus clock, certificate and VPN
- * core checks. Blocks; not thread-safe.
+ * Runs the checks of {@code covey doctor}: the status diagnosis plus clock, certificate and VPN core checks. Blocks;
+ * not thread-safe.
  */
 public final class DoctorChecks {
 
@@ -42,14 +42,16 @@ public final class DoctorChecks {
     public List<CheckResult> examine() {
         Optional<NodeFile> node = directory.node();
         if (directory.isRetired()) {
-            return List.of(CheckResult.bad("node", "is no longer part of a cluster", "See 'covey status'. Join again with 'covey join', or run 'covey uninstall'."));
+            return List.of(CheckResult.bad(
+                    "node",
+                    "is no longer part of a cluster",
+                    "See 'covey status'. Join again with 'covey join', or run 'covey uninstall'."));
         }
         if (node.isEmpty()) {
-            return List.of(
-                    CheckResult.bad(
-                            "node",
-                            "there is none in " + directory.root(),
-                            "Create one with 'covey up' or 'covey join', or set --data-dir."));
+            return List.of(CheckResult.bad(
+                    "node",
+                    "there is none in " + directory.root(),
+                    "Create one with 'covey up' or 'covey join', or set --data-dir."));
         }
         ClusterObservation seen = ClusterObserver.observe(directory, node.get(), clock, timeout);
         List<CheckResult> findings = new ArrayList<>(new ClusterDiagnosis(seen).findings());
@@ -72,39 +74,28 @@ public final class DoctorChecks {
     /** Asks only masters that refused this node; a silent one would delay the result. */
     private Optional<CheckResult> leftOutside(ClusterObservation seen) {
         KnownMasters masters = new KnownMasters(directory, clock);
-        List<EpochClient.MasterAddress> refusing =
-                masters.all().stream()
-                        .filter(
-                                master ->
-                                        seen.replies().get(master.id())
-                                                instanceof MasterReply.Rejected)
-                        .map(EpochClient.MasterAddress::of)
-                        .toList();
+        List<EpochClient.MasterAddress> refusing = masters.all().stream()
+                .filter(master -> seen.replies().get(master.id()) instanceof MasterReply.Rejected)
+                .map(EpochClient.MasterAddress::of)
+                .toList();
         if (refusing.isEmpty()) {
             return Optional.empty();
         }
         return new EpochClient(masters.identity())
                 .ask(refusing).stream()
-                        .flatMap(
-                                epochReply ->
-                                        epochReply instanceof EpochClient.EpochReply.Answer answer
-                                                ? answer
-                                                        .reach()
-                                                        .recoveryExcluding(seen.self().id())
-                                                        .stream()
-                                                : Stream.empty())
+                        .flatMap(epochReply -> epochReply instanceof EpochClient.EpochReply.Answer answer
+                                ? answer.reach().recoveryExcluding(seen.self().id()).stream()
+                                : Stream.empty())
                         .findFirst()
-                        .map(
-                                recovery ->
-                                        CheckResult.bad(
-                                                "epoch",
-                                                "the cluster was recovered without this master: epoch %s, at %s"
-                                                        .formatted(
-                                                                Epoch.name(recovery.incarnation()),
-                                                                recovery.at().truncatedTo(SECONDS)),
-                                                "'covey quorum diverged' lists the changes that"
-                                                        + " exist only here. Then run 'covey leave"
-                                                        + " --yes' and join again."));
+                        .map(recovery -> CheckResult.bad(
+                                "epoch",
+                                "the cluster was recovered without this master: epoch %s, at %s"
+                                        .formatted(
+                                                Epoch.name(recovery.incarnation()),
+                                                recovery.at().truncatedTo(SECONDS)),
+                                "'covey quorum diverged' lists the changes that"
+                                        + " exist only here. Then run 'covey leave"
+                                        + " --yes' and join again."));
     }
 
     private static List<CheckResult> cluster(JsonNode status) {
@@ -117,10 +108,7 @@ public final class DoctorChecks {
                         : CheckResult.warn(
                                 "cluster", state + ": " + status.path("why").asString(""), remedy));
         status.path("warnings")
-                .forEach(
-                        warning ->
-                                findings.add(
-                                        CheckResult.warn("cluster", warning.asString(""), remedy)));
+                .forEach(warning -> findings.add(CheckResult.warn("cluster", warning.asString(""), remedy)));
         return findings;
     }
 
@@ -131,8 +119,7 @@ public final class DoctorChecks {
                 alert(health, HostAlert.Cause.DISK_SLOW, "disk sync", "fast enough"));
     }
 
-    private static CheckResult alert(
-            NodeHealth health, HostAlert.Cause cause, String check, String otherwise) {
+    private static CheckResult alert(NodeHealth health, HostAlert.Cause cause, String check, String otherwise) {
         return health.alerts().stream()
                 .filter(alert -> alert.cause() == cause)
                 .findFirst()
@@ -149,8 +136,7 @@ public final class DoctorChecks {
                 offsets.put(answered.clockOffset().toSeconds(), seen.name(reply.getKey()));
             }
         }
-        return Optional.ofNullable(offsets.lastEntry())
-                .map(worst -> clock(worst.getKey(), worst.getValue()));
+        return Optional.ofNullable(offsets.lastEntry()).map(worst -> clock(worst.getKey(), worst.getValue()));
     }
 
     private static CheckResult clock(long seconds, String master) {
@@ -159,23 +145,16 @@ public final class DoctorChecks {
         if (seconds > 60) {
             return CheckResult.bad("clock", found, remedy);
         }
-        return seconds > 5
-                ? CheckResult.warn("clock", found, remedy)
-                : CheckResult.ok("clock", found);
+        return seconds > 5 ? CheckResult.warn("clock", found, remedy) : CheckResult.ok("clock", found);
     }
 
     /** Compares cluster time with the active master's clock. */
     private static Optional<CheckResult> clusterTime(ClusterObservation seen) {
         return seen.replies().values().stream()
-                .flatMap(
-                        reply ->
-                                reply instanceof MasterReply.Answered answered
-                                        ? Stream.of(answered.status())
-                                        : Stream.empty())
-                .filter(
-                        status ->
-                                status.path("active").asBoolean(false)
-                                        && status.at("/masters/at").isString())
+                .flatMap(reply ->
+                        reply instanceof MasterReply.Answered answered ? Stream.of(answered.status()) : Stream.empty())
+                .filter(status -> status.path("active").asBoolean(false)
+                        && status.at("/masters/at").isString())
                 .findFirst()
                 .map(DoctorChecks::clusterTime);
     }
@@ -189,8 +168,7 @@ public final class DoctorChecks {
                 : CheckResult.bad(
                         "cluster time",
                         "%s, but the active master's clock says %s".formatted(time, wall),
-                        "If that clock is wrong, correct it. If it is right, run 'covey time"
-                                + " set'.");
+                        "If that clock is wrong, correct it. If it is right, run 'covey time" + " set'.");
     }
 
     private CheckResult certificate() {
@@ -208,20 +186,16 @@ public final class DoctorChecks {
         }
         Duration life = Duration.between(from, until);
         return Duration.between(now, until).compareTo(life.dividedBy(10)) < 0
-                ? CheckResult.warn(
-                        "certificate", found, "It should have been renewed: see 'agent'.")
+                ? CheckResult.warn("certificate", found, "It should have been renewed: see 'agent'.")
                 : CheckResult.ok("certificate", found);
     }
 
     private static CheckResult core() {
         return XrayLocator.find()
                 .map(file -> CheckResult.ok("core", "Xray at " + file))
-                .orElseGet(
-                        () ->
-                                CheckResult.bad(
-                                        "core",
-                                        "there is no Xray",
-                                        "Put 'xray' on the PATH or name it in COVEY_XRAY, then"
-                                                + " start the node again."));
+                .orElseGet(() -> CheckResult.bad(
+                        "core",
+                        "there is no Xray",
+                        "Put 'xray' on the PATH or name it in COVEY_XRAY, then" + " start the node again."));
     }
 }

@@ -29,31 +29,23 @@ public final class LocalStatus implements StatusReport.Source {
                 && isHealthy(status)
                 && DiskSpace.of(dataDirectory).alert().isEmpty()) {
             return new StatusReport(
-                    status.path("cluster"),
-                    status.path("masters"),
-                    status.path("nodes"),
-                    List.of(),
-                    true);
+                    status.path("cluster"), status.path("masters"), status.path("nodes"), List.of(), true);
         }
         return new ClusterDiagnosis(
-                        ClusterObserver.observe(
-                                directory, directory.node().orElseThrow(), clock, timeout))
+                        ClusterObserver.observe(directory, directory.node().orElseThrow(), clock, timeout))
                 .report();
     }
 
     private static boolean isHealthy(JsonNode status) {
-        boolean moved =
-                status.at("/nodes/items")
-                        .valueStream()
-                        .filter(node -> node.path("id").equals(status.path("node")))
-                        .flatMap(node -> node.path("links").valueStream())
-                        .map(link -> link.path("local").asString(link.path("address").asString("")))
-                        .anyMatch(LocalAddresses::lacks);
-        boolean missing =
-                status.at("/masters/items")
-                        .valueStream()
-                        .anyMatch(
-                                member -> member.path("state").asString("").equals("unreachable"));
+        boolean moved = status.at("/nodes/items")
+                .valueStream()
+                .filter(node -> node.path("id").equals(status.path("node")))
+                .flatMap(node -> node.path("links").valueStream())
+                .map(link -> link.path("local").asString(link.path("address").asString("")))
+                .anyMatch(LocalAddresses::lacks);
+        boolean missing = status.at("/masters/items")
+                .valueStream()
+                .anyMatch(member -> member.path("state").asString("").equals("unreachable"));
         boolean degraded = status.at("/cluster/status/state").asString("").equals("Degraded");
         return status.path("active").asBoolean(false) && !moved && !missing && !degraded;
     }

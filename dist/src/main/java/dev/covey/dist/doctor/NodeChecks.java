@@ -25,8 +25,7 @@ record NodeChecks(ClusterObservation seen) {
         Optional<String> duplicate = seen.self().duplicate();
         if (duplicate.isPresent()) {
             // A copy lacks the node's address, too, but it must not take that address over.
-            findings.add(
-                    CheckResult.bad("identity", duplicate.get(), MasterConnector.DUPLICATE_REMEDY));
+            findings.add(CheckResult.bad("identity", duplicate.get(), MasterConnector.DUPLICATE_REMEDY));
             return findings;
         }
         findings.add(address());
@@ -34,14 +33,11 @@ record NodeChecks(ClusterObservation seen) {
         String database = seen.self().health().map(NodeHealth::database).orElse("");
         if (!database.isEmpty()) {
             findings.add(CheckResult.bad("database", "does not run", database));
-        } else if (seen.runs(id)
-                && seen.member(id).path("state").asString("").equals("unreachable")) {
-            findings.add(
-                    CheckResult.bad(
-                            "database",
-                            "the leader cannot reach this member",
-                            "Fix the other problems first; then read the log: 'journalctl -u"
-                                    + " covey'."));
+        } else if (seen.runs(id) && seen.member(id).path("state").asString("").equals("unreachable")) {
+            findings.add(CheckResult.bad(
+                    "database",
+                    "the leader cannot reach this member",
+                    "Fix the other problems first; then read the log: 'journalctl -u" + " covey'."));
         }
         seen.self().health().ifPresent(health -> findings.add(session(health)));
         return findings;
@@ -50,16 +46,13 @@ record NodeChecks(ClusterObservation seen) {
     private CheckResult process() {
         if (!seen.self().running()) {
             return CheckResult.bad(
-                    "process",
-                    "does not run",
-                    "Start it: 'systemctl start covey', or 'covey up --service'.");
+                    "process", "does not run", "Start it: 'systemctl start covey', or 'covey up --service'.");
         }
         return seen.self().hung()
                 ? CheckResult.bad(
                         "process",
                         "runs, but does not answer",
-                        "It is starting, frozen or overloaded. If this lasts: 'systemctl restart"
-                                + " covey'.")
+                        "It is starting, frozen or overloaded. If this lasts: 'systemctl restart" + " covey'.")
                 : CheckResult.ok("process", "runs");
     }
 
@@ -71,10 +64,7 @@ record NodeChecks(ClusterObservation seen) {
                 .findFirst()
                 .or(space::alert)
                 .map(alert -> CheckResult.of("disk", alert))
-                .orElseGet(
-                        () ->
-                                CheckResult.ok(
-                                        "disk", space.freeBytes() / 1_000_000 + " MB are free"));
+                .orElseGet(() -> CheckResult.ok("disk", space.freeBytes() / 1_000_000 + " MB are free"));
     }
 
     private CheckResult session(NodeHealth health) {
@@ -82,12 +72,10 @@ record NodeChecks(ClusterObservation seen) {
             return CheckResult.ok("agent", "reports to '" + seen.name(health.master()) + "'");
         }
         String found = "reports to no master: " + health.disconnected();
-        String remedy =
-                "It reconnects by itself once it reaches the agents' port of an active master.";
-        boolean lost = seen.node(seen.self().id()).at("/status/state").asString("").equals("Lost");
-        return lost
-                ? CheckResult.bad("agent", found, remedy)
-                : CheckResult.warn("agent", found, remedy);
+        String remedy = "It reconnects by itself once it reaches the agents' port of an active master.";
+        boolean lost =
+                seen.node(seen.self().id()).at("/status/state").asString("").equals("Lost");
+        return lost ? CheckResult.bad("agent", found, remedy) : CheckResult.warn("agent", found, remedy);
     }
 
     /** The links as the cluster has them; the node's own file keeps those of its join. */
@@ -95,20 +83,17 @@ record NodeChecks(ClusterObservation seen) {
         JsonNode links = seen.node(seen.self().id()).path("links");
         return links.isEmpty()
                 ? seen.self().file().links()
-                : links.valueStream().map(link -> Json.read(link, NodeLink.class)).toList();
+                : links.valueStream()
+                        .map(link -> Json.read(link, NodeLink.class))
+                        .toList();
     }
 
-    /**
-     * Returns whether this machine has lost an address. A reachable address is assumed to be behind
-     * NAT.
-     */
+    /** Returns whether this machine has lost an address. A reachable address is assumed to be behind NAT. */
     private boolean isGone(String host) {
         return seen.self().lacks().test(host)
                 && seen.probesOf(seen.self().id())
-                        .noneMatch(
-                                probe ->
-                                        probe.address().host().equals(host)
-                                                && probe.result() == PortProbe.Result.OPEN);
+                        .noneMatch(probe ->
+                                probe.address().host().equals(host) && probe.result() == PortProbe.Result.OPEN);
     }
 
     /** Whether the cluster dials this node at an address where it cannot be reached. */
@@ -131,8 +116,7 @@ record NodeChecks(ClusterObservation seen) {
                     && !seen.self().lacks().test(own)) {
                 return CheckResult.bad(
                         "address",
-                        "other nodes dial %s, but this node listens on %s only"
-                                .formatted(own, file.listen()),
+                        "other nodes dial %s, but this node listens on %s only".formatted(own, file.listen()),
                         "Run 'covey up --service --listen 0.0.0.0'.");
             }
         }
@@ -144,7 +128,7 @@ record NodeChecks(ClusterObservation seen) {
 
     /** Users are offered this address, and other nodes do not notice that it is gone. */
     private CheckResult lostIpv6(NodeLink gone) {
-        
+
         return CheckResult.warn(
                 "address",
                 "this machine no longer has the node's address " + gone.ipv6().orElseThrow(),
@@ -182,25 +166,20 @@ record NodeChecks(ClusterObservation seen) {
         LocalNodeState self = seen.self();
         String found = "this machine no longer has the node's address " + gone.interfaceAddress();
         if (HostLiterals.isLoopback(self.address())
-                || links().stream()
-                        .anyMatch(link -> link.interfaceAddress().equals(self.address()))) {
+                || links().stream().anyMatch(link -> link.interfaceAddress().equals(self.address()))) {
             return CheckResult.bad(
-                    "address",
-                    found,
-                    "Bring its interface up again; 'ip address' shows the interfaces.");
+                    "address", found, "Bring its interface up again; 'ip address' shows the interfaces.");
         }
         String name = nodeArgument();
         NodeLink current = gone.ipv6().filter(this::isGone).isPresent() ? withoutIpv6(gone) : gone;
         String options = options(gone, current.onInterface(self.address()));
         String remedy = "On a master run 'covey node readdress %s %s'".formatted(name, options);
-        
+
         if (self.lacks().test(self.file().listen())) {
             remedy += ", and here 'covey up --service --listen %s'".formatted(self.address());
         }
         if (self.file().mayVote() && !seen.hasQuorum()) {
-            remedy +=
-                    ". It needs no quorum; run it on the same master for each master and witness"
-                            + " that has moved";
+            remedy += ". It needs no quorum; run it on the same master for each master and witness" + " that has moved";
         }
         found += "; it has " + self.address();
         return seen.answered()

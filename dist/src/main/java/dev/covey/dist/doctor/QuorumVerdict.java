@@ -3,8 +3,8 @@ package dev.covey.dist.doctor;
 import dev.covey.master.membership.connectivity.PortProbe;
 
 /**
- * Whether the cluster has a quorum, as far as this machine can tell. A machine that hears nothing
- * cannot know whether it or the others are cut off, and says so.
+ * Whether the cluster has a quorum, as far as this machine can tell. A machine that hears nothing cannot know whether
+ * it or the others are cut off, and says so.
  *
  * @param summary the line that every command prints for the quorum
  * @param remedy empty with quorum
@@ -31,25 +31,18 @@ record QuorumVerdict(State state, String summary, String remedy) {
         // A session outlives the quorum by seconds, so its master's own answer counts more.
         if (seen.self()
                 .session()
-                .filter(
-                        id ->
-                                seen.replies().get(id) instanceof MasterReply.Unreachable
-                                        && seen.runs(id))
+                .filter(id -> seen.replies().get(id) instanceof MasterReply.Unreachable && seen.runs(id))
                 .isPresent()) {
-            return new QuorumVerdict(
-                    State.PRESENT, "yes (the active master confirms this node's heartbeats)", "");
+            return new QuorumVerdict(State.PRESENT, "yes (the active master confirms this node's heartbeats)", "");
         }
         if (seen.answered()) {
             return withoutLeader(seen);
         }
         boolean allStopped =
-                !seen.replies().isEmpty()
-                        && seen.replies().keySet().stream().allMatch(seen::stopped);
+                !seen.replies().isEmpty() && seen.replies().keySet().stream().allMatch(seen::stopped);
         return allStopped
                 ? new QuorumVerdict(
-                        State.ABSENT,
-                        "NO (no master runs)",
-                        "Start the masters: 'systemctl start covey' on each.")
+                        State.ABSENT, "NO (no master runs)", "Start the masters: 'systemctl start covey' on each.")
                 : new QuorumVerdict(
                         State.UNKNOWN,
                         "unknown (no master answers this machine)",
@@ -68,37 +61,31 @@ record QuorumVerdict(State state, String summary, String remedy) {
     }
 
     private static QuorumVerdict withoutLeader(ClusterObservation seen) {
-        String votes =
-                "%d of %d votes, %d needed"
-                        .formatted(reached(seen), seen.voters().size(), needed(seen));
-        long unheard =
-                seen.voters().stream()
-                        .filter(
-                                id ->
-                                        !(seen.replies().get(id) instanceof MasterReply.Answered)
-                                                && !seen.stopped(id))
-                        .count();
+        String votes = "%d of %d votes, %d needed"
+                .formatted(reached(seen), seen.voters().size(), needed(seen));
+        long unheard = seen.voters().stream()
+                .filter(id -> !(seen.replies().get(id) instanceof MasterReply.Answered) && !seen.stopped(id))
+                .count();
         if (unheard >= needed(seen)) {
             return new QuorumVerdict(
                     State.UNKNOWN,
                     reached(seen) >= needed(seen)
                             ? "unknown (enough voters run, but too few answer this machine)"
                             : "NO, not from here (this machine finds " + votes + ")",
-                    "The others may have a quorum among themselves: run 'covey status' there."
-                            + RECOVER);
+                    "The others may have a quorum among themselves: run 'covey status' there." + RECOVER);
         }
         if (reached(seen) < needed(seen)) {
             return new QuorumVerdict(
                     State.ABSENT,
                     "NO (" + votes + ")",
-                    "Start the missing masters; the cluster then recovers automatically."
-                            + RECOVER);
+                    "Start the missing masters; the cluster then recovers automatically." + RECOVER);
         }
         return stuck(seen);
     }
 
     private static QuorumVerdict stuck(ClusterObservation seen) {
-        String running = "%d of %d voters run".formatted(reached(seen), seen.voters().size());
+        String running =
+                "%d of %d voters run".formatted(reached(seen), seen.voters().size());
         String summary = "NO (" + running + ", but have no leader)";
         if (seen.voters().stream().filter(seen::runs).anyMatch(id -> databaseBlocked(seen, id))) {
             return new QuorumVerdict(
@@ -111,8 +98,7 @@ record QuorumVerdict(State state, String summary, String remedy) {
             return new QuorumVerdict(
                     State.UNKNOWN,
                     "unknown (" + running + ", but did not confirm their leader in time)",
-                    "Repeat with '--timeout 10s'. 'covey doctor' on each master shows pauses and"
-                            + " slow disks.");
+                    "Repeat with '--timeout 10s'. 'covey doctor' on each master shows pauses and" + " slow disks.");
         }
         String cause =
                 seen.answers().anyMatch(answer -> answer.at("/masters/changing").asBoolean(false))
@@ -130,15 +116,10 @@ record QuorumVerdict(State state, String summary, String remedy) {
     private static boolean databaseBlocked(ClusterObservation seen, String id) {
         int port = seen.node(id).at("/ports/raft").asInt(0);
         return seen.probesOf(id)
-                .anyMatch(
-                        probe ->
-                                probe.address().port() == port
-                                        && probe.result() != PortProbe.Result.OPEN);
+                .anyMatch(probe -> probe.address().port() == port && probe.result() != PortProbe.Result.OPEN);
     }
 
     CheckResult finding() {
-        return state == State.PRESENT
-                ? CheckResult.ok("quorum", summary)
-                : CheckResult.bad("quorum", summary, remedy);
+        return state == State.PRESENT ? CheckResult.ok("quorum", summary) : CheckResult.bad("quorum", summary, remedy);
     }
 }

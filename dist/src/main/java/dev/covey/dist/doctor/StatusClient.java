@@ -23,8 +23,8 @@ import javax.net.ssl.SSLSocket;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Asks one master for its status. The time-out counts only waiting for the master, so the slow
- * start of this process does not make a master look dead. Safe from any thread.
+ * Asks one master for its status. The time-out counts only waiting for the master, so the slow start of this process
+ * does not make a master look dead. Safe from any thread.
  *
  * @param probe whether the master also tests the ports of the other members
  */
@@ -54,15 +54,11 @@ record StatusClient(InstantSource clock, Duration timeout, boolean probe) {
             tcp.connect(new InetSocketAddress(address.host(), address.port()), millis(step()));
             tcp.setTcpNoDelay(true);
             tcp.setSoTimeout(millis(timeout));
-            SSLContext context =
-                    TlsContexts.context(
-                            new ReloadingKeyManager(
-                                    new ReloadableCredentials(identity.credentials())),
-                            new MasterTrustManager(identity::authorities, master::equals));
+            SSLContext context = TlsContexts.context(
+                    new ReloadingKeyManager(new ReloadableCredentials(identity.credentials())),
+                    new MasterTrustManager(identity::authorities, master::equals));
             SSLSocket tls =
-                    (SSLSocket)
-                            context.getSocketFactory()
-                                    .createSocket(tcp, address.host(), address.port(), true);
+                    (SSLSocket) context.getSocketFactory().createSocket(tcp, address.host(), address.port(), true);
             tls.setSSLParameters(TlsContexts.clusterClient());
             tls.startHandshake();
             return request(tls, "");
@@ -78,15 +74,14 @@ record StatusClient(InstantSource clock, Duration timeout, boolean probe) {
 
     private MasterReply request(Socket socket, String token) throws IOException {
         ApiReply reply =
-                SingleRequest.get(
-                        socket,
-                        "/v1/status?probe=" + probe + "&waitMillis=" + step().toMillis(),
-                        token);
+                SingleRequest.get(socket, "/v1/status?probe=" + probe + "&waitMillis=" + step().toMillis(), token);
         long now = clock.millis();
         JsonNode body = reply.json();
         return reply.status() == 200
                 ? new MasterReply.Answered(
-                        body, Duration.ofMillis(body.path("clockMillis").asLong(now) - now).abs())
+                        body,
+                        Duration.ofMillis(body.path("clockMillis").asLong(now) - now)
+                                .abs())
                 : new MasterReply.Rejected(body.path("detail").asString("HTTP " + reply.status()));
     }
 

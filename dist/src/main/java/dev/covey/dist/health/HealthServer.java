@@ -16,20 +16,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the node's health to each client of a Unix socket and closes the connection; it reads
- * nothing. Only the data directory's owner can connect. Safe from any thread.
+ * Writes the node's health to each client of a Unix socket and closes the connection; it reads nothing. Only the data
+ * directory's owner can connect. Safe from any thread.
  */
 public final class HealthServer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(HealthServer.class);
 
     private final Path path;
-    private final ServerSocketChannel server =
-            ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+    private final ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
 
     /** Starts to serve. If the path cannot be a socket, the node runs without one. */
-    public HealthServer(Path path, Supplier<NodeHealth> health, Executor executor)
-            throws IOException {
+    public HealthServer(Path path, Supplier<NodeHealth> health, Executor executor) throws IOException {
         this.path = path;
         try {
             Files.deleteIfExists(path);

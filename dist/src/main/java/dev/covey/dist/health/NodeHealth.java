@@ -22,11 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param database why its etcd does not run; empty if it does, and on a worker
  */
 public record NodeHealth(
-        String master,
-        String disconnected,
-        String duplicate,
-        String database,
-        List<HostAlert> alerts) {
+        String master, String disconnected, String duplicate, String database, List<HostAlert> alerts) {
 
     private static final int LARGEST = 64 << 10;
 
@@ -34,33 +30,27 @@ public record NodeHealth(
     public static Optional<NodeHealth> ask(Path socket, Duration timeout) {
         try (Socket connection = UnixSocket.open(socket, Math.toIntExact(timeout.toMillis()))) {
             JsonNode json = Json.readObject(connection.getInputStream().readNBytes(LARGEST));
-            List<HostAlert> alerts =
-                    json.path("alerts").properties().stream()
-                            .flatMap(
-                                    alert ->
-                                            HostAlert.parse(
-                                                    alert.getKey(), alert.getValue().asString(""))
-                                                    .stream())
-                            .toList();
-            return Optional.of(
-                    new NodeHealth(
-                            json.path("master").asString(""),
-                            json.path("disconnected").asString(""),
-                            json.path("duplicate").asString(""),
-                            json.path("database").asString(""),
-                            alerts));
+            List<HostAlert> alerts = json.path("alerts").properties().stream()
+                    .flatMap(alert ->
+                            HostAlert.parse(alert.getKey(), alert.getValue().asString("")).stream())
+                    .toList();
+            return Optional.of(new NodeHealth(
+                    json.path("master").asString(""),
+                    json.path("disconnected").asString(""),
+                    json.path("duplicate").asString(""),
+                    json.path("database").asString(""),
+                    alerts));
         } catch (IOException | ProblemException e) {
             return Optional.empty();
         }
     }
 
     byte[] toBytes() {
-        ObjectNode json =
-                Json.object()
-                        .put("master", master)
-                        .put("disconnected", disconnected)
-                        .put("duplicate", duplicate)
-                        .put("database", database);
+        ObjectNode json = Json.object()
+                .put("master", master)
+                .put("disconnected", disconnected)
+                .put("duplicate", duplicate)
+                .put("database", database);
         ObjectNode texts = json.putObject("alerts");
         alerts.forEach(alert -> texts.put(alert.cause().code(), alert.text()));
         return Json.bytes(json);

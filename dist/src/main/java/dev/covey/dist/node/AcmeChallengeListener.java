@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves ACME HTTP-01 challenges on port 80 (RFC 8555, 8.3). It is open as long as the cluster's
- * certificate comes from one, and has nothing else. Safe from any thread.
+ * Serves ACME HTTP-01 challenges on port 80 (RFC 8555, 8.3). It is open as long as the cluster's certificate comes from
+ * one, and has nothing else. Safe from any thread.
  */
 final class AcmeChallengeListener implements AutoCloseable {
 
@@ -31,13 +31,7 @@ final class AcmeChallengeListener implements AutoCloseable {
 
     /** ACME services validate from several locations at once. */
     static final HttpLimits BOUNDS =
-            new HttpLimits(
-                    64,
-                    8 * 1024,
-                    8,
-                    Duration.ofSeconds(10),
-                    Duration.ofSeconds(10),
-                    Duration.ofSeconds(10));
+            new HttpLimits(64, 8 * 1024, 8, Duration.ofSeconds(10), Duration.ofSeconds(10), Duration.ofSeconds(10));
 
     private final NodeContext context;
     private final StoreReader reader;
@@ -51,10 +45,9 @@ final class AcmeChallengeListener implements AutoCloseable {
 
     /** Opens or closes the port to match the cluster's ACME settings. */
     synchronized void reconcile() {
-        boolean wanted =
-                reader.local().list(Type.OWN_CLUSTER).stream()
-                        .map(Resource::spec)
-                        .anyMatch(cluster -> cluster.acme().isPresent());
+        boolean wanted = reader.local().list(Type.OWN_CLUSTER).stream()
+                .map(Resource::spec)
+                .anyMatch(cluster -> cluster.acme().isPresent());
         if (!wanted) {
             close();
         } else if (server == null) {
@@ -65,18 +58,16 @@ final class AcmeChallengeListener implements AutoCloseable {
     private void open() {
         String listen = context.node().listen();
         if (PreflightChecks.free(listen, HTTP)) {
-            server =
-                    EmbeddedHttpServer.start(
-                            new EmbeddedHttpServer.Listen(listen, HTTP, Optional.empty(), BOUNDS),
-                            request -> answer(request, this::known),
-                            context.clock(),
-                            context.tasks());
+            server = EmbeddedHttpServer.start(
+                    new EmbeddedHttpServer.Listen(listen, HTTP, Optional.empty(), BOUNDS),
+                    request -> answer(request, this::known),
+                    context.clock(),
+                    context.tasks());
             troubled = false;
         } else if (!troubled) {
             troubled = true;
-            LOG.error(
-                    "Expected port 80 to be free for the ACME challenge, but it is in use or this"
-                            + " user may not open it. Stop the program that uses it.");
+            LOG.error("Expected port 80 to be free for the ACME challenge, but it is in use or this"
+                    + " user may not open it. Stop the program that uses it.");
         }
     }
 
@@ -93,12 +84,12 @@ final class AcmeChallengeListener implements AutoCloseable {
 
     /** Falls back to a fresh read, because a standby may not have replicated the token yet. */
     private Optional<String> known(String token) {
-        return in(reader.local(), token)
-                .or(() -> reader.fresh().flatMap(current -> in(current, token)));
+        return in(reader.local(), token).or(() -> reader.fresh().flatMap(current -> in(current, token)));
     }
 
     private static Optional<String> in(Resources resources, String token) {
-        return Optional.ofNullable(ChallengeAnswers.of(resources.view()).byToken().get(token));
+        return Optional.ofNullable(
+                ChallengeAnswers.of(resources.view()).byToken().get(token));
     }
 
     private static ApiResponse text(int status, String text) {

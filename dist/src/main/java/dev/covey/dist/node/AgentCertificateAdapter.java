@@ -25,10 +25,7 @@ final class AgentCertificateAdapter implements AgentCertificates {
     private volatile Told last = new Told(null, List.of(), HeldCertificates.getDefaultInstance());
 
     /** The cached message, which is read constantly and changes about once a day. */
-    private record Told(
-            @Nullable NodeIdentity identity,
-            List<X509Certificate> console,
-            HeldCertificates message) {}
+    private record Told(@Nullable NodeIdentity identity, List<X509Certificate> console, HeldCertificates message) {}
 
     /**
      * The certificates of a node.
@@ -68,10 +65,7 @@ final class AgentCertificateAdapter implements AgentCertificates {
 
     @Override
     public void renewed(List<byte[]> chain, List<byte[]> authorities, Optional<byte[]> masterKeys) {
-        identity()
-                .renewed(
-                        chain.stream().map(PemCodec::certificate).toList(),
-                        authorities(authorities));
+        identity().renewed(chain.stream().map(PemCodec::certificate).toList(), authorities(authorities));
         masterKeys.filter(_ -> masterKeysDue()).ifPresent(identity()::becomeMaster);
     }
 
@@ -102,14 +96,13 @@ final class AgentCertificateAdapter implements AgentCertificates {
     /** Only masters also report the CA certificates, which are the same on all nodes. */
     private static HeldCertificates message(NodeIdentity identity, List<X509Certificate> console) {
         List<X509Certificate> believed = identity.authorities().certificates();
-        List<byte[]> certificates =
-                Stream.of(
-                                List.of(identity.certificate()),
-                                console,
-                                console.isEmpty() ? List.<X509Certificate>of() : believed)
-                        .flatMap(List::stream)
-                        .map(X509Fingerprint::der)
-                        .toList();
+        List<byte[]> certificates = Stream.of(
+                        List.of(identity.certificate()),
+                        console,
+                        console.isEmpty() ? List.<X509Certificate>of() : believed)
+                .flatMap(List::stream)
+                .map(X509Fingerprint::der)
+                .toList();
         return CertificateMessages.held(
                 certificates, believed.stream().map(X509Fingerprint::of).toList());
     }

@@ -50,10 +50,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * Wires up and runs a node's agent: the session with the active master and the workload
- * reconcilers.
- */
+/** Wires up and runs a node's agent: the session with the active master and the workload reconcilers. */
 final class AgentComponent implements AutoCloseable {
 
     private final NodeContext context;
@@ -70,68 +67,52 @@ final class AgentComponent implements AutoCloseable {
     private VpnDriver.StopMode coreOnClose = VpnDriver.StopMode.GOES_ON;
 
     static AgentComponent start(
-            NodeContext context,
-            MasterLinks links,
-            NodeRoleManager manager,
-            Consumer<Problem> end) {
+            NodeContext context, MasterLinks links, NodeRoleManager manager, Consumer<Problem> end) {
         try {
             return new AgentComponent(context, links, manager, end);
         } catch (IOException e) {
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "agent_start",
-                            "Expected to read this worker's saved state, but: %s. Check its disk."
-                                    .formatted(e.getMessage())));
+            throw new ProblemException(new Problem.Failed(
+                    "agent_start",
+                    "Expected to read this worker's saved state, but: %s. Check its disk.".formatted(e.getMessage())));
         }
     }
 
-    private AgentComponent(
-            NodeContext context, MasterLinks links, NodeRoleManager manager, Consumer<Problem> end)
+    private AgentComponent(NodeContext context, MasterLinks links, NodeRoleManager manager, Consumer<Problem> end)
             throws IOException {
         this.context = context;
         Path directory = context.directory().agent();
         DesiredState desired = new DesiredState();
-        DesiredStateLog log =
-                stack.add(new DesiredStateLog(context.directory().desiredState(), desired));
+        DesiredStateLog log = stack.add(new DesiredStateLog(context.directory().desiredState(), desired));
         UsageJournal journal = stack.add(new UsageJournal(directory.resolve("journal")));
         ClusterTimeEstimate time = context.clusterTime();
         driver = new DriverFactory(context).vpn();
         TrafficMeter meter = new TrafficMeter(driver, journal, metrics, vitals(), report);
-        AgentCertificateAdapter certificates =
-                new AgentCertificateAdapter(context, manager::shouldBeMaster);
+        AgentCertificateAdapter certificates = new AgentCertificateAdapter(context, manager::shouldBeMaster);
         guests = stack.add(new GuestComponent(context, desired, report, time));
         leases = createLeases();
         proxy = haproxy(directory);
         tunnels = DriverFactory.tunnels(context.directory(), context.node(), context.ids());
         firewall = stack.add(new DriverFactory(context).firewall(desired, report, time));
 
-        SessionStorage storage =
-                new SessionStorage(
-                        journal, MasterAddressBook.TextStorage.file(context.directory().masters()));
-        MasterSessionHandler.Dependencies dependencies =
-                new MasterSessionHandler.Dependencies(
-                        self(links),
-                        desired,
-                        report,
-                        storage,
-                        certificates,
-                        manager::onRoleAssigned,
-                        attendant(),
-                        time,
-                        leases,
-                        Optional.of(stack.add(new DriverFactory(context).prober(report))));
+        SessionStorage storage = new SessionStorage(
+                journal, MasterAddressBook.TextStorage.file(context.directory().masters()));
+        MasterSessionHandler.Dependencies dependencies = new MasterSessionHandler.Dependencies(
+                self(links),
+                desired,
+                report,
+                storage,
+                certificates,
+                manager::onRoleAssigned,
+                attendant(),
+                time,
+                leases,
+                Optional.of(stack.add(new DriverFactory(context).prober(report))));
         manager.onTrouble(now -> report.warnings("master", now));
         MasterAddressBook book = new MasterAddressBook(storage, certificates, Optional.of(own()));
-        connector =
-                new MasterConnector(
-                        links,
-                        book,
-                        dependencies,
-                        (code, why) -> end.accept(new Problem.Forbidden(code, why)));
+        connector = new MasterConnector(
+                links, book, dependencies, (code, why) -> end.accept(new Problem.Forbidden(code, why)));
         monitor(report, manager);
-        desired.onConfigRevision(
-                stack.add(new ConfigFilesComponent(context, links, this::master, report))
-                        ::onRevision);
+        desired.onConfigRevision(stack.add(new ConfigFilesComponent(context, links, this::master, report))::onRevision);
         VpnReconciler reconciler = new VpnReconciler(desired, log, driver, time, report);
         // Closed in reverse order: the meter takes a final reading once nothing else uses the
         // driver, so a planned stop loses no usage.
@@ -165,13 +146,8 @@ final class AgentComponent implements AutoCloseable {
     }
 
     private void monitor(StatusReporter report, NodeRoleManager manager) throws IOException {
-        HostMonitor host =
-                stack.add(new HostMonitor(context.directory().agent(), report, context.clock()));
-        stack.add(
-                new HealthServer(
-                        context.directory().healthSocket(),
-                        () -> health(host, manager),
-                        context.tasks()));
+        HostMonitor host = stack.add(new HostMonitor(context.directory().agent(), report, context.clock()));
+        stack.add(new HealthServer(context.directory().healthSocket(), () -> health(host, manager), context.tasks()));
     }
 
     private NodeHealth health(HostMonitor host, NodeRoleManager manager) {
@@ -185,28 +161,20 @@ final class AgentComponent implements AutoCloseable {
 
     private NodeRequestListener attendant() {
         Map<NodeRequest.TaskCase, NodeTask> tasks = new EnumMap<>(guests.tasks());
-        tasks.put(
-                NodeRequest.TaskCase.INSPECT_FIREWALL,
-                (request, reply) -> {
-                    reply.send(
-                            NodeReply.newBuilder()
-                                    .setFirewall(firewall.inspect(request.getInspectFirewall())));
-                    return 0;
-                });
+        tasks.put(NodeRequest.TaskCase.INSPECT_FIREWALL, (request, reply) -> {
+            reply.send(NodeReply.newBuilder().setFirewall(firewall.inspect(request.getInspectFirewall())));
+            return 0;
+        });
         return new UpgradeOrderHandler(
-                context.directory(),
-                context.clock(),
-                context.tasks(),
-                new NodeRequestHandler(tasks, context.tasks()));
+                context.directory(), context.clock(), context.tasks(), new NodeRequestHandler(tasks, context.tasks()));
     }
 
     /** Creates the loops that depend only on the desired state. */
     private List<StepLoop> others(DesiredState desired, HostsFiles files, StatusReporter report) {
-        List<StepLoop> others =
-                List.of(
-                        loop("balancers", new LoadBalancerReconciler(desired, proxy, report)),
-                        loop("firewall", firewall),
-                        loop("networks", new NetworkReconciler(desired, tunnels, files, report)));
+        List<StepLoop> others = List.of(
+                loop("balancers", new LoadBalancerReconciler(desired, proxy, report)),
+                loop("firewall", firewall),
+                loop("networks", new NetworkReconciler(desired, tunnels, files, report)));
         others.forEach(each -> desired.onChange(each::wake));
         return others;
     }
@@ -216,12 +184,11 @@ final class AgentComponent implements AutoCloseable {
                 BuildVersion.text(),
                 context.ids().id(),
                 LocalAddresses::list,
-                () ->
-                        metrics.metrics().toBuilder()
-                                .addAllLinks(links.sights())
-                                .addAllInstances(guests.loads())
-                                .addAllMembers(proxy.loads())
-                                .build(),
+                () -> metrics.metrics().toBuilder()
+                        .addAllLinks(links.sights())
+                        .addAllInstances(guests.loads())
+                        .addAllMembers(proxy.loads())
+                        .build(),
                 context.clock(),
                 context.ids());
     }
@@ -257,8 +224,7 @@ final class AgentComponent implements AutoCloseable {
     }
 
     /**
-     * Returns the address at which the agent reaches a master on the same node: loopback, or the
-     * single listen address.
+     * Returns the address at which the agent reaches a master on the same node: loopback, or the single listen address.
      */
     private MasterAddressBook.LocalMaster own() {
         NodeFile node = context.node();
@@ -266,10 +232,7 @@ final class AgentComponent implements AutoCloseable {
                 node.nodeId(), node.localEndpoint(node.ports().agents()));
     }
 
-    /**
-     * Returns true once a master accepts this node's heartbeats, or the worker serves its saved
-     * assignments.
-     */
+    /** Returns true once a master accepts this node's heartbeats, or the worker serves its saved assignments. */
     boolean ready() {
         return connector.status().live() || (serves() && connector.duplicate().isEmpty());
     }

@@ -18,13 +18,12 @@ import java.time.InstantSource;
 record BackupSource(NodeContext context, EtcdStore store, InstantSource time) {
 
     BackupJob job(StoreSealer seals) {
-        return new BackupJob(
-                new BackupJob.Dependencies(
-                        this::contents,
-                        context.directory().root(),
-                        new BackupTargetResolver(context.clock()),
-                        seals,
-                        context.ids()::secret));
+        return new BackupJob(new BackupJob.Dependencies(
+                this::contents,
+                context.directory().root(),
+                new BackupTargetResolver(context.clock()),
+                seals,
+                context.ids()::secret));
     }
 
     /** Returns a snapshot with at least everything committed so far. */
@@ -34,8 +33,7 @@ record BackupSource(NodeContext context, EtcdStore store, InstantSource time) {
 
         StoreView view = store.confirmedView().toCompletableFuture().join();
         return new BackupArchive(
-                new BackupArchive.Origin(
-                        node.clusterId(), node.nodeId(), time.instant(), BuildVersion.text()),
+                new BackupArchive.Origin(node.clusterId(), node.nodeId(), time.instant(), BuildVersion.text()),
                 keyStore.authorities(),
                 keyStore.masterKeys(),
                 view.keys());

@@ -29,8 +29,7 @@ record BootstrappedClusterLinker(LocalApiClient own) implements RemoteBootstrapJ
                     .at("/parameters/cluster")
                     .asString("");
         } catch (CliException e) {
-            throw new ProblemException(
-                    new Problem.Failed("link_failed", String.valueOf(e.getMessage())));
+            throw new ProblemException(new Problem.Failed("link_failed", String.valueOf(e.getMessage())));
         }
     }
 }

@@ -25,8 +25,7 @@ final class CloseStack implements AutoCloseable {
             try {
                 started.pop().close();
             } catch (Exception e) {
-                org.slf4j.LoggerFactory.getLogger(CloseStack.class)
-                        .warn("failed to close a component", e);
+                org.slf4j.LoggerFactory.getLogger(CloseStack.class).warn("failed to close a component", e);
             }
         }
     }

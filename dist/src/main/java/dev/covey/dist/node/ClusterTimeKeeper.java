@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries a master's cluster time across restarts, and gives a standby the active master's time as
- * its agent hears it. Thread-safe; blocks on disk I/O.
+ * Carries a master's cluster time across restarts, and gives a standby the active master's time as its agent hears it.
+ * Thread-safe; blocks on disk I/O.
  */
 final class ClusterTimeKeeper {
     /** How often to call {@link #step}. */
@@ -37,9 +37,7 @@ final class ClusterTimeKeeper {
         this.time = time;
         this.file = context.directory().clusterTime();
         try {
-            saved =
-                    SecretFile.read(file, MAX_BYTES)
-                            .map(json -> Json.read(json, ClusterTime.Mark.class));
+            saved = SecretFile.read(file, MAX_BYTES).map(json -> Json.read(json, ClusterTime.Mark.class));
         } catch (ProblemException e) {
             LOG.warn("Ignoring the unreadable {}: {}", file, e.getMessage());
         }
@@ -47,9 +45,7 @@ final class ClusterTimeKeeper {
     }
 
     synchronized void step() {
-        context.clusterTime()
-                .recent(MAX_REPORT_AGE)
-                .ifPresent(active -> time.follow(active, store.view()));
+        context.clusterTime().recent(MAX_REPORT_AGE).ifPresent(active -> time.follow(active, store.view()));
         time.mark()
                 .filter(mark -> saved.filter(last -> isClose(last, mark)).isEmpty())
                 .ifPresent(this::save);

@@ -44,42 +44,34 @@ final class ConfigFilesComponent implements AutoCloseable {
     private volatile List<String> mountWarnings = List.of();
     private volatile boolean closed;
 
-    ConfigFilesComponent(
-            NodeContext context,
-            MasterLinks links,
-            Supplier<String> sessionMaster,
-            StatusReporter report)
+    ConfigFilesComponent(NodeContext context, MasterLinks links, Supplier<String> sessionMaster, StatusReporter report)
             throws IOException {
         this.context = context;
         this.report = report;
         Path root = context.directory().root();
         // Several nodes can share a machine, but only one can have the mount point.
-        mounts =
-                root.equals(Path.of(GlobalOptions.DATA_DIR))
-                        && SystemService.of(InstallDirectory.find(), root).installed();
+        mounts = root.equals(Path.of(GlobalOptions.DATA_DIR))
+                && SystemService.of(InstallDirectory.find(), root).installed();
         Path directory = context.directory().configFiles();
         ConfigMaster master = stack.add(new HttpsConfigMaster(context, links, sessionMaster));
         ConfigReplica replica = new ConfigReplica(directory, master);
         synchronizer = new ConfigSynchronizer(replica, report, context.tasks(), context.clock());
-        hooks =
-                new ConfigHookRunner(
-                        replica,
-                        master,
-                        directory.resolve("results.json"),
-                        new ShellCommand(hostNamespace(), HOOK_TIMEOUT),
-                        report,
-                        context.clock());
-        stack.add(
-                new ConfigSocketServer(
-                        context.directory().filesSocket(), replica, synchronizer, context.tasks()));
+        hooks = new ConfigHookRunner(
+                replica,
+                master,
+                directory.resolve("results.json"),
+                new ShellCommand(hostNamespace(), HOOK_TIMEOUT),
+                report,
+                context.clock());
+        stack.add(new ConfigSocketServer(context.directory().filesSocket(), replica, synchronizer, context.tasks()));
         if (mounts) {
             context.tasks().executeHeavy(this::keepMounted);
         }
     }
 
     /**
-     * The systemd unit has its own mount namespace, in which /etc is read-only and from which
-     * mounts do not propagate. Returns the command that leaves it.
+     * The systemd unit has its own mount namespace, in which /etc is read-only and from which mounts do not propagate.
+     * Returns the command that leaves it.
      */
     private List<String> hostNamespace() {
         return mounts && Files.isDirectory(Path.of("/run/systemd/system"))
@@ -107,10 +99,7 @@ final class ConfigFilesComponent implements AutoCloseable {
         program.addAll(List.of(InstallDirectory.fileSystem().toString(), "--managed"));
         while (!closed && !Thread.currentThread().isInterrupted()) {
             try (var started =
-                    new ConfigMount(
-                            program,
-                            context.directory().filesSocket(),
-                            Path.of(ConfigPaths.MOUNT_POINT))) {
+                    new ConfigMount(program, context.directory().filesSocket(), Path.of(ConfigPaths.MOUNT_POINT))) {
                 mount = Optional.of(started);
                 mountWarnings = List.of();
                 LOG.info("covey-fs exited with {}", started.await());

@@ -18,10 +18,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The certificate from the cluster CA that a master presents on its HTTPS port. It follows the
- * names and addresses that the cluster knows of the node, and those that lead to any master,
- * without a restart. While the wall clock and cluster time differ, it is valid by both, because
- * either may be the right one. {@link #renewIfNeeded} is for one thread.
+ * The certificate from the cluster CA that a master presents on its HTTPS port. It follows the names and addresses that
+ * the cluster knows of the node, and those that lead to any master, without a restart. While the wall clock and cluster
+ * time differ, it is valid by both, because either may be the right one. {@link #renewIfNeeded} is for one thread.
  */
 final class ConsoleCertificate {
 
@@ -87,20 +86,18 @@ final class ConsoleCertificate {
 
     /** Returns the hosts from the local configuration and the database; clients may use either. */
     private Set<String> hosts() {
-        Stream<String> told = hosts(context.node().publicAddress(), context.node().links());
+        Stream<String> told =
+                hosts(context.node().publicAddress(), context.node().links());
         Resources resources = new Resources(store.view());
-        Stream<String> known =
-                resources.get(Type.NODE, context.node().nodeId()).stream()
-                        .map(Resource::spec)
-                        .flatMap(spec -> hosts(spec.publicAddress(), spec.links()));
-        Stream<String> stable =
-                resources.list(Type.OWN_CLUSTER).stream()
-                        .flatMap(cluster -> cluster.spec().stableAddress().hosts().stream());
+        Stream<String> known = resources.get(Type.NODE, context.node().nodeId()).stream()
+                .map(Resource::spec)
+                .flatMap(spec -> hosts(spec.publicAddress(), spec.links()));
+        Stream<String> stable = resources.list(Type.OWN_CLUSTER).stream()
+                .flatMap(cluster -> cluster.spec().stableAddress().hosts().stream());
         return Stream.of(told, known, stable).flatMap(hosts -> hosts).collect(Collectors.toSet());
     }
 
     private static Stream<String> hosts(String publicAddress, Collection<NodeLink> links) {
-        return Stream.concat(
-                Stream.of(publicAddress), links.stream().flatMap(link -> link.hosts().stream()));
+        return Stream.concat(Stream.of(publicAddress), links.stream().flatMap(link -> link.hosts().stream()));
     }
 }

@@ -36,27 +36,19 @@ final class DriverFactory {
                 context.clock());
     }
 
-    FirewallReconciler firewall(
-            DesiredState desired, StatusReporter report, ClusterTimeEstimate time) {
+    FirewallReconciler firewall(DesiredState desired, StatusReporter report, ClusterTimeEstimate time) {
         return new FirewallReconciler(
-                desired,
-                context.directory().firewall(),
-                report,
-                context.clock(),
-                time::millis,
-                context.tasks());
+                desired, context.directory().firewall(), report, context.clock(), time::millis, context.tasks());
     }
 
     /** Creates the VPN driver. It reports a missing core without stopping the node. */
     VpnDriver vpn() {
         Path home = context.directory().vpnCore();
         Path binary = XrayLocator.find().orElse(Path.of("xray"));
-        return new XrayDriver(
-                new XraySettings(binary, home), context.clock(), context.ids(), context.tasks());
+        return new XrayDriver(new XraySettings(binary, home), context.clock(), context.ids(), context.tasks());
     }
 
-    static WireGuardDriver tunnels(DataDirectory directory, NodeFile node, IdGenerator ids)
-            throws IOException {
+    static WireGuardDriver tunnels(DataDirectory directory, NodeFile node, IdGenerator ids) throws IOException {
         return new WireGuardDriver(
                 node.nodeId(),
                 directory.agent().resolve("tunnel.key"),

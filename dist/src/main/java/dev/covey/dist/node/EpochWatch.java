@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Polls the other masters to detect a recovery that has excluded this one. Masters that were left
- * outside and come back together have a majority of what they know, so nobody else would tell them.
+ * Polls the other masters to detect a recovery that has excluded this one. Masters that were left outside and come back
+ * together have a majority of what they know, so nobody else would tell them.
  */
 final class EpochWatch implements Runnable {
 
@@ -43,12 +43,9 @@ final class EpochWatch implements Runnable {
     static void checkBeforeServing(NodeContext context, EtcdStore store) {
         QuorumView group = store.quorum().view();
         if (group.members().size() > 1 && group.without(group.self()).voters().isEmpty()) {
-            new EpochWatch(
-                            context,
-                            store,
-                            why -> {
-                                throw new ProblemException(why);
-                            })
+            new EpochWatch(context, store, why -> {
+                        throw new ProblemException(why);
+                    })
                     .run();
         }
     }
@@ -62,9 +59,7 @@ final class EpochWatch implements Runnable {
     }
 
     private void tell(ReplicaPosition.ForcedRecovery recovery) {
-        end.accept(
-                new Problem.Forbidden(
-                        RefusalCodes.LEFT_OUTSIDE, words(recovery, survivor(recovery.survivor()))));
+        end.accept(new Problem.Forbidden(RefusalCodes.LEFT_OUTSIDE, words(recovery, survivor(recovery.survivor()))));
     }
 
     private static String words(ReplicaPosition.ForcedRecovery recovery, String survivor) {

@@ -63,8 +63,8 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /**
- * Wires up the part of an agent that runs instances: both engines, their volumes, migrations and
- * replication. Closing it stops none of the instances.
+ * Wires up the part of an agent that runs instances: both engines, their volumes, migrations and replication. Closing
+ * it stops none of the instances.
  */
 final class GuestComponent implements AutoCloseable {
 
@@ -81,31 +81,17 @@ final class GuestComponent implements AutoCloseable {
     private final TransferClient transfers;
     private final VolumeReplicator replicator;
 
-    GuestComponent(
-            NodeContext context,
-            DesiredState desired,
-            StatusReporter report,
-            ClusterTimeEstimate time) {
+    GuestComponent(NodeContext context, DesiredState desired, StatusReporter report, ClusterTimeEstimate time) {
         this.context = context;
         this.desired = desired;
         this.report = report;
-        engines =
-                stack.add(
-                        GuestEngines.of(
-                                context.directory(),
-                                context.node(),
-                                context.clock(),
-                                context.ids(),
-                                context.tasks()));
+        engines = stack.add(
+                GuestEngines.of(context.directory(), context.node(), context.clock(), context.ids(), context.tasks()));
         exits = new ExitInspector(new OomKillLog(context.clock()), time::millis);
         marks = new InstanceMarks(memory("instance-marks"));
-        sampler =
-                new InstanceLoadSampler(
-                        new ControlGroups(Path.of("/sys/fs/cgroup")), context.clock());
+        sampler = new InstanceLoadSampler(new ControlGroups(Path.of("/sys/fs/cgroup")), context.clock());
         transfers = new TransferClient(node -> tls(ExpectedPeer.node(node)), context.clock());
-        replicator =
-                new VolumeReplicator(
-                        desired, engines.volumes(), transfers, time::millis, context.tasks());
+        replicator = new VolumeReplicator(desired, engines.volumes(), transfers, time::millis, context.tasks());
     }
 
     HostsFiles names() {
@@ -121,32 +107,25 @@ final class GuestComponent implements AutoCloseable {
         InstanceOperations containers = engines.docker().operations(context.tasks());
         HostPrograms programs = new HostPrograms(System.getenv().getOrDefault("PATH", ""));
         Path archives = context.directory().guests().resolve("archives");
-        InstanceOperations machines =
-                new MachineOperations(
-                        engines.qemu(),
-                        new RootDiskExporter(
-                                desired, engines.volumes(), programs, archives.resolve("work")));
+        InstanceOperations machines = new MachineOperations(
+                engines.qemu(), new RootDiskExporter(desired, engines.volumes(), programs, archives.resolve("work")));
         Map<NodeRequest.TaskCase, NodeTask> all = new EnumMap<>(NodeRequest.TaskCase.class);
-        all.putAll(
-                new InstanceTasks(
-                                id -> engines.qemu().has(id) ? machines : containers,
-                                restarts,
-                                context.directory().agent().resolve("images"))
-                        .all());
-        all.putAll(
-                new ArchiveTasks(
-                                desired,
-                                engines.volumes(),
-                                engines.docker(),
-                                archives,
-                                programs,
-                                context.tasks(),
-                                context.clock())
-                        .all());
+        all.putAll(new InstanceTasks(
+                        id -> engines.qemu().has(id) ? machines : containers,
+                        restarts,
+                        context.directory().agent().resolve("images"))
+                .all());
+        all.putAll(new ArchiveTasks(
+                        desired,
+                        engines.volumes(),
+                        engines.docker(),
+                        archives,
+                        programs,
+                        context.tasks(),
+                        context.clock())
+                .all());
         all.putAll(new VolumeTasks(desired, engines.volumes(), replicator).all());
-        all.put(
-                NodeRequest.TaskCase.OPEN_CONSOLE,
-                new MachineConsoles(engines.qemu()::connect, context.tasks()));
+        all.put(NodeRequest.TaskCase.OPEN_CONSOLE, new MachineConsoles(engines.qemu()::connect, context.tasks()));
         all.put(
                 NodeRequest.TaskCase.MIGRATION,
                 new MigrationSender(
@@ -170,14 +149,8 @@ final class GuestComponent implements AutoCloseable {
         if (System.getenv("COVEY_TRAIN") != null) {
             Path socket = context.directory().ready().resolveSibling("rehearsal.sock");
             context.tasks()
-                    .execute(
-                            () ->
-                                    DockerClientWarmup.run(
-                                            socket,
-                                            engines.names(),
-                                            engines.storage(),
-                                            context.tasks(),
-                                            context.clock()));
+                    .execute(() -> DockerClientWarmup.run(
+                            socket, engines.names(), engines.storage(), context.tasks(), context.clock()));
         }
         context.tasks().executeHeavy(exits.oomKills()::follow);
         engines.storage().mounts().recover();
@@ -185,38 +158,32 @@ final class GuestComponent implements AutoCloseable {
         BootSequence boot = new BootSequence();
         for (InstanceEngine engine : List.of(engines.docker(), engines.qemu())) {
             boolean containers = engine.workload() == InstanceEngine.Workload.CONTAINERS;
-            var ports =
-                    new InstanceReconciler.Ports(
-                            engine,
-                            context.images()
-                                    .fetcher(
-                                            containers
-                                                    ? NodeImageStore.User.CONTAINERS
-                                                    : NodeImageStore.User.MACHINES),
-                            () -> capacity(machine, leases),
-                            connected,
-                            restarts,
-                            leases,
-                            sampler,
-                            disks,
-                            exits,
-                            marks,
-                            boot,
-                            context.tasks()::executeHeavy);
+            var ports = new InstanceReconciler.Ports(
+                    engine,
+                    context.images()
+                            .fetcher(containers ? NodeImageStore.User.CONTAINERS : NodeImageStore.User.MACHINES),
+                    () -> capacity(machine, leases),
+                    connected,
+                    restarts,
+                    leases,
+                    sampler,
+                    disks,
+                    exits,
+                    marks,
+                    boot,
+                    context.tasks()::executeHeavy);
             String name = containers ? "instances" : "machines";
-            reconcilers.add(
-                    loop(name, new InstanceReconciler(desired, ports, report, memory(name))));
+            reconcilers.add(loop(name, new InstanceReconciler(desired, ports, report, memory(name))));
         }
-        VolumeReconciler volumes =
-                new VolumeReconciler(
-                        desired,
-                        engines.volumes(),
-                        replicator,
-                        context.images().fetcher(NodeImageStore.User.VOLUMES),
-                        report,
-                        new AssignmentHistory(memory("volumes")),
-                        new UnassignedGrace(connected),
-                        context.tasks()::executeHeavy);
+        VolumeReconciler volumes = new VolumeReconciler(
+                desired,
+                engines.volumes(),
+                replicator,
+                context.images().fetcher(NodeImageStore.User.VOLUMES),
+                report,
+                new AssignmentHistory(memory("volumes")),
+                new UnassignedGrace(connected),
+                context.tasks()::executeHeavy);
         volumes.onChange(this::wake);
         reconcilers.add(loop("volumes", volumes));
         reconcilers.add(loop("transfers", stack.add(transferServer())));
@@ -245,44 +212,31 @@ final class GuestComponent implements AutoCloseable {
     }
 
     private Capacity capacity(Capacity machine, SingletonLeases leases) {
-        Capacity.Builder all =
-                machine.toBuilder()
-                        .setContainers(engines.docker().isAvailable())
-                        .setLeash(leases.watchdog().isAvailable());
+        Capacity.Builder all = machine.toBuilder()
+                .setContainers(engines.docker().isAvailable())
+                .setLeash(leases.watchdog().isAvailable());
         engines.qemu().capacity().ifPresent(all::setMachines);
         return all.build();
     }
 
     private MigrationEngine migrationEngine(InstanceItem instance) {
         return instance.hasMachine()
-                ? new MachineMigration(
-                        engines.qemu(), context.images().fetcher(NodeImageStore.User.MACHINES))
+                ? new MachineMigration(engines.qemu(), context.images().fetcher(NodeImageStore.User.MACHINES))
                 : new ContainerMigration(
-                        engines.docker(),
-                        engines.volumes(),
-                        engines.storage().directory(),
-                        context.clock());
+                        engines.docker(), engines.volumes(), engines.storage().directory(), context.clock());
     }
 
     private TransferServer transferServer() {
-        MigrationReceiver migrations =
-                new MigrationReceiver(
-                        desired,
-                        this::migrationEngine,
-                        marks,
-                        engines.volumes(),
-                        context.clock(),
-                        this::wake);
+        MigrationReceiver migrations = new MigrationReceiver(
+                desired, this::migrationEngine, marks, engines.volumes(), context.clock(), this::wake);
         return new TransferServer(
                 new InetSocketAddress(
-                        context.node().listen(), NodePorts.transfers(context.node().ports())),
+                        context.node().listen(),
+                        NodePorts.transfers(context.node().ports())),
                 () -> tls(ExpectedPeer.any()),
-                () ->
-                        !desired.withPrefixes(
-                                        InstanceReconciler.HELD_PREFIX,
-                                        VolumeReconciler.REPLICA_PREFIX)
-                                .items()
-                                .isEmpty(),
+                () -> !desired.withPrefixes(InstanceReconciler.HELD_PREFIX, VolumeReconciler.REPLICA_PREFIX)
+                        .items()
+                        .isEmpty(),
                 (node, request, channel) -> {
                     if (request.getPurpose() == TransferRequest.Purpose.REPLICA) {
                         replicator.receive(node, request, channel);

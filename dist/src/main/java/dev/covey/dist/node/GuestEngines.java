@@ -16,9 +16,7 @@ import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 
-/**
- * Creates the engines and the storage of a worker's instances. Nothing runs until they are used.
- */
+/** Creates the engines and the storage of a worker's instances. Nothing runs until they are used. */
 record GuestEngines(
         HostsFiles names,
         LogArchive logs,
@@ -28,43 +26,18 @@ record GuestEngines(
         QemuEngine qemu)
         implements AutoCloseable {
 
-    static GuestEngines of(
-            DataDirectory directory,
-            NodeFile node,
-            Clock clock,
-            IdGenerator ids,
-            TaskRunner tasks) {
+    static GuestEngines of(DataDirectory directory, NodeFile node, Clock clock, IdGenerator ids, TaskRunner tasks) {
         String id = node.nodeId();
         HostPrograms programs = new HostPrograms(System.getenv().getOrDefault("PATH", ""));
         HostsFiles names = new HostsFiles(id, directory.agent().resolve("names"));
         LogArchive logs = new LogArchive(directory.agent().resolve("instance-logs"), clock);
-        VolumeStore volumes =
-                new VolumeStore(id, directory.guests().resolve("volumes"), programs, ids);
-        var storage =
-                new DockerEngine.Storage(
-                        directory.guests().resolve("containers"),
-                        volumes,
-                        new VolumeMounts(volumes, programs, tasks));
-        DockerEngine docker =
-                new DockerEngine(
-                        id,
-                        directory.ready().resolveSibling("podman.sock"),
-                        names,
-                        logs,
-                        storage,
-                        System.getenv(),
-                        clock);
+        VolumeStore volumes = new VolumeStore(id, directory.guests().resolve("volumes"), programs, ids);
+        var storage = new DockerEngine.Storage(
+                directory.guests().resolve("containers"), volumes, new VolumeMounts(volumes, programs, tasks));
+        DockerEngine docker = new DockerEngine(
+                id, directory.ready().resolveSibling("podman.sock"), names, logs, storage, System.getenv(), clock);
         QemuEngine qemu =
-                new QemuEngine(
-                        new QemuHost(
-                                id,
-                                directory.guests(),
-                                programs,
-                                volumes,
-                                names,
-                                logs,
-                                tasks,
-                                clock));
+                new QemuEngine(new QemuHost(id, directory.guests(), programs, volumes, names, logs, tasks, clock));
         volumes.register(new MachineSnapshots(qemu));
         volumes.register(storage.mounts());
         return new GuestEngines(names, logs, volumes, storage, docker, qemu);

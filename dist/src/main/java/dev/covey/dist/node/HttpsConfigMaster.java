@@ -31,8 +31,8 @@ import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Finds the active master for requests about configuration files. A write keeps its request id
- * across attempts, so a failover applies it once. Thread-safe.
+ * Finds the active master for requests about configuration files. A write keeps its request id across attempts, so a
+ * failover applies it once. Thread-safe.
  */
 final class HttpsConfigMaster implements ConfigMaster, AutoCloseable {
     private static final int MAX_REPLY_BYTES = 32 << 20;
@@ -81,8 +81,7 @@ final class HttpsConfigMaster implements ConfigMaster, AutoCloseable {
         throw new ProblemException(
                 call.mayBeApplied
                         ? new Problem.Unknown(call.id)
-                        : new Problem.Unavailable(
-                                "No master with quorum answers on its HTTPS port.", RETRY_FOR));
+                        : new Problem.Unavailable("No master with quorum answers on its HTTPS port.", RETRY_FOR));
     }
 
     private Optional<KnownMasters.Known> active() {
@@ -97,10 +96,9 @@ final class HttpsConfigMaster implements ConfigMaster, AutoCloseable {
     private HttpClient newClient(String master) {
         NodeKeyStore keys = context.store();
         return HttpClient.newBuilder()
-                .sslContext(
-                        TlsContexts.context(
-                                new ReloadingKeyManager(keys.member()),
-                                new MasterTrustManager(keys::authorities, master::equals)))
+                .sslContext(TlsContexts.context(
+                        new ReloadingKeyManager(keys.member()),
+                        new MasterTrustManager(keys::authorities, master::equals)))
                 .sslParameters(TlsContexts.clusterClient())
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(CONNECT_TIMEOUT)
@@ -151,16 +149,15 @@ final class HttpsConfigMaster implements ConfigMaster, AutoCloseable {
                     // The connection may be older than this node's key.
                     case "not_a_member" -> discard(master.id());
                     default ->
-                            throw refusal(
-                                    response.statusCode(),
-                                    code,
-                                    problem.path("detail").asString(""));
+                        throw refusal(
+                                response.statusCode(),
+                                code,
+                                problem.path("detail").asString(""));
                 }
             } catch (IOException | ExecutionException | TimeoutException e) {
-                mayBeApplied |=
-                        write
-                                && !(e.getCause() instanceof ConnectException
-                                        || e.getCause() instanceof HttpConnectTimeoutException);
+                mayBeApplied |= write
+                        && !(e.getCause() instanceof ConnectException
+                                || e.getCause() instanceof HttpConnectTimeoutException);
                 discard(master.id());
             } catch (InterruptedException e) {
                 mayBeApplied |= write;
@@ -170,30 +167,26 @@ final class HttpsConfigMaster implements ConfigMaster, AutoCloseable {
         }
 
         private ProblemException refusal(int status, String code, String detail) {
-            boolean unsupported =
-                    path.equals(ConfigProtocol.SYNC) && (status == 404 || status == 405);
+            boolean unsupported = path.equals(ConfigProtocol.SYNC) && (status == 404 || status == 405);
             return new ProblemException(
                     unsupported
                             ? new Problem.Unavailable(
-                                    "The active master's version has no configuration files.",
-                                    RETRY_FOR)
+                                    "The active master's version has no configuration files.", RETRY_FOR)
                             : new Problem.Failed(code, detail));
         }
 
         private HttpResponse<byte[]> send(KnownMasters.Known master)
                 throws IOException, ExecutionException, TimeoutException, InterruptedException {
             NodeFile node = context.node();
-            HostPort address =
-                    master.id().equals(node.nodeId())
-                            ? node.localEndpoint(node.ports().https())
-                            : links.to(master.id(), ForwardedService.API, master.https());
-            HttpRequest request =
-                    HttpRequest.newBuilder(KnownMasters.uri(address, path))
-                            .timeout(write ? TRANSFER_TIMEOUT : HEADER_TIMEOUT)
-                            .header("Content-Type", "application/json")
-                            .header(ApiCall.REQUEST_ID, id)
-                            .POST(HttpRequest.BodyPublishers.ofByteArray(body))
-                            .build();
+            HostPort address = master.id().equals(node.nodeId())
+                    ? node.localEndpoint(node.ports().https())
+                    : links.to(master.id(), ForwardedService.API, master.https());
+            HttpRequest request = HttpRequest.newBuilder(KnownMasters.uri(address, path))
+                    .timeout(write ? TRANSFER_TIMEOUT : HEADER_TIMEOUT)
+                    .header("Content-Type", "application/json")
+                    .header(ApiCall.REQUEST_ID, id)
+                    .POST(HttpRequest.BodyPublishers.ofByteArray(body))
+                    .build();
             return clients.computeIfAbsent(master.id(), HttpsConfigMaster.this::newClient)
                     .sendAsync(
                             request,

@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Posts to the masters' API under this node's certificate. It uses HTTP/2, so that a flood at this
- * node takes one of a master's connections and not many. Thread-safe.
+ * Posts to the masters' API under this node's certificate. It uses HTTP/2, so that a flood at this node takes one of a
+ * master's connections and not many. Thread-safe.
  */
 final class HttpsMasterChannel implements MasterChannel, AutoCloseable {
 
@@ -71,12 +71,11 @@ final class HttpsMasterChannel implements MasterChannel, AutoCloseable {
     private List<KnownMasters.Known> candidates() {
         List<KnownMasters.Known> all = masters.all();
         List<String> ids = all.stream().map(KnownMasters.Known::id).toList();
-        clients.forEach(
-                (id, client) -> {
-                    if (!ids.contains(id)) {
-                        discard(id, client);
-                    }
-                });
+        clients.forEach((id, client) -> {
+            if (!ids.contains(id)) {
+                discard(id, client);
+            }
+        });
         long now = context.clock().nanos();
         failedAt.values().removeIf(at -> now - at > FAILURE_MEMORY.toNanos());
         Map<String, Long> failures = new HashMap<>(failedAt);
@@ -92,20 +91,14 @@ final class HttpsMasterChannel implements MasterChannel, AutoCloseable {
     private Optional<byte[]> attempt(KnownMasters.Known master, String path, byte[] json) {
         HttpClient client = clients.computeIfAbsent(master.id(), this::newClient);
         try {
-            URI uri =
-                    KnownMasters.uri(
-                            links.to(master.id(), ForwardedService.API, master.https()), path);
-            HttpRequest request =
-                    HttpRequest.newBuilder(uri)
-                            .header("Content-Type", "application/json")
-                            .POST(HttpRequest.BodyPublishers.ofByteArray(json))
-                            .build();
-            var body =
-                    HttpResponse.BodyHandlers.limiting(
-                            HttpResponse.BodyHandlers.ofByteArray(), MAX_REPLY_BYTES);
+            URI uri = KnownMasters.uri(links.to(master.id(), ForwardedService.API, master.https()), path);
+            HttpRequest request = HttpRequest.newBuilder(uri)
+                    .header("Content-Type", "application/json")
+                    .POST(HttpRequest.BodyPublishers.ofByteArray(json))
+                    .build();
+            var body = HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_REPLY_BYTES);
             HttpResponse<byte[]> response =
-                    client.sendAsync(request, body)
-                            .get(ATTEMPT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+                    client.sendAsync(request, body).get(ATTEMPT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             if (response.statusCode() == 403) {
                 // The connection may be older than this node's key.
                 throw new IOException("the node's certificate was refused");

@@ -27,12 +27,7 @@ final class InitialRows {
 
     /** Returns the transaction that initializes the store, or empty if it is initialized. */
     static Optional<StoreTransaction> of(
-            StoreView view,
-            NodeFile node,
-            String keyPin,
-            String passwordHash,
-            Instant now,
-            IdGenerator ids) {
+            StoreView view, NodeFile node, String keyPin, String passwordHash, Instant now, IdGenerator ids) {
         if (view.get(new Key(Kind.CLUSTER, node.clusterId()).specRow()).isPresent()) {
             return Optional.empty();
         }
@@ -42,16 +37,13 @@ final class InitialRows {
                 OwnClusterSpec.initial(node.clusterName()));
         builder.create(ResourceMeta.first(node.nodeId(), node.name(), now), first(node, keyPin));
         builder.create(
-                ResourceMeta.first(ids.id(), "admin", now),
-                new AdminSpec(AccessRole.ADMIN, passwordHash, false));
+                ResourceMeta.first(ids.id(), "admin", now), new AdminSpec(AccessRole.ADMIN, passwordHash, false));
         builder.put(FeatureLevel.latest().row());
         builder.audit(
                 TimeOrderedIds.id(now, ids),
                 now,
                 new AuditSpec("root@" + node.name(), "cluster.create", "", node.clusterName()));
-        return Optional.of(
-                StoreTransaction.of(
-                        builder.conditions(), builder.changes(), "genesis", "new cluster"));
+        return Optional.of(StoreTransaction.of(builder.conditions(), builder.changes(), "genesis", "new cluster"));
     }
 
     private static NodeSpec first(NodeFile node, String keyPin) {

@@ -10,8 +10,8 @@ import dev.covey.runtime.store.Store;
 import java.util.Optional;
 
 /**
- * Serves the masters' shared ACME certificate from the database, falling back to the cluster's
- * internal one. {@link #refresh} is not thread-safe.
+ * Serves the masters' shared ACME certificate from the database, falling back to the cluster's internal one.
+ * {@link #refresh} is not thread-safe.
  */
 final class IssuedCertificate {
 
@@ -46,7 +46,6 @@ final class IssuedCertificate {
 
     private TlsCredentials credentials(PublicCertificate certificate) {
         String key = seals.open(PublicCertificate.ROW, certificate.key());
-        return new TlsCredentials(
-                P256Key.readPem(key).privateKey(), PemCodec.certificates(certificate.chain()));
+        return new TlsCredentials(P256Key.readPem(key).privateKey(), PemCodec.certificates(certificate.chain()));
     }
 }

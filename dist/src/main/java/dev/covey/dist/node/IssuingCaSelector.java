@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Switches this master to the CA that the cluster currently issues from, using the key in the
- * database. Safe from any thread.
+ * Switches this master to the CA that the cluster currently issues from, using the key in the database. Safe from any
+ * thread.
  */
 final class IssuingCaSelector {
 
@@ -25,8 +25,7 @@ final class IssuingCaSelector {
     private volatile Known known = new Known(0, Optional.empty(), Optional.empty());
 
     /** One decoded revision of the trust row, cached because every handshake needs it. */
-    private record Known(
-            long revision, Optional<TrustBundle> believed, Optional<TrustBundle> everBelieved) {}
+    private record Known(long revision, Optional<TrustBundle> believed, Optional<TrustBundle> everBelieved) {}
 
     IssuingCaSelector(NodeKeyStore keyStore, Store store, StoreSealer seals) {
         this.keyStore = keyStore;
@@ -73,11 +72,7 @@ final class IssuingCaSelector {
         } else if (!vouchers.isEmpty()) {
             keyStore.issueBy(now.withCrossCertificates(vouchers)); // the file has only the key
         }
-        known =
-                new Known(
-                        row.modRevision(),
-                        Optional.of(trust.authorities()),
-                        Optional.of(trust.everTrusted()));
+        known = new Known(row.modRevision(), Optional.of(trust.authorities()), Optional.of(trust.everTrusted()));
     }
 
     private CertificateAuthority opened(Anchor anchor, X509Certificate certificate) {

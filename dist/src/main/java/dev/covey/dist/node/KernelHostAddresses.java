@@ -27,28 +27,24 @@ record KernelHostAddresses(String listen) implements HostAddresses {
 
     @Override
     public void check(VirtualIp ip) {
-        run(
-                ip,
-                () -> {
-                    FieldChecks.that(
-                            listen.equals("0.0.0.0") || listen.equals("::"),
-                            "--listen of each master",
-                            "0.0.0.0, so that it serves the virtual IP, too",
-                            listen);
-                    FieldChecks.that(
-                            findInterface(ip).getInterfaceAddresses().stream().noneMatch(own -> isReserved(own, address(ip))),
-                            "address",
-                            "a host's address, not the first or last of its network",
-                            ip.address());
-                    Optional<ArpClient> neighbours = ArpClient.of(findInterface(ip));
-                    Optional<String> owner =
-                            neighbours.isEmpty()
-                                    ? Optional.empty()
-                                    : neighbours.get().owner(address(ip));
-                    if (owner.isPresent()) {
-                        throw taken(ip, owner.get());
-                    }
-                });
+        run(ip, () -> {
+            FieldChecks.that(
+                    listen.equals("0.0.0.0") || listen.equals("::"),
+                    "--listen of each master",
+                    "0.0.0.0, so that it serves the virtual IP, too",
+                    listen);
+            FieldChecks.that(
+                    findInterface(ip).getInterfaceAddresses().stream().noneMatch(own -> isReserved(own, address(ip))),
+                    "address",
+                    "a host's address, not the first or last of its network",
+                    ip.address());
+            Optional<ArpClient> neighbours = ArpClient.of(findInterface(ip));
+            Optional<String> owner =
+                    neighbours.isEmpty() ? Optional.empty() : neighbours.get().owner(address(ip));
+            if (owner.isPresent()) {
+                throw taken(ip, owner.get());
+            }
+        });
     }
 
     @Override
@@ -58,14 +54,12 @@ record KernelHostAddresses(String listen) implements HostAddresses {
 
     @Override
     public void announce(VirtualIp ip) {
-        run(
-                ip,
-                () -> {
-                    Optional<ArpClient> neighbours = ArpClient.of(findInterface(ip));
-                    if (neighbours.isPresent()) {
-                        neighbours.get().announce(address(ip));
-                    }
-                });
+        run(ip, () -> {
+            Optional<ArpClient> neighbours = ArpClient.of(findInterface(ip));
+            if (neighbours.isPresent()) {
+                neighbours.get().announce(address(ip));
+            }
+        });
     }
 
     @Override
@@ -86,12 +80,9 @@ record KernelHostAddresses(String listen) implements HostAddresses {
         String name = ip.networkInterface();
         InetAddress address = address(ip);
         return NetworkInterface.networkInterfaces()
-                .filter(
-                        at ->
-                                name.isEmpty()
-                                        ? at.getInterfaceAddresses().stream()
-                                                .anyMatch(own -> isNear(own, address))
-                                        : at.getName().equals(name))
+                .filter(at -> name.isEmpty()
+                        ? at.getInterfaceAddresses().stream().anyMatch(own -> isNear(own, address))
+                        : at.getName().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(nowhere(ip)));
     }
@@ -121,18 +112,14 @@ record KernelHostAddresses(String listen) implements HostAddresses {
                         "address",
                         "in a network that the active master is in, unless an interface is named",
                         ip.address())
-                : new Problem.Invalid(
-                        "interface",
-                        "a network interface of the active master",
-                        ip.networkInterface());
+                : new Problem.Invalid("interface", "a network interface of the active master", ip.networkInterface());
     }
 
     private static ProblemException taken(VirtualIp ip, String owner) {
-        return new ProblemException(
-                new Problem.Conflict(
-                        "address_in_use",
-                        "Expected %s to be free, but the machine with hardware address %s has it. Choose another one."
-                                .formatted(ip.address(), owner)));
+        return new ProblemException(new Problem.Conflict(
+                "address_in_use",
+                "Expected %s to be free, but the machine with hardware address %s has it. Choose another one."
+                        .formatted(ip.address(), owner)));
     }
 
     private interface Step {
@@ -143,17 +130,14 @@ record KernelHostAddresses(String listen) implements HostAddresses {
         try {
             step.run();
         } catch (AccessDeniedException e) {
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "no_privilege",
-                            "Expected to assign the address %s to this machine, but permission was denied. Run Covey as root on each master."
-                                    .formatted(ip.address())));
+            throw new ProblemException(new Problem.Failed(
+                    "no_privilege",
+                    "Expected to assign the address %s to this machine, but permission was denied. Run Covey as root on each master."
+                            .formatted(ip.address())));
         } catch (IOException e) {
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "virtual_ip",
-                            "Expected to give this machine the address %s, but: %s."
-                                    .formatted(ip.address(), e.getMessage())));
+            throw new ProblemException(new Problem.Failed(
+                    "virtual_ip",
+                    "Expected to give this machine the address %s, but: %s.".formatted(ip.address(), e.getMessage())));
         }
     }
 }

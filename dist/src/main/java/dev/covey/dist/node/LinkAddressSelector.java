@@ -22,9 +22,9 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /**
- * Selects one address of a link that has several: the advertised, the private or the IPv6 one. It
- * tests them in the background with a TLS handshake, because another machine may have the same
- * private address. It keeps an address for as long as that works. Thread-safe; never blocks.
+ * Selects one address of a link that has several: the advertised, the private or the IPv6 one. It tests them in the
+ * background with a TLS handshake, because another machine may have the same private address. It keeps an address for
+ * as long as that works. Thread-safe; never blocks.
  */
 final class LinkAddressSelector {
 
@@ -50,10 +50,7 @@ final class LinkAddressSelector {
      * @param tls returns a context that trusts only the node with the given id
      */
     LinkAddressSelector(
-            ChosenAddresses chosen,
-            Function<String, SSLContext> tls,
-            Executor threads,
-            LongSupplier nanos) {
+            ChosenAddresses chosen, Function<String, SSLContext> tls, Executor threads, LongSupplier nanos) {
         this.chosen = chosen;
         this.tls = tls;
         this.threads = threads;
@@ -104,10 +101,7 @@ final class LinkAddressSelector {
             socket.connect(new InetSocketAddress(host, port), CONNECT_MILLIS);
             socket.setSoTimeout(HANDSHAKE_MILLIS);
             try (SSLSocket secured =
-                    (SSLSocket)
-                            tls.apply(node)
-                                    .getSocketFactory()
-                                    .createSocket(socket, node, port, true)) {
+                    (SSLSocket) tls.apply(node).getSocketFactory().createSocket(socket, node, port, true)) {
                 SSLParameters parameters = TlsContexts.memberClient();
                 parameters.setApplicationProtocols(new String[] {"h2"}); // for the agents' port
                 secured.setSSLParameters(parameters);

@@ -23,11 +23,7 @@ final class ListedMasters {
         return SecretFile.readText(file, LARGEST)
                 .map(MastersList::parse)
                 .filter(list -> list.getRevision() > revision)
-                .map(
-                        list ->
-                                list.getMastersList().stream()
-                                        .map(Master::getId)
-                                        .collect(Collectors.toSet()))
+                .map(list -> list.getMastersList().stream().map(Master::getId).collect(Collectors.toSet()))
                 .orElse(Set.of());
     }
 }

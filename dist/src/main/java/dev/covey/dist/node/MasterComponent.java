@@ -133,15 +133,12 @@ final class MasterComponent implements MemberComponent {
             stack.keep();
             return part;
         } catch (IOException e) {
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "master_start",
-                            "Expected to start a master, but: %s.".formatted(e.getMessage())));
+            throw new ProblemException(new Problem.Failed(
+                    "master_start", "Expected to start a master, but: %s.".formatted(e.getMessage())));
         }
     }
 
-    private MasterComponent(NodeContext context, MasterLinks links, Path home, CloseStack stack)
-            throws IOException {
+    private MasterComponent(NodeContext context, MasterLinks links, Path home, CloseStack stack) throws IOException {
         this.context = context;
         this.links = links;
         NodeFile node = context.node();
@@ -150,11 +147,8 @@ final class MasterComponent implements MemberComponent {
         EtcdStore store = component.store();
         time = new ClusterTime(context.clock());
         ClusterTimeKeeper timeKeeper = new ClusterTimeKeeper(context, store, time);
-        keys =
-                new MasterKeyOperations(
-                        context,
-                        store,
-                        new NextKeys(commands(), store.quorum(), context.ids(), context.tasks()));
+        keys = new MasterKeyOperations(
+                context, store, new NextKeys(commands(), store.quorum(), context.ids(), context.tasks()));
         keys.chosen().refresh();
         certificate = new ConsoleCertificate(context, store, time::now);
         server = certificate.shown();
@@ -164,11 +158,10 @@ final class MasterComponent implements MemberComponent {
         answers = stack.add(new AcmeChallengeListener(context, reader));
         context.images().claim();
         metrics = new ClusterMetrics();
-        provisioning =
-                new ProvisioningComponent(
-                        new PackageBuilder(home, context.directory().root().resolve("package")),
-                        SignedReleases.ofMaster(context.directory(), context.clock()),
-                        context.clock());
+        provisioning = new ProvisioningComponent(
+                new PackageBuilder(home, context.directory().root().resolve("package")),
+                SignedReleases.ofMaster(context.directory(), context.clock()),
+                context.clock());
         addresses = new KernelHostAddresses(node.listen());
         zone = stack.add(new ZoneServer(store, node.nodeId(), context.tasks(), context.clock()));
         new StoreInitializer(context, store).initializeOnce();
@@ -177,15 +170,7 @@ final class MasterComponent implements MemberComponent {
         control = stack.add(new ControlPlane(seat(token), StepScheduler.threads(context.clock())));
         control.start();
         var at = new InetSocketAddress(node.listen(), node.ports().agents());
-        agents =
-                stack.add(
-                        new GrpcAgentServer(
-                                at,
-                                agentsTls(),
-                                control,
-                                broker,
-                                multipathServer(),
-                                context.clock()));
+        agents = stack.add(new GrpcAgentServer(at, agentsTls(), control, broker, multipathServer(), context.clock()));
         // Written before the API starts, because the previous token is no longer valid.
         new LocalAccess(context).write(token);
         Optional<Path> socket = Optional.of(context.directory().apiSocket());
@@ -204,22 +189,19 @@ final class MasterComponent implements MemberComponent {
                                 reader::fresh,
                                 new LocalApiClient(context, token)));
         context.tasks().every(NAMES_LOOK, answers::reconcile);
-        context.tasks()
-                .every(IMAGES_LOOK, () -> reader.fresh().ifPresent(context.images()::follow));
+        context.tasks().every(IMAGES_LOOK, () -> reader.fresh().ifPresent(context.images()::follow));
         if (!HostLiterals.isLoopback(node.links().getFirst().address())) {
             context.tasks().after(PACK_AFTER, provisioning::prepare);
         }
-        bought.ifPresent(
-                each -> context.tasks().every(ReloadingTlsCertificate.LOOK, each::reloadIfChanged));
+        bought.ifPresent(each -> context.tasks().every(ReloadingTlsCertificate.LOOK, each::reloadIfChanged));
         follow();
     }
 
     private MasterContext seat(String token) {
         EtcdStore store = component.store();
         LocalApiClient own = new LocalApiClient(context, token);
-        var receiver =
-                new ImageReceiver(
-                        broker, new JobCommandRunner(commands()), context.images().blobs());
+        var receiver = new ImageReceiver(
+                broker, new JobCommandRunner(commands()), context.images().blobs());
         BackupJob backups = new BackupSource(context, store, time::now).job(keys);
         return new MasterContext(
                 context.node().nodeId(),
@@ -228,56 +210,40 @@ final class MasterComponent implements MemberComponent {
                 context.ids(),
                 keys.secrets(),
                 metrics,
-                new JobRegistry(
-                        withGuestJobs(
-                                provisioning.job(store, new JoinStringIssuer(own)),
-                                new RemoteBootstrapJob(
-                                        provisioning.installer(),
-                                        new BootstrappedClusterLinker(own)),
-                                SwapJob.swap(swaps()),
-                                SwapJob.standIn(swaps()),
-                                upgradeJob(),
-                                new KeyRotation(rotations()),
-                                new AuthorityRotation(
-                                        rotations(),
-                                        new SuccessorCaFactory(
-                                                keys::authority,
-                                                keys,
-                                                time::now,
-                                                context.ids()::secret)),
-                                new PublicCertificateJob(
-                                        new JobCommandRunner(commands()), keys, context.clock()),
-                                new DomainCertificateJob(
-                                        new JobCommandRunner(commands()), keys, context.clock()),
-                                new SnapshotJob(receiver),
-                                new ImagePullJob(receiver, provisioning.vault()),
-                                new ImageDownloadJob(
-                                        receiver.steps(),
-                                        receiver.images(),
-                                        provisioning.vault(),
-                                        context.clock()),
-                                new ServerSnapshotJob(
-                                        context.clock(),
-                                        keys.secrets().unsealer(),
-                                        TaskRunner::pause),
-                                new RolloutJob(context.clock(), TaskRunner::pause),
-                                new ElasticWorkerJoinJob(
-                                        new JobCommandRunner(commands()),
-                                        this::line,
-                                        keys,
-                                        context.ids()::secret,
-                                        context.clock(),
-                                        TaskRunner::pause),
-                                new ElasticWorkerLeaveJob(new JobCommandRunner(commands())),
-                                new LinkCheckJob(
-                                        new RemoteClient(time::now, context.tasks()), keys),
+                new JobRegistry(withGuestJobs(
+                        provisioning.job(store, new JoinStringIssuer(own)),
+                        new RemoteBootstrapJob(provisioning.installer(), new BootstrappedClusterLinker(own)),
+                        SwapJob.swap(swaps()),
+                        SwapJob.standIn(swaps()),
+                        upgradeJob(),
+                        new KeyRotation(rotations()),
+                        new AuthorityRotation(
+                                rotations(),
+                                new SuccessorCaFactory(keys::authority, keys, time::now, context.ids()::secret)),
+                        new PublicCertificateJob(new JobCommandRunner(commands()), keys, context.clock()),
+                        new DomainCertificateJob(new JobCommandRunner(commands()), keys, context.clock()),
+                        new SnapshotJob(receiver),
+                        new ImagePullJob(receiver, provisioning.vault()),
+                        new ImageDownloadJob(
+                                receiver.steps(), receiver.images(), provisioning.vault(), context.clock()),
+                        new ServerSnapshotJob(context.clock(), keys.secrets().unsealer(), TaskRunner::pause),
+                        new RolloutJob(context.clock(), TaskRunner::pause),
+                        new ElasticWorkerJoinJob(
+                                new JobCommandRunner(commands()),
+                                this::line,
+                                keys,
+                                context.ids()::secret,
+                                context.clock(),
+                                TaskRunner::pause),
+                        new ElasticWorkerLeaveJob(new JobCommandRunner(commands())),
+                        new LinkCheckJob(new RemoteClient(time::now, context.tasks()), keys),
+                        backups,
+                        new ClusterDeletionJob(
+                                new JobCommandRunner(commands()),
                                 backups,
-                                new ClusterDeletionJob(
-                                        new JobCommandRunner(commands()),
-                                        backups,
-                                        metrics,
-                                        context.clock(),
-                                        TaskRunner::pause))),
+                                metrics,
+                                context.clock(),
+                                TaskRunner::pause))),
                 context.tasks(),
                 addresses);
     }
@@ -285,8 +251,7 @@ final class MasterComponent implements MemberComponent {
     private List<OperationJob> withGuestJobs(OperationJob... others) {
         JobCommandRunner commands = new JobCommandRunner(commands());
         List<OperationJob> all = new ArrayList<>(List.of(others));
-        Stream.of(VolumeAction.values())
-                .forEach(action -> all.add(new VolumeJob(action, broker, commands)));
+        Stream.of(VolumeAction.values()).forEach(action -> all.add(new VolumeJob(action, broker, commands)));
         all.add(new PoolJob(broker, commands));
         var images = new ImageReceiver(broker, commands, context.images().blobs());
         all.addAll(InstanceCopyJob.all(images, keys, context.tasks()));
@@ -297,19 +262,14 @@ final class MasterComponent implements MemberComponent {
 
     /** Returns the join command for an elastic worker. */
     private String line(Resources resources, String id, JoinStringSpec string, String secret) {
-        JoinCommandFormatter formatter =
-                new JoinCommandFormatter(
-                        keys.chosen()::authorities, this::serverPin, context.node().nodeId());
+        JoinCommandFormatter formatter = new JoinCommandFormatter(
+                keys.chosen()::authorities, this::serverPin, context.node().nodeId());
         return formatter.line(resources, formatter.text(resources, id, string, secret));
     }
 
     private NodeRequestBroker requestBroker(Store store) {
         return new NodeRequestBroker(
-                this::offer,
-                context.tasks(),
-                context.ids(),
-                store::view,
-                NodeRequestBroker.RECONNECT_TIMEOUT);
+                this::offer, context.tasks(), context.ids(), store::view, NodeRequestBroker.RECONNECT_TIMEOUT);
     }
 
     /** Only called once the API has started, so the control plane exists. */
@@ -327,8 +287,7 @@ final class MasterComponent implements MemberComponent {
 
     private SwapJob.Dependencies swaps() {
         EtcdStore store = component.store();
-        return new SwapJob.Dependencies(
-                commands(), store.quorum(), metrics, context.clock(), TaskRunner::pause);
+        return new SwapJob.Dependencies(commands(), store.quorum(), metrics, context.clock(), TaskRunner::pause);
     }
 
     /** Creates the server that forwards multi-link connections to this node's ports. */
@@ -344,8 +303,7 @@ final class MasterComponent implements MemberComponent {
     }
 
     private RotationDependencies rotations() {
-        return new RotationDependencies(
-                commands(), component.store().quorum(), context.clock(), TaskRunner::pause);
+        return new RotationDependencies(commands(), component.store().quorum(), context.clock(), TaskRunner::pause);
     }
 
     private CommandRunner commands() {
@@ -365,13 +323,12 @@ final class MasterComponent implements MemberComponent {
 
     private EmbeddedHttpServer.Listen listen() {
         ReloadingKeyManager shown = new ReloadingKeyManager(server, open());
-        MemberTrustManager trust =
-                new MemberTrustManager(
-                        context.store()::authorities,
-                        component.members(),
-                        ExpectedPeer.any(),
-                        TrustEvents.none(),
-                        context.clock());
+        MemberTrustManager trust = new MemberTrustManager(
+                context.store()::authorities,
+                component.members(),
+                ExpectedPeer.any(),
+                TrustEvents.none(),
+                context.clock());
         return new EmbeddedHttpServer.Listen(
                 context.node().listen(),
                 context.node().ports().https(),
@@ -399,23 +356,18 @@ final class MasterComponent implements MemberComponent {
                         keys.chosen()::authorities,
                         this::masters,
                         this::serverPin,
-                        new LocalRoot(
-                                token,
-                                node.name(),
-                                new InetSocketAddress(node.listen(), 0).getAddress())),
+                        new LocalRoot(token, node.name(), new InetSocketAddress(node.listen(), 0).getAddress())),
                 new ApiDependencies.External(
                         provisioning,
                         provisioning,
                         new TlsProbe(),
-                        reader ->
-                                new HttpsMasterForwarder(
-                                        reader,
-                                        store.leadership(),
-                                        node.nodeId(),
-                                        (master, own) ->
-                                                links.to(master, ForwardedService.API, own),
-                                        forwardTls(),
-                                        context.tasks()),
+                        reader -> new HttpsMasterForwarder(
+                                reader,
+                                store.leadership(),
+                                node.nodeId(),
+                                (master, own) -> links.to(master, ForwardedService.API, own),
+                                forwardTls(),
+                                context.tasks()),
                         _ -> SecretFile.delete(context.directory().adminPassword()),
                         addresses,
                         broker,
@@ -426,8 +378,7 @@ final class MasterComponent implements MemberComponent {
     private SSLContext forwardTls() {
         return TlsContexts.context(
                 new ReloadingKeyManager(context.store().member()),
-                new MasterTrustManager(
-                        context.store()::authorities, component.members()::isMaster));
+                new MasterTrustManager(context.store()::authorities, component.members()::isMaster));
     }
 
     private byte[] masters(Resources resources) {
@@ -454,11 +405,10 @@ final class MasterComponent implements MemberComponent {
         }
         issued.refresh();
         context.store()
-                .consoleShows(
-                        Stream.of(server, open())
-                                .map(live -> live.current().certificate())
-                                .distinct()
-                                .toList());
+                .consoleShows(Stream.of(server, open())
+                        .map(live -> live.current().certificate())
+                        .distinct()
+                        .toList());
     }
 
     private void disconnectRemovedNodes() {

@@ -101,15 +101,11 @@ final class MasterKeyOperations implements StoreSealer, NodeCertificateIssuer {
     /** Call only with a key pinned for the node: a renewal never changes its identity. */
     private Renewed issue(String node, SigningRequest request, boolean masterKeys) {
         NodeSpec spec = new Resources(store.view()).require(Type.NODE, node).spec();
-        CertificateTemplate order =
-                CertificateTemplate.node(cluster, node, request.key(), Set.of(), Set.of());
+        CertificateTemplate order = CertificateTemplate.node(cluster, node, request.key(), Set.of(), Set.of());
         List<X509Certificate> chain = authority().issue(order, clock.instant(), ids::secret);
         Optional<byte[]> box =
-                masterKeys && spec.master()
-                        ? Optional.of(chosen.keys().wrapFor(request.key()))
-                        : Optional.empty();
-        return CertificateMessages.renewed(
-                der(chain), der(chosen.authorities().certificates()), box);
+                masterKeys && spec.master() ? Optional.of(chosen.keys().wrapFor(request.key())) : Optional.empty();
+        return CertificateMessages.renewed(der(chain), der(chosen.authorities().certificates()), box);
     }
 
     private static List<byte[]> der(List<X509Certificate> certificates) {

@@ -41,10 +41,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens this node's connections to masters. One that has several links is dialled through a {@link
- * MultipathClient}, by the agent and by the masters' group alike, so that a link that dies ends no
- * session and costs no election; one with a single link is dialled as it is. Safe for use by many
- * threads.
+ * Opens this node's connections to masters. One that has several links is dialled through a {@link MultipathClient}, by
+ * the agent and by the masters' group alike, so that a link that dies ends no session and costs no election; one with a
+ * single link is dialled as it is. Safe for use by many threads.
  */
 final class MasterLinks implements MasterDialer, AutoCloseable {
 
@@ -77,12 +76,11 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
     MasterLinks(NodeContext context) {
         this.context = context;
         this.dialer = new GrpcDialer(() -> tls(ExpectedPeer.namedByHost()), context.tasks());
-        this.selector =
-                new LinkAddressSelector(
-                        new ChosenAddresses(context.directory()),
-                        node -> tls(ExpectedPeer.node(node)),
-                        context.tasks(),
-                        context.clock()::nanos);
+        this.selector = new LinkAddressSelector(
+                new ChosenAddresses(context.directory()),
+                node -> tls(ExpectedPeer.node(node)),
+                context.tasks(),
+                context.clock()::nanos);
         this.process = context.ids().id();
         refreshMasters();
         context.tasks().every(LOOK, this::refreshMasters);
@@ -119,44 +117,32 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
     }
 
     private void readMasters() {
-        Masters list =
-                SecretFile.readText(context.directory().masters(), LARGEST_LIST)
-                        .map(MastersList::parse)
-                        .orElse(Masters.getDefaultInstance());
+        Masters list = SecretFile.readText(context.directory().masters(), LARGEST_LIST)
+                .map(MastersList::parse)
+                .orElse(Masters.getDefaultInstance());
         Map<String, Master> replaced = new HashMap<>();
         list.getMastersList()
-                .forEach(
-                        master ->
-                                newerLinks(master, list.getRevision())
-                                        .ifPresent(
-                                                links ->
-                                                        replaced.put(
-                                                                master.getId(),
-                                                                withLinks(master, links))));
+                .forEach(master -> newerLinks(master, list.getRevision())
+                        .ifPresent(links -> replaced.put(master.getId(), withLinks(master, links))));
         moved = Set.copyOf(replaced.keySet());
-        listed =
-                list.getMastersList().stream()
-                        .filter(master -> !master.getId().equals(context.node().nodeId()))
-                        .map(master -> replaced.getOrDefault(master.getId(), master))
-                        .toList();
+        listed = list.getMastersList().stream()
+                .filter(master -> !master.getId().equals(context.node().nodeId()))
+                .map(master -> replaced.getOrDefault(master.getId(), master))
+                .toList();
     }
 
     /** A node gets the list from a master, so the list cannot tell it that all masters moved. */
     private Optional<List<NodeLink>> newerLinks(Master master, long revision) {
-        List<String> hosts = MastersList.addresses(master).stream().map(HostPort::host).toList();
+        List<String> hosts =
+                MastersList.addresses(master).stream().map(HostPort::host).toList();
         if (hosts.isEmpty()) {
             return Optional.empty();
         }
-        Optional<List<NodeLink>> stored =
-                replica.map(Supplier::get)
-                        .filter(resources -> resources.view().revision() > revision)
-                        .flatMap(resources -> resources.get(Type.NODE, master.getId()))
-                        .map(node -> node.spec().links())
-                        .filter(
-                                links ->
-                                        links.stream()
-                                                .map(NodeLink::address)
-                                                .noneMatch(hosts::contains));
+        Optional<List<NodeLink>> stored = replica.map(Supplier::get)
+                .filter(resources -> resources.view().revision() > revision)
+                .flatMap(resources -> resources.get(Type.NODE, master.getId()))
+                .map(node -> node.spec().links())
+                .filter(links -> links.stream().map(NodeLink::address).noneMatch(hosts::contains));
         return Optional.ofNullable(pending.get(master.getId()))
                 .map(PendingAddresses.Change::links)
                 .or(() -> stored);
@@ -167,11 +153,10 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
         return master.toBuilder()
                 .clearAddresses()
                 .clearAlternatives()
-                .addAllAddresses(
-                        links.stream()
-                                .sorted(NodeLink.BEST_FIRST)
-                                .map(link -> new HostPort(link.address(), port).toString())
-                                .toList())
+                .addAllAddresses(links.stream()
+                        .sorted(NodeLink.BEST_FIRST)
+                        .map(link -> new HostPort(link.address(), port).toString())
+                        .toList())
                 .addAllAlternatives(MastersList.alternatives(links))
                 .build();
     }
@@ -179,19 +164,16 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
     private void follow(Master master) {
         String id = master.getId();
         MultipathClient client = carriers.computeIfAbsent(id, this::carrier);
-        client.setAddresses(
-                MastersList.addresses(master).stream().map(address -> route(id, address)).toList());
+        client.setAddresses(MastersList.addresses(master).stream()
+                .map(address -> route(id, address))
+                .toList());
     }
 
     private MultipathClient carrier(String master) {
         return new MultipathClient(
                 master,
                 new MultipathClient.Dependencies(
-                        dialer,
-                        context.tasks(),
-                        context.clock()::nanos,
-                        process,
-                        () -> pace.silence()));
+                        dialer, context.tasks(), context.clock()::nanos, process, () -> pace.silence()));
     }
 
     private void drop(String master) {
@@ -218,12 +200,9 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
         for (Master each : listed) {
             List<HostPort> agents = MastersList.addresses(each);
             if (each.getId().equals(master) && !agents.isEmpty()) {
-                boolean outdated =
-                        moved.contains(master)
-                                && agents.stream()
-                                        .noneMatch(at -> at.host().equals(advertised.host()));
-                NodeLink link =
-                        MastersList.link(each, (outdated ? agents.getFirst() : advertised).host());
+                boolean outdated = moved.contains(master)
+                        && agents.stream().noneMatch(at -> at.host().equals(advertised.host()));
+                NodeLink link = MastersList.link(each, (outdated ? agents.getFirst() : advertised).host());
                 return new HostPort(
                         selector.host(master, link, agents.getFirst().port()), advertised.port());
             }
@@ -261,10 +240,7 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
     /** Returns the health of the monitored links. */
     List<LinkReport> sights() {
         return carriers.entrySet().stream()
-                .flatMap(
-                        each ->
-                                each.getValue().linkHealth().stream()
-                                        .map(health -> sight(each.getKey(), health)))
+                .flatMap(each -> each.getValue().linkHealth().stream().map(health -> sight(each.getKey(), health)))
                 .toList();
     }
 

@@ -18,9 +18,8 @@ import java.util.concurrent.Semaphore;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Sends administrators who ask a worker or a witness to the masters. A master must first recognize
- * the hash of their token or session; everybody else gets the usual 404. Thread-safe; blocks for a
- * bounded time.
+ * Sends administrators who ask a worker or a witness to the masters. A master must first recognize the hash of their
+ * token or session; everybody else gets the usual 404. Thread-safe; blocks for a bounded time.
  */
 final class MasterReferral {
 
@@ -37,8 +36,7 @@ final class MasterReferral {
 
     /** Returns the response for an administrator; empty for everybody else. */
     Optional<ApiResponse> answer(ApiRequest request) {
-        if (request.method() == RequestMethod.POST
-                && request.target().path().equals(ClusterAddresses.LOCATE_PATH)) {
+        if (request.method() == RequestMethod.POST && request.target().path().equals(ClusterAddresses.LOCATE_PATH)) {
             return hashInBody(request).flatMap(this::locate).map(ApiResponse::json);
         }
         return RequestAuthenticator.credentialHash(request)
@@ -79,16 +77,12 @@ final class MasterReferral {
             return ApiResponse.of(TEMPORARY_REDIRECT, "text/plain; charset=utf-8", new byte[0])
                     .with("Location", origin + target.path() + query);
         }
-        ObjectNode problem =
-                Json.tree(
-                        new ProblemResponses.ProblemView(
-                                "urn:covey:problem:master_moved",
-                                "Misdirected request",
-                                MISDIRECTED,
-                                "master_moved",
-                                "This node is not a master. Nothing was done. Use %s instead."
-                                        .formatted(origin)));
-        return ApiResponse.of(
-                MISDIRECTED, "application/problem+json", Json.bytes(problem.put("master", origin)));
+        ObjectNode problem = Json.tree(new ProblemResponses.ProblemView(
+                "urn:covey:problem:master_moved",
+                "Misdirected request",
+                MISDIRECTED,
+                "master_moved",
+                "This node is not a master. Nothing was done. Use %s instead.".formatted(origin)));
+        return ApiResponse.of(MISDIRECTED, "application/problem+json", Json.bytes(problem.put("master", origin)));
     }
 }

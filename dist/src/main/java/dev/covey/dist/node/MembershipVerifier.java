@@ -17,9 +17,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Decides who belongs to the cluster: the nodes in the database, by id and pinned key. A master
- * whose copy is empty or behind also accepts the nodes that a newer source vouches for; otherwise
- * nobody could bring it up to date.
+ * Decides who belongs to the cluster: the nodes in the database, by id and pinned key. A master whose copy is empty or
+ * behind also accepts the nodes that a newer source vouches for; otherwise nobody could bring it up to date.
  */
 final class MembershipVerifier implements MemberPolicy {
 
@@ -47,7 +46,10 @@ final class MembershipVerifier implements MemberPolicy {
                     ? MemberPolicy.allowed()
                     : MemberPolicy.denied("node " + id + " is no member of this cluster");
         }
-        if (node.get().status().filter(s -> s.state() == NodeStatus.State.REMOVED).isPresent()) {
+        if (node.get()
+                .status()
+                .filter(s -> s.state() == NodeStatus.State.REMOVED)
+                .isPresent()) {
             return MemberPolicy.denied("node " + id + " was removed from this cluster");
         }
         return pins(peer)
@@ -81,12 +83,10 @@ final class MembershipVerifier implements MemberPolicy {
     }
 
     /**
-     * Verifies a peer on the agent port, rejecting only a wrong key. Removed and unknown nodes pass
-     * the handshake so that the dispatcher can tell them why they are refused.
+     * Verifies a peer on the agent port, rejecting only a wrong key. Removed and unknown nodes pass the handshake so
+     * that the dispatcher can tell them why they are refused.
      */
     Verdict judgeAgent(PeerIdentity peer) {
-        return node(peer.name().id()).isPresent() && !pins(peer)
-                ? evaluate(peer)
-                : MemberPolicy.allowed();
+        return node(peer.name().id()).isPresent() && !pins(peer) ? evaluate(peer) : MemberPolicy.allowed();
     }
 }

@@ -25,10 +25,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Stores images on this node: all of them on a master, the needed ones on a worker. Safe from any
- * thread.
- */
+/** Stores images on this node: all of them on a master, the needed ones on a worker. Safe from any thread. */
 final class NodeImageStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeImageStore.class);
@@ -52,9 +49,7 @@ final class NodeImageStore {
 
     NodeImageStore(DataDirectory directory, InstantSource clock, TaskRunner tasks) {
         this.blobs = new BlobStore(directory.images());
-        this.contents =
-                new BlobDownloader(
-                        new KnownMasters(directory, clock), "/v1/image-contents/", blobs);
+        this.contents = new BlobDownloader(new KnownMasters(directory, clock), "/v1/image-contents/", blobs);
         this.tasks = tasks;
     }
 
@@ -77,8 +72,7 @@ final class NodeImageStore {
                         user,
                         Set.of(digest),
                         (old, more) ->
-                                Stream.concat(old.stream(), more.stream())
-                                        .collect(Collectors.toUnmodifiableSet()));
+                                Stream.concat(old.stream(), more.stream()).collect(Collectors.toUnmodifiableSet()));
                 return NodeImageStore.this.get(digest, bytes);
             }
 

@@ -30,8 +30,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The node's keys and certificates on disk, renewed while it runs. A master renews its own, so that
- * a cluster of one that was off for a month comes back by itself. Safe from any thread.
+ * The node's keys and certificates on disk, renewed while it runs. A master renews its own, so that a cluster of one
+ * that was off for a month comes back by itself. Safe from any thread.
  */
 final class NodeKeyStore {
 
@@ -56,20 +56,18 @@ final class NodeKeyStore {
         this.current = directory.load().orElseThrow(() -> missing(data));
         this.masterKeyFiles = new MasterKeyFiles(data.pki());
         this.told = current.authorities();
-        List<P256Key> keys =
-                Stream.concat(Stream.of(current.key()), directory.pendingKey().stream()).toList();
+        List<P256Key> keys = Stream.concat(Stream.of(current.key()), directory.pendingKey().stream())
+                .toList();
         this.masterKeys = masterKeyFiles.load(keys, current.authorities());
         this.member = new ReloadableCredentials(current.credentials());
         renewOwn();
     }
 
     private static ProblemException missing(DataDirectory data) {
-        return new ProblemException(
-                new Problem.Failed(
-                        "identity_missing",
-                        "Expected the node's key and certificate in %s, but they are not there."
-                                        .formatted(data.pki())
-                                + " Restore the directory, or join this machine again."));
+        return new ProblemException(new Problem.Failed(
+                "identity_missing",
+                "Expected the node's key and certificate in %s, but they are not there.".formatted(data.pki())
+                        + " Restore the directory, or join this machine again."));
     }
 
     /** The node's identity as it is now. */
@@ -89,14 +87,11 @@ final class NodeKeyStore {
 
     /** The keys that only masters have. */
     MasterKeys masterKeys() {
-        return masterKeys.orElseThrow(
-                () ->
-                        new ProblemException(
-                                new Problem.Failed(
-                                        "master_keys_missing",
-                                        "Expected the master keys in this data directory, but they"
-                                                + " are missing. Join this machine again as a"
-                                                + " master.")));
+        return masterKeys.orElseThrow(() -> new ProblemException(new Problem.Failed(
+                "master_keys_missing",
+                "Expected the master keys in this data directory, but they"
+                        + " are missing. Join this machine again as a"
+                        + " master.")));
     }
 
     /** Whether this node holds the keys that only masters have. */
@@ -129,11 +124,10 @@ final class NodeKeyStore {
 
     /** Installs a renewed certificate, which may be for the replacement key. */
     synchronized void renewed(List<X509Certificate> chain, TrustBundle bundle) {
-        P256Key key =
-                directory
-                        .pendingKey()
-                        .filter(next -> next.publicKey().equals(chain.getFirst().getPublicKey()))
-                        .orElse(current.key());
+        P256Key key = directory
+                .pendingKey()
+                .filter(next -> next.publicKey().equals(chain.getFirst().getPublicKey()))
+                .orElse(current.key());
         if (!key.equals(current.key())) {
             masterKeys.ifPresent(keys -> masterKeyFiles.store(keys, key));
         }
@@ -167,11 +161,12 @@ final class NodeKeyStore {
     }
 
     private TrustBundle needed(X509Certificate own, TrustBundle next) {
-        TrustBundle signed =
-                next.signerOf(own).isPresent()
-                        ? next
-                        : current.authorities().signerOf(own).map(next::with).orElse(next);
-        return masterKeys.map(keys -> signed.with(keys.authority().certificate())).orElse(signed);
+        TrustBundle signed = next.signerOf(own).isPresent()
+                ? next
+                : current.authorities().signerOf(own).map(next::with).orElse(next);
+        return masterKeys
+                .map(keys -> signed.with(keys.authority().certificate()))
+                .orElse(signed);
     }
 
     /** Returns true if the current issuing CA signed the node's certificate. */
@@ -207,13 +202,8 @@ final class NodeKeyStore {
         if (!clock.instant().isBefore(authorityEnd())) {
             return; // a clock that is years ahead must not keep the master from starting
         }
-        CertificateTemplate order =
-                CertificateTemplate.node(
-                        node.clusterId(),
-                        node.nodeId(),
-                        current.key().publicKey(),
-                        Set.of(),
-                        Set.of());
+        CertificateTemplate order = CertificateTemplate.node(
+                node.clusterId(), node.nodeId(), current.key().publicKey(), Set.of(), Set.of());
         renewed(masterKeys().authority().issue(order, clock.instant(), ids::secret), told);
     }
 
@@ -236,13 +226,8 @@ final class NodeKeyStore {
         Set<String> names = new HashSet<>(Set.of("localhost"));
         Set<String> addresses = new HashSet<>(Set.of("127.0.0.1", "::1"));
         hosts.forEach(host -> (IpAddress.is(host) ? addresses : names).add(host));
-        CertificateTemplate order =
-                new CertificateTemplate(
-                        PeerName.server(node.clusterId(), node.nodeId()),
-                        serverKey.publicKey(),
-                        names,
-                        addresses,
-                        life);
+        CertificateTemplate order = new CertificateTemplate(
+                PeerName.server(node.clusterId(), node.nodeId()), serverKey.publicKey(), names, addresses, life);
         return new TlsCredentials(
                 serverKey.privateKey(), masterKeys().authority().issue(order, from, ids::secret));
     }

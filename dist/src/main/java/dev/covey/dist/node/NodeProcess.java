@@ -33,9 +33,7 @@ final class NodeProcess implements RunningNode {
     /** How often a starting node logs why it is not ready. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    /**
-     * How long a deleted cluster's masters stay up, so that linked clusters and late nodes notice.
-     */
+    /** How long a deleted cluster's masters stay up, so that linked clusters and late nodes notice. */
     private static final Duration DELETION_LINGER = Duration.ofSeconds(20);
 
     private final NodeContext context;
@@ -52,19 +50,17 @@ final class NodeProcess implements RunningNode {
         TaskRunner tasks = new TaskRunner("node");
         ClusterTimeEstimate time = new ClusterTimeEstimate(clock);
         // A wrong clock must not keep a worker from downloading images.
-        InstantSource certificateTime =
-                () -> time.recent(Duration.ofMinutes(1)).orElseGet(clock::instant);
+        InstantSource certificateTime = () -> time.recent(Duration.ofMinutes(1)).orElseGet(clock::instant);
         NodeKeyStore keyStore = new NodeKeyStore(directory, node, clock, ids);
-        context =
-                new NodeContext(
-                        directory,
-                        node,
-                        keyStore,
-                        clock,
-                        ids,
-                        tasks,
-                        new NodeImageStore(directory, certificateTime, tasks),
-                        time);
+        context = new NodeContext(
+                directory,
+                node,
+                keyStore,
+                clock,
+                ids,
+                tasks,
+                new NodeImageStore(directory, certificateTime, tasks),
+                time);
         try (CloseStack stack = new CloseStack()) {
             stack.add(tasks);
             MasterLinks links = stack.add(new MasterLinks(context));
@@ -98,7 +94,8 @@ final class NodeProcess implements RunningNode {
             look();
             if (!told && ready()) {
                 told = true;
-                SecretFile.write(context.directory().ready(), ProcessHandle.current().pid() + "\n");
+                SecretFile.write(
+                        context.directory().ready(), ProcessHandle.current().pid() + "\n");
                 whenReady.run();
             } else if (!told && context.clock().since(asked).compareTo(PATIENCE) > 0) {
                 asked = context.clock().nanos();

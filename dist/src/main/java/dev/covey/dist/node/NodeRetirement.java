@@ -19,10 +19,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Ends a node that was removed or whose cluster was deleted: stops its workloads and erases its
- * secrets. Blocks.
- */
+/** Ends a node that was removed or whose cluster was deleted: stops its workloads and erases its secrets. Blocks. */
 public final class NodeRetirement {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeRetirement.class);
@@ -35,8 +32,7 @@ public final class NodeRetirement {
 
     /** Returns whether a problem means that the node must never run in its cluster again. */
     public static boolean isDismissal(Problem why) {
-        return why.code().equals(RefusalCodes.REMOVED)
-                || why.code().equals(RefusalCodes.LEFT_OUTSIDE);
+        return why.code().equals(RefusalCodes.REMOVED) || why.code().equals(RefusalCodes.LEFT_OUTSIDE);
     }
 
     /** Records that the node retires, if the problem that ends it calls for that. */
@@ -49,9 +45,7 @@ public final class NodeRetirement {
             return false;
         }
         if (why.code().equals(RefusalCodes.REMOVED)) {
-            directory.markRetiring(
-                    RetirementReason.REMOVED,
-                    "This node was removed from its cluster." + AFTERWARDS);
+            directory.markRetiring(RetirementReason.REMOVED, "This node was removed from its cluster." + AFTERWARDS);
             return true;
         }
         // A database that a recovery left outside may hold changes that no other has.
@@ -63,8 +57,7 @@ public final class NodeRetirement {
     }
 
     /**
-     * Retires a stopped node that has learned that it has ended. After a crash, the next call
-     * completes the work.
+     * Retires a stopped node that has learned that it has ended. After a crash, the next call completes the work.
      *
      * @return whether the node is retired
      */
@@ -78,9 +71,7 @@ public final class NodeRetirement {
         return reason.isPresent();
     }
 
-    /**
-     * Stops daemons, instances and tunnels, and removes the firewall. Instances keep their disks.
-     */
+    /** Stops daemons, instances and tunnels, and removes the firewall. Instances keep their disks. */
     public static void stopWorkloads(DataDirectory directory, NodeFile node) {
         endWorkloads(directory, node, false);
     }
@@ -102,9 +93,7 @@ public final class NodeRetirement {
             return; // no instance was ever assigned to this node
         }
         try (TaskRunner tasks = new TaskRunner("retirement");
-                GuestEngines engines =
-                        GuestEngines.of(
-                                directory, node, Clock.system(), IdGenerator.secure(), tasks)) {
+                GuestEngines engines = GuestEngines.of(directory, node, Clock.system(), IdGenerator.secure(), tasks)) {
             stopAll(engines.qemu(), delete);
             if (containers) {
                 stopAll(engines.docker(), delete);

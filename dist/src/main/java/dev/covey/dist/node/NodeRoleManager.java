@@ -19,10 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts and stops this node's master component as its role changes. Becomes one, or a mere worker,
- * while the agent's work goes on. A witness is and stays a member without being a master. {@link
- * #onRoleAssigned}, {@link #shouldBeMaster} and what ends the database may come from any thread;
- * all else is for one.
+ * Starts and stops this node's master component as its role changes. Becomes one, or a mere worker, while the agent's
+ * work goes on. A witness is and stays a member without being a master. {@link #onRoleAssigned},
+ * {@link #shouldBeMaster} and what ends the database may come from any thread; all else is for one.
  */
 final class NodeRoleManager implements AutoCloseable {
 
@@ -111,16 +110,13 @@ final class NodeRoleManager implements AutoCloseable {
         }
     }
 
-    /**
-     * The others replace a damaged copy by themselves, but operators must hear of a failing disk.
-     */
+    /** The others replace a damaged copy by themselves, but operators must hear of a failing disk. */
     private void reportDamage() {
         Optional<String> now = store().flatMap(EtcdStore::damage);
         if (!now.equals(damage)) {
             damage = now;
-            trouble.accept(
-                    now.map(why -> "Its copy of the database is unusable: " + why).stream()
-                            .toList());
+            trouble.accept(now.map(why -> "Its copy of the database is unusable: " + why).stream()
+                    .toList());
         }
     }
 
@@ -137,8 +133,7 @@ final class NodeRoleManager implements AutoCloseable {
         try {
             List<String> faults = PreflightChecks.freeSpace(context.directory().root());
             if (!faults.isEmpty()) {
-                throw new ProblemException(
-                        new Problem.Conflict("preflight_failed", String.join(" ", faults)));
+                throw new ProblemException(new Problem.Conflict("preflight_failed", String.join(" ", faults)));
             }
             // Data left from an earlier period as a master must not vote.
             context.directory().eraseMaster();
@@ -199,9 +194,7 @@ final class NodeRoleManager implements AutoCloseable {
     }
 
     private MemberComponent member(NodeContext of) {
-        return of.node().witness()
-                ? new StoreComponent(of, links)
-                : MasterComponent.start(of, links, home);
+        return of.node().witness() ? new StoreComponent(of, links) : MasterComponent.start(of, links, home);
     }
 
     private void stop() {

@@ -17,13 +17,11 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Saves in the cluster the addresses that this master recorded without quorum, once it has one.
- * Blocks; for one thread.
+ * Saves in the cluster the addresses that this master recorded without quorum, once it has one. Blocks; for one thread.
  *
  * @param fresh returns a view that a majority confirms, if there is one
  */
-record PendingAddressCommitter(
-        PendingAddresses pending, Supplier<Optional<Resources>> fresh, LocalApiClient api)
+record PendingAddressCommitter(PendingAddresses pending, Supplier<Optional<Resources>> fresh, LocalApiClient api)
         implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PendingAddressCommitter.class);
@@ -32,16 +30,14 @@ record PendingAddressCommitter(
     public void run() {
         Collection<Change> changes = pending.all().values();
         if (!changes.isEmpty()) {
-            fresh.get()
-                    .ifPresent(resources -> changes.forEach(change -> commit(change, resources)));
+            fresh.get().ifPresent(resources -> changes.forEach(change -> commit(change, resources)));
         }
     }
 
     private void commit(Change change, Resources resources) {
         Optional<List<NodeLink>> links =
                 resources.get(Type.NODE, change.node()).map(node -> node.spec().links());
-        if (!links.equals(Optional.of(change.previous()))
-                || change.links().equals(change.previous())) {
+        if (!links.equals(Optional.of(change.previous())) || change.links().equals(change.previous())) {
             LOG.info("node {} has no pending addresses any more", change.node());
             pending.remove(change.node());
             return;
@@ -52,10 +48,7 @@ record PendingAddressCommitter(
         try {
             api.client().patch("/v1/clusters/self/nodes/" + change.node(), body);
         } catch (CliException e) {
-            LOG.warn(
-                    "cannot save the new addresses of node {} yet: {}",
-                    change.node(),
-                    e.getMessage());
+            LOG.warn("cannot save the new addresses of node {} yet: {}", change.node(), e.getMessage());
         }
     }
 }

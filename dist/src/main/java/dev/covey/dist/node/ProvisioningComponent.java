@@ -50,12 +50,8 @@ final class ProvisioningComponent implements ServerProvisioner, PackageSource {
 
     /** Creates the job that adds servers over SSH. */
     ConnectJob job(Store store, ConnectJob.JoinStringSource source) {
-        return new ConnectJob(
-                new ConnectJob.Dependencies(
-                        installer(),
-                        () -> masters(new Resources(store.view())),
-                        source,
-                        TaskRunner::pause));
+        return new ConnectJob(new ConnectJob.Dependencies(
+                installer(), () -> masters(new Resources(store.view())), source, TaskRunner::pause));
     }
 
     /** Installs the program on servers. */
@@ -80,10 +76,7 @@ final class ProvisioningComponent implements ServerProvisioner, PackageSource {
 
     private static Stream<HostPort> endpoints(NodeSpec master) {
         return Stream.of(master.ports().https(), master.ports().agents())
-                .flatMap(
-                        port ->
-                                master.bestLink().hosts().stream()
-                                        .map(host -> new HostPort(host, port)));
+                .flatMap(port -> master.bestLink().hosts().stream().map(host -> new HostPort(host, port)));
     }
 
     @Override
@@ -95,10 +88,9 @@ final class ProvisioningComponent implements ServerProvisioner, PackageSource {
 
     @Override
     public void remember(String operation, Access access) {
-        SshCredentials sshCredentials =
-                access.privateKey()
-                        .<SshCredentials>map(SshCredentials.PrivateKey::new)
-                        .orElseGet(() -> new SshCredentials.Password(access.password().orElse("")));
+        SshCredentials sshCredentials = access.privateKey()
+                .<SshCredentials>map(SshCredentials.PrivateKey::new)
+                .orElseGet(() -> new SshCredentials.Password(access.password().orElse("")));
         credentials.keep(operation, sshCredentials);
     }
 
@@ -116,17 +108,14 @@ final class ProvisioningComponent implements ServerProvisioner, PackageSource {
     public Archive archive(String architecture) {
         return builder.tarball(architecture)
                 .map(tarball -> new Archive(tarball.file(), tarball.sha256()))
-                .orElseThrow(
-                        () ->
-                                new ProblemException(
-                                        new Problem.Failed(
-                                                "package_missing",
-                                                "Expected a package for "
-                                                        + architecture
-                                                        + ", but this master has none. Make it with"
-                                                        + " './dev package' and put it into the"
-                                                        + " folder 'package' of the data"
-                                                        + " directory.")));
+                .orElseThrow(() -> new ProblemException(new Problem.Failed(
+                        "package_missing",
+                        "Expected a package for "
+                                + architecture
+                                + ", but this master has none. Make it with"
+                                + " './dev package' and put it into the"
+                                + " folder 'package' of the data"
+                                + " directory.")));
     }
 
     @Override

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The certificate from {@code --tls-cert}, reloaded when its files change. While it cannot be read,
- * what was shown before is shown on; at first that is the cluster's own. Safe from any thread.
+ * The certificate from {@code --tls-cert}, reloaded when its files change. While it cannot be read, what was shown
+ * before is shown on; at first that is the cluster's own. Safe from any thread.
  */
 final class ReloadingTlsCertificate {
 
@@ -41,15 +41,8 @@ final class ReloadingTlsCertificate {
     /** Returns the node's configured certificate, if any; {@code own} is the fallback. */
     static Optional<ReloadingTlsCertificate> of(NodeFile node, ReloadableCredentials own) {
         return node.certificate()
-                .flatMap(
-                        certificate ->
-                                node.certificateKey()
-                                        .map(
-                                                key ->
-                                                        new ReloadingTlsCertificate(
-                                                                Path.of(certificate),
-                                                                Path.of(key),
-                                                                own)));
+                .flatMap(certificate -> node.certificateKey()
+                        .map(key -> new ReloadingTlsCertificate(Path.of(certificate), Path.of(key), own)));
     }
 
     /** Returns the certificate for clients that do not request the cluster's internal one. */
@@ -83,11 +76,7 @@ final class ReloadingTlsCertificate {
 
     private static String stamp(Path file) {
         try {
-            return Files.getLastModifiedTime(file)
-                    + "/"
-                    + Files.size(file)
-                    + "/"
-                    + file.toRealPath();
+            return Files.getLastModifiedTime(file) + "/" + Files.size(file) + "/" + file.toRealPath();
         } catch (IOException e) {
             return "none/";
         }

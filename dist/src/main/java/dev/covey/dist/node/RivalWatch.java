@@ -12,8 +12,8 @@ import java.time.InstantSource;
 import java.util.List;
 
 /**
- * Lets the active master ask the masters from before the last recovery or restore whether they run
- * another incarnation. Blocks.
+ * Lets the active master ask the masters from before the last recovery or restore whether they run another incarnation.
+ * Blocks.
  *
  * @param time cluster time
  */
@@ -25,33 +25,23 @@ record RivalWatch(NodeContext context, Store store, InstantSource time) implemen
         store.leadership()
                 .leadershipState()
                 .epoch()
-                .ifPresent(
-                        epoch ->
-                                FormerMasters.watched(store.view(), time.instant())
-                                        .forEach(master -> ask(master, epoch)));
+                .ifPresent(epoch ->
+                        FormerMasters.watched(store.view(), time.instant()).forEach(master -> ask(master, epoch)));
     }
 
     private void ask(FormerMasters.Address master, Epoch own) {
-        var address =
-                new EpochClient.MasterAddress(
-                        master.id(), List.of(new HostPort(master.host(), master.port())));
+        var address = new EpochClient.MasterAddress(master.id(), List.of(new HostPort(master.host(), master.port())));
         if (new EpochClient(context.store().current()).ask(List.of(address)).getFirst()
                         instanceof EpochClient.EpochReply.Answer answer
                 && answer.reach().quorum()
                 && answer.reach().incarnation() != own.incarnation()) {
             new RivalIncarnation(answer.reach().incarnation(), master.host(), time.instant())
                     .put(store.view())
-                    .ifPresent(
-                            row -> {
-                                var _ =
-                                        store.commit(
-                                                StoreTransaction.of(
-                                                                List.of(),
-                                                                List.of(row),
-                                                                "master",
-                                                                "another incarnation runs")
-                                                        .under(own));
-                            });
+                    .ifPresent(row -> {
+                        var _ = store.commit(
+                                StoreTransaction.of(List.of(), List.of(row), "master", "another incarnation runs")
+                                        .under(own));
+                    });
         }
     }
 }

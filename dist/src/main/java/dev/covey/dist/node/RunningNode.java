@@ -14,16 +14,14 @@ public interface RunningNode extends AutoCloseable {
     }
 
     /**
-     * Runs until the latch opens or the node retires (see {@link NodeRetirement}), or throws on a
-     * fatal error. Unreachable masters are not fatal: the node keeps serving its last assignments.
+     * Runs until the latch opens or the node retires (see {@link NodeRetirement}), or throws on a fatal error.
+     * Unreachable masters are not fatal: the node keeps serving its last assignments.
      *
      * @param whenReady called once, when the node is ready
      */
     void serve(Runnable whenReady, CountDownLatch end);
 
-    /**
-     * Makes {@link #close} stop the VPN core after a last reading, instead of leaving it running.
-     */
+    /** Makes {@link #close} stop the VPN core after a last reading, instead of leaving it running. */
     void stopCoreOnClose();
 
     /** Shuts its virtual machines down, while it still renews the leases of singletons. Blocks. */

@@ -39,27 +39,24 @@ final class StoreComponent implements MemberComponent {
         this.links = links;
         listed = new ListedMasters(context.directory().masters());
         members = new MembershipVerifier(() -> store().view(), this::isVouchedFor);
-        tls =
-                TlsContexts.context(
-                        new ReloadingKeyManager(context.store().member()),
-                        new MemberTrustManager(
-                                context.store()::authorities,
-                                new Peers(),
-                                ExpectedPeer.any(),
-                                TrustEvents.none(),
-                                context.clock()));
-        StoreConfig config =
-                new StoreConfig(
-                        node.nodeId(),
-                        mode(node),
-                        new HostPort(node.listen(), node.ports().raft()),
-                        context.directory().store(),
-                        InstallDirectory.etcd(),
-                        view ->
-                                new Resources(view, cache)
-                                        .get(Type.OWN_CLUSTER, node.clusterId())
-                                        .map(cluster -> cluster.spec().electionTimeout())
-                                        .orElse(OwnClusterSpec.DEFAULT_ELECTION_TIMEOUT));
+        tls = TlsContexts.context(
+                new ReloadingKeyManager(context.store().member()),
+                new MemberTrustManager(
+                        context.store()::authorities,
+                        new Peers(),
+                        ExpectedPeer.any(),
+                        TrustEvents.none(),
+                        context.clock()));
+        StoreConfig config = new StoreConfig(
+                node.nodeId(),
+                mode(node),
+                new HostPort(node.listen(), node.ports().raft()),
+                context.directory().store(),
+                InstallDirectory.etcd(),
+                view -> new Resources(view, cache)
+                        .get(Type.OWN_CLUSTER, node.clusterId())
+                        .map(cluster -> cluster.spec().electionTimeout())
+                        .orElse(OwnClusterSpec.DEFAULT_ELECTION_TIMEOUT));
         try (CloseStack stack = new CloseStack()) {
             store = stack.add(new EtcdStore(config, new Peers(), context.clock(), context.ids()));
             store.start();
@@ -119,15 +116,10 @@ final class StoreComponent implements MemberComponent {
         @Override
         public HostPort route(String node, HostPort advertised) {
             return dialled(node)
-                    .flatMap(
-                            spec ->
-                                    spec.links().stream()
-                                            .filter(
-                                                    link ->
-                                                            link.address()
-                                                                    .equals(advertised.host()))
-                                            .findFirst()
-                                            .map(link -> links.host(node, link, spec.ports())))
+                    .flatMap(spec -> spec.links().stream()
+                            .filter(link -> link.address().equals(advertised.host()))
+                            .findFirst()
+                            .map(link -> links.host(node, link, spec.ports())))
                     .map(host -> new HostPort(host, advertised.port()))
                     .orElseGet(() -> links.route(node, advertised));
         }

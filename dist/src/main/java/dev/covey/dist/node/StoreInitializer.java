@@ -26,8 +26,8 @@ final class StoreInitializer {
     }
 
     /**
-     * Initializes the database on the cluster's first node. Then clears the founder flag, so that
-     * the node never replaces a lost database with an empty one.
+     * Initializes the database on the cluster's first node. Then clears the founder flag, so that the node never
+     * replaces a lost database with an empty one.
      */
     void initializeOnce() {
         if (!context.node().founder()) {
@@ -36,12 +36,11 @@ final class StoreInitializer {
         long since = context.clock().nanos();
         while (!founded()) {
             if (context.clock().since(since).compareTo(PATIENCE) > 0) {
-                throw new ProblemException(
-                        new Problem.Failed(
-                                "founding",
-                                "Expected the database to accept its initial rows within %d s, but it"
-                                                .formatted(PATIENCE.toSeconds())
-                                        + " does not. Is the disk slow or full?"));
+                throw new ProblemException(new Problem.Failed(
+                        "founding",
+                        "Expected the database to accept its initial rows within %d s, but it"
+                                        .formatted(PATIENCE.toSeconds())
+                                + " does not. Is the disk slow or full?"));
             }
             if (store.leadership().leadershipState().isActive()) {
                 found();
@@ -57,18 +56,14 @@ final class StoreInitializer {
 
     private void found() {
         DataDirectory directory = context.directory();
-        String password =
-                SecretFile.readText(directory.adminPassword(), MAX_PASSWORD)
-                        .orElseThrow(
-                                () ->
-                                        new ProblemException(
-                                                new Problem.Failed(
-                                                        "founding",
-                                                        "Expected the first password in "
-                                                                + directory.adminPassword()
-                                                                + ", but it is missing. Create the"
-                                                                + " cluster again.")))
-                        .strip();
+        String password = SecretFile.readText(directory.adminPassword(), MAX_PASSWORD)
+                .orElseThrow(() -> new ProblemException(new Problem.Failed(
+                        "founding",
+                        "Expected the first password in "
+                                + directory.adminPassword()
+                                + ", but it is missing. Create the"
+                                + " cluster again.")))
+                .strip();
         String hash = new PasswordHasher(context.ids()::secret).hash(password);
         InitialRows.of(
                         store.view(),
@@ -77,10 +72,9 @@ final class StoreInitializer {
                         hash,
                         context.clock().instant(),
                         context.ids())
-                .ifPresent(
-                        transaction -> {
-                            CommitOutcome _ =
-                                    store.commit(transaction).toCompletableFuture().join();
-                        });
+                .ifPresent(transaction -> {
+                    CommitOutcome _ =
+                            store.commit(transaction).toCompletableFuture().join();
+                });
     }
 }

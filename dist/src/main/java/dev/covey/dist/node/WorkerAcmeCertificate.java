@@ -27,9 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The ACME certificate of a former master, whose name is in users' links. The node shows the
- * masters' shared certificate only until it has ordered one for its own name. Other workers order
- * nothing. For one thread.
+ * The ACME certificate of a former master, whose name is in users' links. The node shows the masters' shared
+ * certificate only until it has ordered one for its own name. Other workers order nothing. For one thread.
  */
 final class WorkerAcmeCertificate {
 
@@ -86,12 +85,8 @@ final class WorkerAcmeCertificate {
                 SecretFile.delete(inherited);
                 warning = Optional.empty();
             } catch (ProblemException | UncheckedIOException e) {
-                warning =
-                        Optional.of(
-                                "It cannot renew the certificate for subscription links to "
-                                        + name
-                                        + ". "
-                                        + e.getMessage());
+                warning = Optional.of(
+                        "It cannot renew the certificate for subscription links to " + name + ". " + e.getMessage());
                 LOG.warn("Cannot order a certificate for {}: {}", name, e.getMessage());
             }
         }
@@ -100,34 +95,22 @@ final class WorkerAcmeCertificate {
     private boolean isDue(String name) {
         return Files.exists(inherited)
                 || load().map(TlsCredentials::certificate)
-                        .filter(
-                                leaf ->
-                                        RenewalSchedule.due(leaf, context.clock())
-                                                || !HostNames.cover(leaf, name))
+                        .filter(leaf -> RenewalSchedule.due(leaf, context.clock()) || !HostNames.cover(leaf, name))
                         .isPresent();
     }
 
     /** Port 80 is open only during the order. */
     private String order(AcmeSettings settings, String name) throws InterruptedException {
-        P256Key key =
-                SecretFile.readText(account, PemCodec.MAX_LENGTH)
-                        .map(P256Key::readPem)
-                        .orElseGet(P256Key::generate);
+        P256Key key = SecretFile.readText(account, PemCodec.MAX_LENGTH)
+                .map(P256Key::readPem)
+                .orElseGet(P256Key::generate);
         SecretFile.write(account, key.pem());
         Map<String, String> answers = new ConcurrentHashMap<>();
         Function<String, Optional<String>> known = token -> Optional.ofNullable(answers.get(token));
-        var listen =
-                new EmbeddedHttpServer.Listen(
-                        context.node().listen(),
-                        AcmeChallengeListener.HTTP,
-                        Optional.empty(),
-                        AcmeChallengeListener.BOUNDS);
-        try (EmbeddedHttpServer _ =
-                EmbeddedHttpServer.start(
-                        listen,
-                        request -> AcmeChallengeListener.answer(request, known),
-                        context.clock(),
-                        context.tasks())) {
+        var listen = new EmbeddedHttpServer.Listen(
+                context.node().listen(), AcmeChallengeListener.HTTP, Optional.empty(), AcmeChallengeListener.BOUNDS);
+        try (EmbeddedHttpServer _ = EmbeddedHttpServer.start(
+                listen, request -> AcmeChallengeListener.answer(request, known), context.clock(), context.tasks())) {
             return new StandaloneOrder(settings, key, name).run(answers::put);
         }
     }

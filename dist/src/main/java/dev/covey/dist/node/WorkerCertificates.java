@@ -26,9 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The certificate that a worker shows to apps: the one from {@code --tls-cert}, else the one from
- * ACME, else one from the cluster's authority. A master chooses in the same order, so an app that
- * trusted the node as a master still trusts it. {@link #refresh} is for one thread.
+ * The certificate that a worker shows to apps: the one from {@code --tls-cert}, else the one from ACME, else one from
+ * the cluster's authority. A master chooses in the same order, so an app that trusted the node as a master still trusts
+ * it. {@link #refresh} is for one thread.
  */
 final class WorkerCertificates {
 
@@ -58,27 +58,23 @@ final class WorkerCertificates {
     }
 
     /**
-     * Prepares the certificates on a master that is about to give up its keys, so that its first
-     * handshake as a worker depends on no other node.
+     * Prepares the certificates on a master that is about to give up its keys, so that its first handshake as a worker
+     * depends on no other node.
      */
     static void inherit(NodeContext context, StoreView view) {
         NodeFile node = context.node();
         try {
             MasterKeys keys = context.store().masterKeys();
-            CertificateTemplate order =
-                    RelayCertificateOrder.of(
-                            new Resources(view),
-                            node.clusterId(),
-                            node.nodeId(),
-                            context.store().serverKey().publicKey());
-            var chain =
-                    keys.authority().issue(order, context.clock().instant(), context.ids()::secret);
+            CertificateTemplate order = RelayCertificateOrder.of(
+                    new Resources(view),
+                    node.clusterId(),
+                    node.nodeId(),
+                    context.store().serverKey().publicKey());
+            var chain = keys.authority().issue(order, context.clock().instant(), context.ids()::secret);
             SecretFile.write(context.directory().pki().resolve(FILE), PemCodec.text(chain));
             if (node.certificate().isEmpty() && !order.dnsNames().isEmpty()) {
                 SecretSealer sealer = new SecretSealer(keys.sealKeys(), context.ids()::secret);
-                PublicCertificate.of(view)
-                        .ifPresent(
-                                shared -> WorkerAcmeCertificate.inherit(context, shared, sealer));
+                PublicCertificate.of(view).ifPresent(shared -> WorkerAcmeCertificate.inherit(context, shared, sealer));
             }
         } catch (ProblemException e) {
             LOG.warn("Cannot prepare the certificate for subscription links: {}", e.getMessage());

@@ -7,9 +7,9 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What programs on this machine may ask a node that is no master: {@code /healthz}, {@code /readyz}
- * and {@code /metrics}, by HTTPS on loopback, on the port where a master has its API; so one check
- * fits every node. Safe from any thread.
+ * What programs on this machine may ask a node that is no master: {@code /healthz}, {@code /readyz} and
+ * {@code /metrics}, by HTTPS on loopback, on the port where a master has its API; so one check fits every node. Safe
+ * from any thread.
  */
 final class WorkerHealthEndpoints {
 
@@ -27,9 +27,7 @@ final class WorkerHealthEndpoints {
         return switch (request.target().path()) {
             case "/healthz" -> ApiResponse.json(Json.object().put("status", "ok"));
             case "/readyz" -> ready(request);
-            case "/metrics" ->
-                    ApiResponse.of(
-                            200, "text/plain; version=0.0.4; charset=utf-8", Json.utf8(metrics()));
+            case "/metrics" -> ApiResponse.of(200, "text/plain; version=0.0.4; charset=utf-8", Json.utf8(metrics()));
             default -> WorkerRoutes.notFound();
         };
     }
@@ -45,23 +43,18 @@ final class WorkerHealthEndpoints {
 
     private String metrics() {
         var now = agent.metrics();
-        long users = now.getOnlineList().stream().mapToLong(each -> each.getUsers()).sum();
+        long users =
+                now.getOnlineList().stream().mapToLong(each -> each.getUsers()).sum();
         Runtime java = Runtime.getRuntime();
         StringBuilder text = new StringBuilder();
         figure(text, "covey_ready", agent.ready() ? 1 : 0);
         figure(text, "covey_core_up", agent.serves() ? 1 : 0);
         figure(text, "covey_node_cpu", now.getCpu());
         figure(text, "covey_node_online", (double) users);
-        figure(
-                text,
-                "covey_node_bytes_per_second",
-                (double) (now.getRxBytesPerSecond() + now.getTxBytesPerSecond()));
+        figure(text, "covey_node_bytes_per_second", (double) (now.getRxBytesPerSecond() + now.getTxBytesPerSecond()));
         figure(text, "covey_node_memory_used_bytes", (double) now.getMemoryUsedBytes());
         figure(text, "covey_node_disk_used_bytes", (double) now.getDiskUsedBytes());
-        figure(
-                text,
-                "covey_java_heap_used_bytes",
-                (double) (java.totalMemory() - java.freeMemory()));
+        figure(text, "covey_java_heap_used_bytes", (double) (java.totalMemory() - java.freeMemory()));
         return text.toString();
     }
 

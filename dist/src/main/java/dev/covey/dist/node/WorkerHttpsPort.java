@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The HTTPS port of a node that is not a master. It uses the masters' server and limits, and serves
- * the {@link WorkerRoutes}. Start and close it from one thread.
+ * The HTTPS port of a node that is not a master. It uses the masters' server and limits, and serves the
+ * {@link WorkerRoutes}. Start and close it from one thread.
  */
 final class WorkerHttpsPort implements AutoCloseable {
 
@@ -41,15 +41,11 @@ final class WorkerHttpsPort implements AutoCloseable {
         this.masters = new HttpsMasterChannel(context, links);
         var relay = new SubscriptionRelay(masters, cache(context));
         var certificates = new WorkerCertificates(context, masters);
-        var routes =
-                new WorkerRoutes(
-                        relay::answer,
-                        new WorkerHealthEndpoints(context, agent)::answer,
-                        new MasterReferral(masters));
-        SSLContext tls =
-                TlsContexts.context(
-                        new ReloadingKeyManager(context.store().member(), certificates.shown()),
-                        HttpsTrustManager.ofServers(context.store()::authorities, context.clock()));
+        var routes = new WorkerRoutes(
+                relay::answer, new WorkerHealthEndpoints(context, agent)::answer, new MasterReferral(masters));
+        SSLContext tls = TlsContexts.context(
+                new ReloadingKeyManager(context.store().member(), certificates.shown()),
+                HttpsTrustManager.ofServers(context.store()::authorities, context.clock()));
         boolean listening = listen(context.node().listen(), tls, routes);
         if (!listening || !context.node().localEndpoint(port()).host().equals(LOOPBACK)) {
             listen(LOOPBACK, tls, routes);
@@ -74,9 +70,7 @@ final class WorkerHttpsPort implements AutoCloseable {
 
     private boolean listen(String host, SSLContext tls, WorkerRoutes routes) {
         try {
-            var listen =
-                    new EmbeddedHttpServer.Listen(
-                            host, port(), Optional.of(tls), HttpLimits.PUBLIC);
+            var listen = new EmbeddedHttpServer.Listen(host, port(), Optional.of(tls), HttpLimits.PUBLIC);
             servers.add(EmbeddedHttpServer.start(listen, routes, context.clock(), context.tasks()));
             return true;
         } catch (UncheckedIOException e) {

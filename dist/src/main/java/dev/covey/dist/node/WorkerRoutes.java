@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Routes the requests on a worker's HTTPS port: subscriptions for everybody, probes for this
- * machine only, and the way to the masters for administrators. Never throws. Thread-safe.
+ * Routes the requests on a worker's HTTPS port: subscriptions for everybody, probes for this machine only, and the way
+ * to the masters for administrators. Never throws. Thread-safe.
  */
 record WorkerRoutes(
         Function<SubscriptionRequest, SubscriptionResponse> subscriptions,
@@ -53,9 +53,7 @@ record WorkerRoutes(
             return SubscriptionEndpoint.serve(request, segments.getLast(), subscriptions);
         }
         ApiResponse response =
-                safe && request.peer().address().isLoopbackAddress()
-                        ? probes.apply(request)
-                        : notFound();
+                safe && request.peer().address().isLoopbackAddress() ? probes.apply(request) : notFound();
         return response.status() == 404 ? referral.answer(request).orElse(response) : response;
     }
 }

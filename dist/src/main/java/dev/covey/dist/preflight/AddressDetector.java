@@ -32,29 +32,24 @@ public final class AddressDetector {
     private AddressDetector() {}
 
     /**
-     * Returns link0 as this machine has it: the address of the IPv4 default route, else of the IPv6
-     * default route, else of the first active interface. Empty if there is only loopback.
+     * Returns link0 as this machine has it: the address of the IPv4 default route, else of the IPv6 default route, else
+     * of the first active interface. Empty if there is only loopback.
      */
     public static Optional<NodeLink> link() {
         List<String> stable = stableIpv6(readIpv6Table());
         Optional<NetworkInterface> routed = sourceFor(ANY_IPV6).flatMap(AddressDetector::owner);
         Optional<String> ipv6 = routed.flatMap(card -> ipv6Of(card, stable));
-        Optional<InetAddress> ipv4 =
-                sourceFor(ANY_IPV4)
-                        .filter(AddressDetector::isUsable)
-                        .or(() -> ipv6.isPresent() ? Optional.empty() : firstIpv4());
+        Optional<InetAddress> ipv4 = sourceFor(ANY_IPV4)
+                .filter(AddressDetector::isUsable)
+                .or(() -> ipv6.isPresent() ? Optional.empty() : firstIpv4());
         if (ipv4.isEmpty()) {
-            return ipv6.or(
-                            () ->
-                                    interfaces()
-                                            .flatMap(card -> ipv6Of(card, stable).stream())
-                                            .findFirst())
+            return ipv6.or(() -> interfaces()
+                            .flatMap(card -> ipv6Of(card, stable).stream())
+                            .findFirst())
                     .map(address -> new NodeLink(0, address, 0));
         }
-        Optional<String> second =
-                ipv6.or(() -> owner(ipv4.get()).flatMap(card -> ipv6Of(card, stable)));
-        return Optional.of(
-                new NodeLink(0, HostLiterals.text(ipv4.get()), 0, Optional.empty(), second));
+        Optional<String> second = ipv6.or(() -> owner(ipv4.get()).flatMap(card -> ipv6Of(card, stable)));
+        return Optional.of(new NodeLink(0, HostLiterals.text(ipv4.get()), 0, Optional.empty(), second));
     }
 
     /** The kernel chooses the source address when a datagram socket is connected. */
@@ -80,9 +75,7 @@ public final class AddressDetector {
                 .filter(AddressDetector::isUsable)
                 .map(HostLiterals::text)
                 .filter(stable::contains)
-                .min(
-                        Comparator.comparing(HostLiterals::isPrivate)
-                                .thenComparingInt(stable::indexOf));
+                .min(Comparator.comparing(HostLiterals::isPrivate).thenComparingInt(stable::indexOf));
     }
 
     private static List<String> readIpv6Table() {
@@ -146,8 +139,8 @@ public final class AddressDetector {
     }
 
     /**
-     * Returns whether NAT may translate a host to an address of this machine: that address is
-     * private, and the host resolves, in the same family, to none that this machine has.
+     * Returns whether NAT may translate a host to an address of this machine: that address is private, and the host
+     * resolves, in the same family, to none that this machine has.
      */
     public static boolean mayTranslate(String host, String own) {
         if (!HostLiterals.isPrivate(own)) {
@@ -157,10 +150,7 @@ public final class AddressDetector {
         return all.stream().noneMatch(AddressDetector::isOwn)
                 && all.stream()
                         .filter(address -> isUsable(address) && !address.isAnyLocalAddress())
-                        .anyMatch(
-                                address ->
-                                        (address instanceof Inet4Address)
-                                                != HostLiterals.isIpv6(own));
+                        .anyMatch(address -> (address instanceof Inet4Address) != HostLiterals.isIpv6(own));
     }
 
     private static List<InetAddress> resolve(String host) {
@@ -173,7 +163,9 @@ public final class AddressDetector {
 
     /** True if listening on this address means listening on all. */
     public static boolean isWildcard(String address) {
-        return HostLiterals.parse(address).filter(InetAddress::isAnyLocalAddress).isPresent();
+        return HostLiterals.parse(address)
+                .filter(InetAddress::isAnyLocalAddress)
+                .isPresent();
     }
 
     /** Returns true if listening on one IP address rules out the other; host names always pass. */

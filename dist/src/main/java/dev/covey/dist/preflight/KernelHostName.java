@@ -32,8 +32,7 @@ public final class KernelHostName {
         String whole = hostName.strip().toLowerCase(Locale.ROOT);
         String label = HostLiterals.parse(whole).isPresent() ? whole : whole.split("\\.", 2)[0];
         String plain = label.replaceAll("[^a-z0-9]+", "-").replaceFirst("^-", "");
-        String name =
-                plain.substring(0, Math.min(plain.length(), MAX_LENGTH)).replaceFirst("-$", "");
+        String name = plain.substring(0, Math.min(plain.length(), MAX_LENGTH)).replaceFirst("-$", "");
         return UNSET.contains(name) ? FALLBACK : name;
     }
 }

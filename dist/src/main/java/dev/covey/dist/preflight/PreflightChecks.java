@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks this machine's ports, disk and addresses before a node starts. Each check returns all
- * problems as messages with a remedy.
+ * Checks this machine's ports, disk and addresses before a node starts. Each check returns all problems as messages
+ * with a remedy.
  */
 public final class PreflightChecks {
 
@@ -38,17 +38,11 @@ public final class PreflightChecks {
             wanted.put("masters", ports.raft());
         }
         List<String> faults = new ArrayList<>();
-        wanted.forEach(
-                (what, port) ->
-                        fault(listen, port)
-                                .ifPresent(
-                                        why ->
-                                                faults.add(
-                                                        "Expected port %d (%s) to be free, but %s."
-                                                                        .formatted(port, what, why)
-                                                                + " Stop what uses it or choose"
-                                                                + " other ports with"
-                                                                + " --port-base.")));
+        wanted.forEach((what, port) -> fault(listen, port)
+                .ifPresent(why -> faults.add("Expected port %d (%s) to be free, but %s.".formatted(port, what, why)
+                        + " Stop what uses it or choose"
+                        + " other ports with"
+                        + " --port-base.")));
         return faults;
     }
 
@@ -79,8 +73,7 @@ public final class PreflightChecks {
         }
         if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
             return List.of(
-                    "Expected to write to %s, but this user may not. Run as root or choose another"
-                                    .formatted(existing)
+                    "Expected to write to %s, but this user may not. Run as root or choose another".formatted(existing)
                             + " --data-dir.");
         }
         return freeSpace(existing, MIN_FREE_BYTES);
@@ -96,10 +89,9 @@ public final class PreflightChecks {
         long free = existing.toFile().getUsableSpace();
         return free >= least
                 ? List.of()
-                : List.of(
-                        "Expected %d MiB of free space at %s, but there are %d. Free some or"
-                                        .formatted(least >> 20, existing, free >> 20)
-                                + " choose another --data-dir.");
+                : List.of("Expected %d MiB of free space at %s, but there are %d. Free some or"
+                                .formatted(least >> 20, existing, free >> 20)
+                        + " choose another --data-dir.");
     }
 
     /** Checks that the addresses belong to this machine. */
@@ -107,10 +99,8 @@ public final class PreflightChecks {
         List<String> faults = new ArrayList<>();
         for (String address : addresses) {
             if (!AddressDetector.isOwn(address)) {
-                faults.add(
-                        "Expected link address %s to be on this machine, but no interface has it."
-                                        .formatted(address)
-                                + " Give one of this machine's addresses.");
+                faults.add("Expected link address %s to be on this machine, but no interface has it.".formatted(address)
+                        + " Give one of this machine's addresses.");
             }
         }
         return faults;
@@ -119,9 +109,8 @@ public final class PreflightChecks {
     /** Refuses a clock that was never set: a CA created by it would expire as soon as it is. */
     public static List<String> clock(Instant now) {
         return now.isBefore(Instant.parse("2026-01-01T00:00:00Z"))
-                ? List.of(
-                        "This machine's clock says %s. Set it first, for example with 'timedatectl set-ntp true'."
-                                .formatted(now.truncatedTo(ChronoUnit.SECONDS)))
+                ? List.of("This machine's clock says %s. Set it first, for example with 'timedatectl set-ntp true'."
+                        .formatted(now.truncatedTo(ChronoUnit.SECONDS)))
                 : List.of();
     }
 }

@@ -39,10 +39,7 @@ public final class ProvidedCertificate {
             List<String> names = HostNames.of(held);
             faults.add(
                     "Expected %s to be for '%s', but it is for %s. Give --public-address one of its names, or another certificate."
-                            .formatted(
-                                    certificate,
-                                    address,
-                                    names.isEmpty() ? "no host" : String.join(", ", names)));
+                            .formatted(certificate, address, names.isEmpty() ? "no host" : String.join(", ", names)));
         }
         return faults;
     }
@@ -50,9 +47,9 @@ public final class ProvidedCertificate {
     /** Returns true if the default trust store accepts the certificate, as browsers would. */
     public static boolean trusted(Path certificate, Path key) {
         try {
-            List<X509Certificate> chain = CertificateFiles.load(certificate, key).chain();
-            TrustManagerFactory factory =
-                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            List<X509Certificate> chain =
+                    CertificateFiles.load(certificate, key).chain();
+            TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             factory.init((KeyStore) null);
             X509TrustManager usual = (X509TrustManager) factory.getTrustManagers()[0];
             if (usual.getAcceptedIssuers().length == 0) {

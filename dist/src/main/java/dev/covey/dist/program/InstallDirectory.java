@@ -15,9 +15,7 @@ public final class InstallDirectory {
                 .orElseGet(() -> Path.of("").toAbsolutePath());
     }
 
-    /**
-     * Returns the etcd executable; tests without a launcher set the property {@code covey.etcd}.
-     */
+    /** Returns the etcd executable; tests without a launcher set the property {@code covey.etcd}. */
     public static Path etcd() {
         return find().resolve(System.getProperty("covey.etcd", "bin/covey-etcd"));
     }

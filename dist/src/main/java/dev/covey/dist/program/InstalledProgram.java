@@ -9,9 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds and removes a Covey installation made by the install script or over SSH. It has a folder
- * per version, a symlink to the newest and a symlink on the PATH. Checkouts and distribution
- * packages are not covered. Not thread-safe.
+ * Finds and removes a Covey installation made by the install script or over SSH. It has a folder per version, a symlink
+ * to the newest and a symlink on the PATH. Checkouts and distribution packages are not covered. Not thread-safe.
  */
 public final class InstalledProgram {
 
@@ -31,9 +30,7 @@ public final class InstalledProgram {
      */
     public static Optional<InstalledProgram> at(Path home) throws IOException {
         Path folder = home.toRealPath();
-        return Files.exists(folder.resolve(MARK))
-                ? Optional.of(new InstalledProgram(folder))
-                : Optional.empty();
+        return Files.exists(folder.resolve(MARK)) ? Optional.of(new InstalledProgram(folder)) : Optional.empty();
     }
 
     /** Returns true if another process runs from this installation. */

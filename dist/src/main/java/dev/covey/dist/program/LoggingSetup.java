@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /**
- * Configures Logback to log to standard error or to a file. Logback discovers this class itself. An
- * XML configuration would add 100 ms and megabytes of classes to every start.
+ * Configures Logback to log to standard error or to a file. Logback discovers this class itself. An XML configuration
+ * would add 100 ms and megabytes of classes to every start.
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_HIGH_PRIORITY)
 public final class LoggingSetup extends ContextAwareBase implements Configurator {
@@ -34,12 +34,10 @@ public final class LoggingSetup extends ContextAwareBase implements Configurator
     private static final int OLDER_FILES = 3;
     private static final long LARGEST_FILE = 10L << 20;
 
-    private static final String PATTERN =
-            "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX, UTC} %-5level %logger{1}: %msg%n%rEx{12}";
+    private static final String PATTERN = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX, UTC} %-5level %logger{1}: %msg%n%rEx{12}";
 
     /** Libraries whose verbose logs are of no use to operators. */
-    private static final List<String> VERBOSE_LIBRARIES =
-            List.of("org.eclipse.jetty", "org.apache.sshd", "io.grpc");
+    private static final List<String> VERBOSE_LIBRARIES = List.of("org.eclipse.jetty", "org.apache.sshd", "io.grpc");
 
     @Override
     public ExecutionStatus configure(LoggerContext context) {

@@ -32,9 +32,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Restores a backup into an empty data directory as a single-master cluster. This machine takes the
- * id of the master that wrote the backup, so workers recognize it. It gets a new key, which locks
- * out the old machine.
+ * Restores a backup into an empty data directory as a single-master cluster. This machine takes the id of the master
+ * that wrote the backup, so workers recognize it. It gets a new key, which locks out the old machine.
  *
  * @param clock this machine's clock
  */
@@ -48,13 +47,12 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
         }
         DirectoryLock lock = directory.beginCreation();
         try (lock) {
-            Resource<NodeSpec, NodeStatus> old =
-                    resources(archive.state()).require(Type.NODE, archive.origin().node());
+            Resource<NodeSpec, NodeStatus> old = resources(archive.state())
+                    .require(Type.NODE, archive.origin().node());
             NodeFile node = node(archive, old, plan);
             P256Key key = identity(archive, node);
             KeySpace state = state(archive, node, key.pin());
-            new OfflineStore(InstallDirectory.etcd(), node.nodeId())
-                    .create(directory.store(), state, ids);
+            new OfflineStore(InstallDirectory.etcd(), node.nodeId()).create(directory.store(), state, ids);
             directory.write(node);
             return node;
         } catch (RuntimeException e) {
@@ -80,13 +78,11 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
     }
 
     /** Combines the old node's identity with this machine's addresses. */
-    private static NodeFile node(
-            BackupArchive archive, Resource<NodeSpec, NodeStatus> old, NodePlan plan) {
-        String cluster =
-                resources(archive.state()).list(Type.OWN_CLUSTER).stream()
-                        .findFirst()
-                        .orElseThrow()
-                        .name();
+    private static NodeFile node(BackupArchive archive, Resource<NodeSpec, NodeStatus> old, NodePlan plan) {
+        String cluster = resources(archive.state()).list(Type.OWN_CLUSTER).stream()
+                .findFirst()
+                .orElseThrow()
+                .name();
         return new NodeFile(
                 archive.origin().cluster(),
                 cluster,
@@ -106,9 +102,7 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
     private P256Key identity(BackupArchive archive, NodeFile node) {
         IdentityDirectory identities = new IdentityDirectory(directory.pki());
         P256Key key = identities.key();
-        var order =
-                CertificateTemplate.node(
-                        node.clusterId(), node.nodeId(), key.publicKey(), Set.of(), Set.of());
+        var order = CertificateTemplate.node(node.clusterId(), node.nodeId(), key.publicKey(), Set.of(), Set.of());
         var chain = archive.keys().authority().issue(order, clock.instant(), ids::secret);
         identities.store(new NodeIdentity(key, chain, archive.authorities()));
         new MasterKeyFiles(directory.pki()).store(archive.keys(), key);
@@ -117,26 +111,22 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
 
     private KeySpace state(BackupArchive archive, NodeFile node, String keyPin) {
         RecoveryRecord recovery = recovery(archive, node);
-        String source =
-                "the backup of %s on '%s'"
-                        .formatted(
-                                archive.origin().savedAt().truncatedTo(ChronoUnit.SECONDS),
-                                node.name());
+        String source = "the backup of %s on '%s'"
+                .formatted(archive.origin().savedAt().truncatedTo(ChronoUnit.SECONDS), node.name());
         NewEpoch epoch = new NewEpoch(recovery, "backup.restore", "backup_restored", source, ids);
         KeySpace first = epoch.after(archive.state());
         Resources current = resources(first);
         Resource<NodeSpec, NodeStatus> old = current.require(Type.NODE, node.nodeId());
         NodeSpec was = old.spec();
-        NodeSpec spec =
-                new NodeSpec(
-                        was.roles(),
-                        was.zone(),
-                        node.links(),
-                        node.publicAddress(),
-                        node.ports(),
-                        keyPin,
-                        was.availability(),
-                        was.coefficientMilli());
+        NodeSpec spec = new NodeSpec(
+                was.roles(),
+                was.zone(),
+                node.links(),
+                node.publicAddress(),
+                node.ports(),
+                keyPin,
+                was.availability(),
+                was.coefficientMilli());
         TransactionBuilder builder = new TransactionBuilder(current.view()).update(old, spec);
         underWay(current).forEach(builder::delete);
         return first.apply(PreparedTransaction.writes(builder.changes()));
@@ -145,12 +135,10 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
     /** Returns the unfinished operations, including the backup itself; their outcome is unknown. */
     private static List<? extends Resource<?, ?>> underWay(Resources resources) {
         return resources.list(Type.OPERATION).stream()
-                .filter(
-                        o ->
-                                o.status()
-                                        .map(OperationStatus::state)
-                                        .filter(s -> s.ended())
-                                        .isEmpty())
+                .filter(o -> o.status()
+                        .map(OperationStatus::state)
+                        .filter(s -> s.ended())
+                        .isEmpty())
                 .toList();
     }
 

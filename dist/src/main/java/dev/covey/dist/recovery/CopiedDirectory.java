@@ -19,47 +19,39 @@ import java.time.Instant;
 import java.util.Set;
 
 /**
- * Reads a copy of a stopped single-master data directory as a backup. One of several masters may
- * lack acknowledged writes, so its directory needs quorum recovery instead.
+ * Reads a copy of a stopped single-master data directory as a backup. One of several masters may lack acknowledged
+ * writes, so its directory needs quorum recovery instead.
  */
 public record CopiedDirectory(DataDirectory copy) {
 
     /** Returns the contents without changing the copy. */
     public BackupArchive read() {
         NodeFile node =
-                copy.node()
-                        .filter(NodeFile::master)
-                        .orElseThrow(() -> refused("it does not belong to a master"));
+                copy.node().filter(NodeFile::master).orElseThrow(() -> refused("it does not belong to a master"));
         try (DirectoryLock _ = copy.lock()) {
             OfflineStore.Contents survivor =
                     new OfflineStore(InstallDirectory.etcd(), node.nodeId()).read(copy.store());
             if (!survivor.voters().equals(Set.of(node.nodeId()))) {
-                throw refused(
-                        "its master was one of several. Put it in the place of the data directory"
-                                + " and run 'covey quorum recover'");
+                throw refused("its master was one of several. Put it in the place of the data directory"
+                        + " and run 'covey quorum recover'");
             }
             NodeIdentity identity =
-                    new IdentityDirectory(copy.pki())
-                            .load()
-                            .orElseThrow(() -> refused("its keys are missing"));
-            MasterKeys keys =
-                    new MasterKeyFiles(copy.pki())
-                            .load(identity.key(), identity.authorities())
-                            .orElseThrow(() -> refused("the masters' keys are missing"));
+                    new IdentityDirectory(copy.pki()).load().orElseThrow(() -> refused("its keys are missing"));
+            MasterKeys keys = new MasterKeyFiles(copy.pki())
+                    .load(identity.key(), identity.authorities())
+                    .orElseThrow(() -> refused("the masters' keys are missing"));
             Instant changed =
                     ClusterTime.read(new KeySpaceView(survivor.keys())).orElse(Instant.EPOCH);
-            BackupArchive.Origin origin =
-                    new BackupArchive.Origin(node.clusterId(), node.nodeId(), changed, "");
+            BackupArchive.Origin origin = new BackupArchive.Origin(node.clusterId(), node.nodeId(), changed, "");
             return new BackupArchive(origin, identity.authorities(), keys, survivor.keys());
         }
     }
 
     private ProblemException refused(String why) {
         Path place = copy.root();
-        return new ProblemException(
-                new Problem.Conflict(
-                        "copy_unusable",
-                        "Expected %s to be a copy of the data directory of a cluster's only master, but %s."
-                                .formatted(place, why)));
+        return new ProblemException(new Problem.Conflict(
+                "copy_unusable",
+                "Expected %s to be a copy of the data directory of a cluster's only master, but %s."
+                        .formatted(place, why)));
     }
 }

@@ -30,7 +30,9 @@ public record DivergedChanges(List<LostChange> changes, boolean exact) {
     /** Compares a stopped master's database with what the survivor had. */
     public static DivergedChanges of(Path store, String node, RecoveryRecord.LogPosition position) {
         long shared = position.committed();
-        KeySpace keys = new OfflineStore(InstallDirectory.etcd(), node).read(store, shared).keys();
+        KeySpace keys = new OfflineStore(InstallDirectory.etcd(), node)
+                .read(store, shared)
+                .keys();
         if (shared >= keys.floor()) {
             return new DivergedChanges(
                     LostChange.of(keys.commitsAfter(shared, KeyRange.all(), Integer.MAX_VALUE)),
@@ -45,10 +47,9 @@ public record DivergedChanges(List<LostChange> changes, boolean exact) {
             }
         }
         return new DivergedChanges(
-                LostChange.of(
-                        written.entrySet().stream()
-                                .map(each -> new KeySpaceCommit(each.getKey(), each.getValue()))
-                                .toList()),
+                LostChange.of(written.entrySet().stream()
+                        .map(each -> new KeySpaceCommit(each.getKey(), each.getValue()))
+                        .toList()),
                 false);
     }
 }

@@ -15,8 +15,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * A local backup file to restore from. A download from a bucket stays encrypted and is deleted on
- * close.
+ * A local backup file to restore from. A download from a bucket stays encrypted and is deleted on close.
  *
  * @param name the display name
  * @param fetched whether the file is a temporary download
@@ -29,8 +28,7 @@ public record FetchedBackup(Path file, String name, boolean fetched) implements 
      * @param from a file, or a directory or bucket whose newest backup is used
      * @param near the data directory, which may not exist yet; downloads are stored beside it
      */
-    public static FetchedBackup of(
-            String from, Optional<S3Credentials> access, Path near, InstantSource clock) {
+    public static FetchedBackup of(String from, Optional<S3Credentials> access, Path near, InstantSource clock) {
         try {
             if (from.startsWith(BackupSchedule.BUCKET)) {
                 return download(from, access, near, new BackupTargetResolver(clock));
@@ -79,8 +77,7 @@ public record FetchedBackup(Path file, String name, boolean fetched) implements 
         return above == null ? Path.of("/") : above;
     }
 
-    private static String newest(BackupTarget target, String from)
-            throws IOException, InterruptedException {
+    private static String newest(BackupTarget target, String from) throws IOException, InterruptedException {
         return BackupLister.in(target).stream()
                 .findFirst()
                 .map(file -> file.name().toString())
@@ -89,8 +86,7 @@ public record FetchedBackup(Path file, String name, boolean fetched) implements 
 
     private static ProblemException failed(String from, String why) {
         return new ProblemException(
-                new Problem.Failed(
-                        "backup_unread", "Expected a backup at %s, but: %s.".formatted(from, why)));
+                new Problem.Failed("backup_unread", "Expected a backup at %s, but: %s.".formatted(from, why)));
     }
 
     @Override

@@ -27,8 +27,7 @@ record LocalReplica(
         OptionalLong staleSeconds) {
 
     /** Creates the summary from a running master's report. */
-    static LocalReplica of(
-            ReplicaPosition position, Set<String> voters, OptionalLong staleSeconds) {
+    static LocalReplica of(ReplicaPosition position, Set<String> voters, OptionalLong staleSeconds) {
         return new LocalReplica(
                 position.incarnation(),
                 position.quorum(),

@@ -25,14 +25,13 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record PlanText(RecoveryPlan plan, Instant now) {
 
-    private static final TextTable MASTERS =
-            new TextTable(
-                    TableColumn.at("MASTER", "/name"),
-                    TableColumn.at("ANSWERS", "/answers"),
-                    TableColumn.at("REVISION", "/revision"),
-                    TableColumn.at("LAST CHANGE", "/changed"),
-                    TableColumn.at("NO QUORUM FOR", "/staleFor"),
-                    TableColumn.at("PLAN", "/plan"));
+    private static final TextTable MASTERS = new TextTable(
+            TableColumn.at("MASTER", "/name"),
+            TableColumn.at("ANSWERS", "/answers"),
+            TableColumn.at("REVISION", "/revision"),
+            TableColumn.at("LAST CHANGE", "/changed"),
+            TableColumn.at("NO QUORUM FOR", "/staleFor"),
+            TableColumn.at("PLAN", "/plan"));
 
     /** Returns the plan as JSON; its {@code refusal} is null if the recovery is allowed. */
     public ObjectNode document(Optional<Problem> refusal) {
@@ -85,37 +84,31 @@ public record PlanText(RecoveryPlan plan, Instant now) {
     }
 
     private void time(ObjectNode item, Optional<Instant> changedAt, OptionalLong stale) {
-        changedAt.ifPresent(
-                at -> {
-                    item.put("changedAt", at.toString());
-                    item.put("changed", CellFormatter.brief(Duration.between(at, now)) + " ago");
-                });
-        stale.ifPresent(
-                seconds -> {
-                    item.put("staleSeconds", seconds);
-                    item.put("staleFor", CellFormatter.brief(Duration.ofSeconds(seconds)));
-                });
+        changedAt.ifPresent(at -> {
+            item.put("changedAt", at.toString());
+            item.put("changed", CellFormatter.brief(Duration.between(at, now)) + " ago");
+        });
+        stale.ifPresent(seconds -> {
+            item.put("staleSeconds", seconds);
+            item.put("staleFor", CellFormatter.brief(Duration.ofSeconds(seconds)));
+        });
     }
 
     /** Returns the plan as lines of text. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
-        lines.add(
-                "Masters of cluster '%s', epoch %s:"
-                        .formatted(
-                                plan.node().clusterName(), Epoch.name(plan.own().incarnation())));
+        lines.add("Masters of cluster '%s', epoch %s:"
+                .formatted(plan.node().clusterName(), Epoch.name(plan.own().incarnation())));
         lines.addAll(MASTERS.lines(document(Optional.empty()).path("items")));
         lines.add("");
         lines.add("A recovery on '%s' would do this:".formatted(plan.node().name()));
-        lines.add(
-                "  - '%s' becomes the only master and keeps all its data, including changes that no"
-                                .formatted(plan.node().name())
-                        + " majority acknowledged.");
+        lines.add("  - '%s' becomes the only master and keeps all its data, including changes that no"
+                        .formatted(plan.node().name())
+                + " majority acknowledged.");
         lines.add("  - A new epoch begins. Revisions jump, so API clients must list again.");
-        lines.add(
-                ("  - Excluded permanently: %s. If one returns, it is refused but keeps its data"
-                     + " and can list its unreplicated changes; it must leave and join again.")
-                        .formatted(plan.others().isEmpty() ? "nobody" : plan.names()));
+        lines.add(("  - Excluded permanently: %s. If one returns, it is refused but keeps its data"
+                        + " and can list its unreplicated changes; it must leave and join again.")
+                .formatted(plan.others().isEmpty() ? "nobody" : plan.names()));
         lines.add("  - " + plan.possibleLoss());
         lines.add("  - All join strings and console sessions become invalid.");
         lines.add("  - Workers keep serving users and reconnect without a restart.");

@@ -36,13 +36,11 @@ record RecoveryPeer(String id, String name, List<HostPort> endpoints, int inboun
     static List<RecoveryPeer> of(Resources resources, String self) {
         return resources.list(Type.NODE).stream()
                 .filter(node -> !node.id().equals(self) && isMember(node))
-                .map(
-                        node ->
-                                new RecoveryPeer(
-                                        node.id(),
-                                        node.name(),
-                                        endpoints(node.spec().links(), node.spec().ports().https()),
-                                        DeleteNode.inbounds(resources, node.id()).size()))
+                .map(node -> new RecoveryPeer(
+                        node.id(),
+                        node.name(),
+                        endpoints(node.spec().links(), node.spec().ports().https()),
+                        DeleteNode.inbounds(resources, node.id()).size()))
                 .toList();
     }
 
@@ -53,20 +51,17 @@ record RecoveryPeer(String id, String name, List<HostPort> endpoints, int inboun
     /** Returns the other masters and witnesses from API responses. */
     static List<RecoveryPeer> of(JsonNode nodes, JsonNode inbounds, String self) {
         Map<String, Integer> counts = new HashMap<>();
-        inbounds.path("items")
-                .forEach(each -> counts.merge(each.path("node").asString(""), 1, Integer::sum));
+        inbounds.path("items").forEach(each -> counts.merge(each.path("node").asString(""), 1, Integer::sum));
         return nodes.path("items")
                 .valueStream()
                 .filter(node -> !node.path("id").asString("").equals(self) && isMember(node))
-                .map(
-                        node ->
-                                new RecoveryPeer(
-                                        node.path("id").asString(""),
-                                        node.path("name").asString(""),
-                                        endpoints(
-                                                links(node.path("links")),
-                                                node.at("/ports/https").asInt(0)),
-                                        counts.getOrDefault(node.path("id").asString(""), 0)))
+                .map(node -> new RecoveryPeer(
+                        node.path("id").asString(""),
+                        node.path("name").asString(""),
+                        endpoints(
+                                links(node.path("links")),
+                                node.at("/ports/https").asInt(0)),
+                        counts.getOrDefault(node.path("id").asString(""), 0)))
                 .toList();
     }
 

@@ -23,8 +23,7 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Collects the state of all masters and builds a recovery plan. Changes nothing; blocks for some
- * seconds.
+ * Collects the state of all masters and builds a recovery plan. Changes nothing; blocks for some seconds.
  *
  * @param node this master
  * @param epochs asks the others
@@ -36,11 +35,10 @@ public record RecoveryPlanner(DataDirectory directory, NodeFile node, EpochClien
     /** Throws unless this node is a master. */
     public void needMaster() {
         if (!node.master()) {
-            throw new ProblemException(
-                    new Problem.Conflict(
-                            "no_master",
-                            "Expected a master, but '%s' is not one and lacks the cluster's keys. Run this on a surviving master, or use 'covey backup restore'."
-                                    .formatted(node.name())));
+            throw new ProblemException(new Problem.Conflict(
+                    "no_master",
+                    "Expected a master, but '%s' is not one and lacks the cluster's keys. Run this on a surviving master, or use 'covey backup restore'."
+                            .formatted(node.name())));
         }
     }
 
@@ -53,32 +51,28 @@ public record RecoveryPlanner(DataDirectory directory, NodeFile node, EpochClien
                 .noneMatch(each -> each.path("id").asString("").equals(node.nodeId()))) {
             return Optional.empty();
         }
-        List<RecoveryPeer> others =
-                RecoveryPeer.of(nodes, client.list(CLUSTER + "inbounds"), node.nodeId());
-        OptionalLong stale =
-                reply.staleSeconds()
-                        .map(text -> OptionalLong.of(Long.parseLong(text)))
-                        .orElse(OptionalLong.empty());
+        List<RecoveryPeer> others = RecoveryPeer.of(nodes, client.list(CLUSTER + "inbounds"), node.nodeId());
+        OptionalLong stale = reply.staleSeconds()
+                .map(text -> OptionalLong.of(Long.parseLong(text)))
+                .orElse(OptionalLong.empty());
         ReplicaPosition position = Json.read(reply.body(), ReplicaPosition.class);
-        Set<String> voters =
-                client.get(CLUSTER + "masters")
-                        .json()
-                        .path("items")
-                        .valueStream()
-                        .filter(member -> member.path("voter").asBoolean())
-                        .map(member -> member.path("node").asString())
-                        .collect(Collectors.toSet());
+        Set<String> voters = client.get(CLUSTER + "masters")
+                .json()
+                .path("items")
+                .valueStream()
+                .filter(member -> member.path("voter").asBoolean())
+                .map(member -> member.path("node").asString())
+                .collect(Collectors.toSet());
         return Optional.of(plan(LocalReplica.of(position, voters, stale), others));
     }
 
     /** Returns the error for a running node that has not loaded its database. */
     public ProblemException unread() {
-        return new ProblemException(
-                new Problem.Conflict(
-                        "database_unread",
-                        "Expected the running node to have loaded its database, but it has not."
-                            + " Stop it ('systemctl stop covey') and try again to read the database"
-                            + " from disk."));
+        return new ProblemException(new Problem.Conflict(
+                "database_unread",
+                "Expected the running node to have loaded its database, but it has not."
+                        + " Stop it ('systemctl stop covey') and try again to read the database"
+                        + " from disk."));
     }
 
     /** Plans from the database on disk while the node is stopped. */
@@ -94,7 +88,8 @@ public record RecoveryPlanner(DataDirectory directory, NodeFile node, EpochClien
     }
 
     private RecoveryPlan plan(LocalReplica own, List<RecoveryPeer> candidates) {
-        List<EpochReply> heard = epochs.ask(candidates.stream().map(RecoveryPeer::whom).toList());
+        List<EpochReply> heard =
+                epochs.ask(candidates.stream().map(RecoveryPeer::whom).toList());
         List<RecoveryPlan.Other> others = new ArrayList<>();
         for (int i = 0; i < candidates.size(); i++) {
             others.add(new RecoveryPlan.Other(candidates.get(i), heard.get(i)));

@@ -20,9 +20,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 
 /**
- * Replaces a master's database with the recovered one and keeps the old copy. The caller must hold
- * the data directory's lock. Every node start calls {@link #finish()} to complete an interrupted
- * switch.
+ * Replaces a master's database with the recovered one and keeps the old copy. The caller must hold the data directory's
+ * lock. Every node start calls {@link #finish()} to complete an interrupted switch.
  */
 public record StoreSwitchover(DataDirectory directory) {
 
@@ -47,8 +46,7 @@ public record StoreSwitchover(DataDirectory directory) {
     }
 
     /** Creates a single-master database from this replica and returns the old one's new path. */
-    public Path begin(
-            RecoveryPlan plan, OfflineStore.Contents survivor, Instant now, IdGenerator ids) {
+    public Path begin(RecoveryPlan plan, OfflineStore.Contents survivor, Instant now, IdGenerator ids) {
         NodeFile node = plan.node();
         try {
             long incarnation = StoreIncarnation.choose(survivor.keys(), now, ids);
@@ -94,14 +92,14 @@ public record StoreSwitchover(DataDirectory directory) {
                         .map(other -> other.candidate())
                         .map(lost -> new RecoveryRecord.Lost(lost.id(), lost.name()))
                         .toList(),
-                new RecoveryRecord.LogPosition(survivor.committed(), survivor.keys().revision()));
+                new RecoveryRecord.LogPosition(
+                        survivor.committed(), survivor.keys().revision()));
     }
 
     private ProblemException unusable(IOException e) {
-        return new ProblemException(
-                new Problem.Failed(
-                        "store_unusable",
-                        "Expected to write to %s, but: %s. Check the disk, then start the node or try again."
-                                .formatted(directory.root(), e)));
+        return new ProblemException(new Problem.Failed(
+                "store_unusable",
+                "Expected to write to %s, but: %s. Check the disk, then start the node or try again."
+                        .formatted(directory.root(), e)));
     }
 }

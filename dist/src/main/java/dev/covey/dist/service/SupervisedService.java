@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Runs a node under a shell script that restarts it, for machines without systemd. If cron is
- * installed, it also starts at boot.
+ * Runs a node under a shell script that restarts it, for machines without systemd. If cron is installed, it also starts
+ * at boot.
  */
 final class SupervisedService implements SystemService {
 
@@ -24,8 +24,7 @@ final class SupervisedService implements SystemService {
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-    private static final String SCRIPT =
-            """
+    private static final String SCRIPT = """
             #!/bin/sh
             # Runs the node of this data directory and starts it again when it ends.
             home=@HOME@
@@ -100,10 +99,8 @@ final class SupervisedService implements SystemService {
     }
 
     private static ProblemException notStarted(IOException e) {
-        return new ProblemException(
-                new Problem.Failed(
-                        "service_failed",
-                        "Expected to start the node in the background, but: " + e.getMessage()));
+        return new ProblemException(new Problem.Failed(
+                "service_failed", "Expected to start the node in the background, but: " + e.getMessage()));
     }
 
     @Override
@@ -154,9 +151,7 @@ final class SupervisedService implements SystemService {
         try {
             String pid = Files.readString(pidFile()).strip();
             String command = Files.readString(Path.of("/proc", pid, "cmdline"));
-            return command.contains(script().toString())
-                    ? ProcessHandle.of(Long.parseLong(pid))
-                    : Optional.empty();
+            return command.contains(script().toString()) ? ProcessHandle.of(Long.parseLong(pid)) : Optional.empty();
         } catch (IOException | NumberFormatException e) {
             return Optional.empty();
         }
@@ -165,9 +160,7 @@ final class SupervisedService implements SystemService {
     /** The folder alone proves nothing: packages create it even without cron. */
     private static boolean hasCron() {
         return Files.isDirectory(CRON)
-                && Stream.of("/usr/sbin/cron", "/usr/sbin/crond")
-                        .map(Path::of)
-                        .anyMatch(Files::exists);
+                && Stream.of("/usr/sbin/cron", "/usr/sbin/crond").map(Path::of).anyMatch(Files::exists);
     }
 
     private Path script() {
@@ -192,11 +185,9 @@ final class SupervisedService implements SystemService {
 
     @Override
     public void disable() {
-        supervisor()
-                .ifPresent(
-                        supervisor -> {
-                            SecretFile.delete(cron());
-                            supervisor.destroy();
-                        });
+        supervisor().ifPresent(supervisor -> {
+            SecretFile.delete(cron());
+            supervisor.destroy();
+        });
     }
 }

@@ -14,11 +14,10 @@ final class SystemCommands {
     /** Runs a command and returns its exit code; a program that is not there counts as 127. */
     static int run(String... command) {
         try {
-            Process process =
-                    new ProcessBuilder(command)
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .start();
+            Process process = new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
             return process.waitFor();
         } catch (IOException e) {
             return 127;
@@ -31,7 +30,8 @@ final class SystemCommands {
     /** Runs a command and throws with its output if it fails. */
     static void runChecked(String... command) {
         try {
-            Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+            Process process =
+                    new ProcessBuilder(command).redirectErrorStream(true).start();
             byte[] output = process.getInputStream().readNBytes(64 * 1024);
             if (process.waitFor() != 0) {
                 throw failed(command, new String(output, StandardCharsets.UTF_8).strip());
@@ -45,10 +45,8 @@ final class SystemCommands {
     }
 
     static ProblemException failed(String[] command, String why) {
-        return new ProblemException(
-                new Problem.Failed(
-                        "service_failed",
-                        "Expected '%s' to succeed, but: %s"
-                                .formatted(String.join(" ", List.of(command)), why)));
+        return new ProblemException(new Problem.Failed(
+                "service_failed",
+                "Expected '%s' to succeed, but: %s".formatted(String.join(" ", List.of(command)), why)));
     }
 }

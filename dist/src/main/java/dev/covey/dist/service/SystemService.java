@@ -13,10 +13,7 @@ public interface SystemService {
     /** Stops and uninstalls the service, if it is installed. */
     void remove();
 
-    /**
-     * Asks the service to stop and never start again. Does not wait, so the node itself may call
-     * it.
-     */
+    /** Asks the service to stop and never start again. Does not wait, so the node itself may call it. */
     void disable();
 
     /** Stops it until {@link #resume()} or the next boot. */

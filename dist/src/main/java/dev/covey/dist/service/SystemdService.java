@@ -37,11 +37,8 @@ final class SystemdService implements SystemService {
         try {
             DurableFiles.write(UNITS.resolve(unit), text(home, dataDirectory), "rw-r--r--");
         } catch (IOException e) {
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "service_failed",
-                            "Expected to write %s, but: %s"
-                                    .formatted(UNITS.resolve(unit), e.getMessage())));
+            throw new ProblemException(new Problem.Failed(
+                    "service_failed", "Expected to write %s, but: %s".formatted(UNITS.resolve(unit), e.getMessage())));
         }
         SystemCommands.runChecked("systemctl", "daemon-reload");
         SystemCommands.runChecked("systemctl", "enable", "--quiet", unit);
@@ -52,19 +49,19 @@ final class SystemdService implements SystemService {
     /** systemctl does not sync the link that starts the unit at boot. */
     private static void syncLinks() {
         SystemCommands.run(
-                "sync", UNITS.toString(), UNITS.resolve("multi-user.target.wants").toString());
+                "sync",
+                UNITS.toString(),
+                UNITS.resolve("multi-user.target.wants").toString());
     }
 
     /** Returns the contents of a node's unit file. */
     static String text(Path home, Path dataDirectory) throws IOException {
         String template = Files.readString(home.resolve("share").resolve("covey.service"));
-        if (Stream.of(home, dataDirectory)
-                .anyMatch(path -> path.startsWith("/tmp") || path.startsWith("/var/tmp"))) {
+        if (Stream.of(home, dataDirectory).anyMatch(path -> path.startsWith("/tmp") || path.startsWith("/var/tmp"))) {
             // A private /tmp would hide the program or its data from the service.
             template = template.replace("PrivateTmp=yes", "PrivateTmp=no");
         }
-        return template.replace("@COVEY@", word(home.resolve("bin/covey")))
-                .replace("@DATA_DIR@", word(dataDirectory));
+        return template.replace("@COVEY@", word(home.resolve("bin/covey"))).replace("@DATA_DIR@", word(dataDirectory));
     }
 
     /** Quotes a path as one word of a unit file (systemd.syntax(7), systemd.unit(5)). */

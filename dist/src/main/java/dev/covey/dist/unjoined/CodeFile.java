@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The root-only file that holds the join page's access code. Not in the data directory: a join
- * takes only an empty one, also after this process was killed.
+ * The root-only file that holds the join page's access code. Not in the data directory: a join takes only an empty one,
+ * also after this process was killed.
  */
 final class CodeFile implements AutoCloseable {
 
@@ -28,8 +28,9 @@ final class CodeFile implements AutoCloseable {
     /** Writes the code to a file if the folder is writable. */
     static CodeFile write(Path folder, DataDirectory directory, MachineCode code) {
         Path root = directory.root();
-        String suffix =
-                root.equals(USUAL) ? "" : "-" + Sha256Digests.hex(root.toString()).substring(0, 8);
+        String suffix = root.equals(USUAL)
+                ? ""
+                : "-" + Sha256Digests.hex(root.toString()).substring(0, 8);
         Path file = folder.resolve("join-code" + suffix);
         try {
             SecretFile.ensurePrivateDirectory(folder);

@@ -49,15 +49,15 @@ final class JoinPageAttempt {
     /** Starts a join in the background; throws if one is running or has succeeded. */
     synchronized void begin(JoinString string) {
         if (stage == Stage.RUNNING || stage == Stage.JOINED) {
-            throw new ProblemException(
-                    new Problem.Conflict(
-                            "join_running",
-                            "Expected no other attempt to join, but one is in progress. Wait for it"
-                                    + " to finish."));
+            throw new ProblemException(new Problem.Conflict(
+                    "join_running",
+                    "Expected no other attempt to join, but one is in progress. Wait for it" + " to finish."));
         }
         notes.clear();
         faults = List.of();
-        consoles = string.masters().stream().map(master -> "https://" + master + "/").toList();
+        consoles = string.masters().stream()
+                .map(master -> "https://" + master + "/")
+                .toList();
         stage = Stage.RUNNING;
         note("Running checks on this machine and in the cluster.");
         tasks.execute(() -> run(string));

@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Handles HTTP requests on a machine that has not joined a cluster. The static join page and the
- * health probes are public; everything else needs the machine's code. Thread-safe.
+ * Handles HTTP requests on a machine that has not joined a cluster. The static join page and the health probes are
+ * public; everything else needs the machine's code. Thread-safe.
  */
 final class JoinPageHandler implements Function<ApiRequest, ApiResponse> {
 
@@ -104,8 +104,7 @@ final class JoinPageHandler implements Function<ApiRequest, ApiResponse> {
             throw HttpErrors.methodNotAllowed("POST");
         }
         sameSite(request);
-        if (request.number("Content-Length").orElse(0) > LARGEST
-                || request.body().length > LARGEST) {
+        if (request.number("Content-Length").orElse(0) > LARGEST || request.body().length > LARGEST) {
             throw HttpErrors.tooLarge(LARGEST);
         }
         ObjectNode asked = request.json();
@@ -128,8 +127,7 @@ final class JoinPageHandler implements Function<ApiRequest, ApiResponse> {
             throw foreign("an IP address or this machine's name as the host");
         }
         Optional<String> origin = request.header("Origin");
-        if (origin.isPresent()
-                && !origin.get().toLowerCase(Locale.ROOT).equals("https://" + host)) {
+        if (origin.isPresent() && !origin.get().toLowerCase(Locale.ROOT).equals("https://" + host)) {
             throw foreign("a request from this machine's own page");
         }
         String site = request.header("Sec-Fetch-Site").orElse("none");
@@ -147,12 +145,11 @@ final class JoinPageHandler implements Function<ApiRequest, ApiResponse> {
     }
 
     private static ProblemException foreign(String expected) {
-        return new ProblemException(
-                new Problem.Forbidden(
-                        "foreign_request",
-                        "Expected "
-                                + expected
-                                + ". Open the page by one of the machine's addresses, or start"
-                                + " 'covey server' with --public-address NAME."));
+        return new ProblemException(new Problem.Forbidden(
+                "foreign_request",
+                "Expected "
+                        + expected
+                        + ". Open the page by one of the machine's addresses, or start"
+                        + " 'covey server' with --public-address NAME."));
     }
 }

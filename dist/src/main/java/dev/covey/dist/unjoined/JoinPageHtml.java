@@ -18,11 +18,10 @@ final class JoinPageHtml {
     JoinPageHtml() {
         this.page = read();
         String text = new String(page, StandardCharsets.UTF_8);
-        this.policy =
-                "default-src 'none'; script-src '%s'; style-src '%s'; connect-src 'self';"
-                                .formatted(hash(text, "script"), hash(text, "style"))
-                        + " base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
-                        + " require-trusted-types-for 'script'";
+        this.policy = "default-src 'none'; script-src '%s'; style-src '%s'; connect-src 'self';"
+                        .formatted(hash(text, "script"), hash(text, "style"))
+                + " base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
+                + " require-trusted-types-for 'script'";
     }
 
     ApiResponse answer() {

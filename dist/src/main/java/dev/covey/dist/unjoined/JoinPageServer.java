@@ -32,8 +32,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the join page over HTTPS with a temporary self-signed certificate. Steps aside while a
- * coming master's ports are checked. Safe from any thread.
+ * Serves the join page over HTTPS with a temporary self-signed certificate. Steps aside while a coming master's ports
+ * are checked. Safe from any thread.
  */
 final class JoinPageServer implements NodeJoiner.PortHolder, AutoCloseable {
 
@@ -43,13 +43,7 @@ final class JoinPageServer implements NodeJoiner.PortHolder, AutoCloseable {
 
     /** Low limits, because only one operator is expected. */
     private static final HttpLimits BOUNDS =
-            new HttpLimits(
-                    64,
-                    8 * 1024,
-                    8,
-                    Duration.ofSeconds(30),
-                    Duration.ofSeconds(10),
-                    Duration.ofSeconds(10));
+            new HttpLimits(64, 8 * 1024, 8, Duration.ofSeconds(30), Duration.ofSeconds(10), Duration.ofSeconds(10));
 
     private final EmbeddedHttpServer.Listen listen;
     private final Clock clock;
@@ -64,32 +58,21 @@ final class JoinPageServer implements NodeJoiner.PortHolder, AutoCloseable {
         this.clock = clock;
         this.tasks = tasks;
         CertificateAuthority authority =
-                CertificateAuthority.create(
-                        "unjoined", clock.instant(), IdGenerator.secure()::secret);
+                CertificateAuthority.create("unjoined", clock.instant(), IdGenerator.secure()::secret);
         P256Key key = P256Key.generate();
         CertificateTemplate order =
-                new CertificateTemplate(
-                        PeerName.server("unjoined", "page"),
-                        key.publicKey(),
-                        Set.of(),
-                        Set.of(),
-                        LIFE);
-        TlsCredentials shown =
-                new TlsCredentials(
-                        key.privateKey(),
-                        List.of(
-                                authority
-                                        .issue(order, clock.instant(), IdGenerator.secure()::secret)
-                                        .getFirst()));
+                new CertificateTemplate(PeerName.server("unjoined", "page"), key.publicKey(), Set.of(), Set.of(), LIFE);
+        TlsCredentials shown = new TlsCredentials(
+                key.privateKey(),
+                List.of(authority
+                        .issue(order, clock.instant(), IdGenerator.secure()::secret)
+                        .getFirst()));
         TrustBundle none = new TrustBundle(List.of(authority.certificate()));
-        SSLContext tls =
-                TlsContexts.context(
-                        new ReloadingKeyManager(new ReloadableCredentials(shown)),
-                        HttpsTrustManager.ofServers(() -> none, clock));
+        SSLContext tls = TlsContexts.context(
+                new ReloadingKeyManager(new ReloadableCredentials(shown)),
+                HttpsTrustManager.ofServers(() -> none, clock));
         this.fingerprint = X509Fingerprint.of(shown.certificate());
-        this.listen =
-                new EmbeddedHttpServer.Listen(
-                        plan.listen(), plan.ports().https(), Optional.of(tls), BOUNDS);
+        this.listen = new EmbeddedHttpServer.Listen(plan.listen(), plan.ports().https(), Optional.of(tls), BOUNDS);
     }
 
     /** SHA-256 of the certificate as browsers show it. */

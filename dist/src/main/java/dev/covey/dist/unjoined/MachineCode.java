@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.Locale;
 
 /**
- * The 80-bit access code for the join page, printed on the machine itself. After five wrong codes
- * in a row a network gets one try in half a minute; others are not affected. Safe from any thread.
+ * The 80-bit access code for the join page, printed on the machine itself. After five wrong codes in a row a network
+ * gets one try in half a minute; others are not affected. Safe from any thread.
  */
 final class MachineCode {
 
@@ -54,11 +54,10 @@ final class MachineCode {
             tries.refund(from, FREE_TRIES);
             return;
         }
-        throw new ProblemException(
-                new Problem.Forbidden(
-                        WRONG,
-                        "Expected the code that 'covey server' printed on this machine, but got a"
-                                + " different one. Check its output or journal."));
+        throw new ProblemException(new Problem.Forbidden(
+                WRONG,
+                "Expected the code that 'covey server' printed on this machine, but got a"
+                        + " different one. Check its output or journal."));
     }
 
     private static String plain(String given) {
@@ -67,8 +66,7 @@ final class MachineCode {
 
     private static ProblemException locked(String remedy) {
         return new ProblemException(
-                new Problem.LimitReached(
-                        LOCKED, "Expected the machine's code, but too many were wrong. " + remedy));
+                new Problem.LimitReached(LOCKED, "Expected the machine's code, but too many were wrong. " + remedy));
     }
 
     @Override

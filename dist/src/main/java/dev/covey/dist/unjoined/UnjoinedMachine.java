@@ -41,11 +41,7 @@ public final class UnjoinedMachine {
      * @param folder where the code is stored while the page is served
      */
     public UnjoinedMachine(
-            DataDirectory directory,
-            NodePlan plan,
-            String version,
-            Consumer<String> output,
-            Path folder) {
+            DataDirectory directory, NodePlan plan, String version, Consumer<String> output, Path folder) {
         this.directory = directory;
         this.plan = plan;
         this.version = version;
@@ -72,8 +68,7 @@ public final class UnjoinedMachine {
         try (TaskRunner tasks = new TaskRunner("unjoined");
                 CodeFile file = CodeFile.write(folder, directory, code)) {
             try (JoinPageServer port = new JoinPageServer(plan, clock, tasks)) {
-                JoinPageAttempt attempt =
-                        new JoinPageAttempt((string, notes) -> join(string, notes, port), tasks);
+                JoinPageAttempt attempt = new JoinPageAttempt((string, notes) -> join(string, notes, port), tasks);
                 port.open(new JoinPageHandler(code, attempt, machine()));
                 output.accept(welcome(code, port, file));
                 return wait(attempt, port, end);
@@ -86,15 +81,11 @@ public final class UnjoinedMachine {
     }
 
     private JoinPageHandler.Machine machine() {
-        Stream<String> addresses =
-                Stream.concat(
-                        plan.links().stream().flatMap(link -> link.hosts().stream()),
-                        Stream.of(plan.publicAddress()));
-        Set<String> names =
-                Set.copyOf(
-                        Stream.of("localhost", plan.name(), plan.publicAddress())
-                                .map(name -> name.toLowerCase(Locale.ROOT))
-                                .toList());
+        Stream<String> addresses = Stream.concat(
+                plan.links().stream().flatMap(link -> link.hosts().stream()), Stream.of(plan.publicAddress()));
+        Set<String> names = Set.copyOf(Stream.of("localhost", plan.name(), plan.publicAddress())
+                .map(name -> name.toLowerCase(Locale.ROOT))
+                .toList());
         return new JoinPageHandler.Machine(plan.name(), addresses.distinct().toList(), names);
     }
 
@@ -110,8 +101,7 @@ public final class UnjoinedMachine {
         %s
         and enter a join string. Keep this URL secret: it gives control of this machine.%s
         Without a browser: 'covey join STRING'.\
-        """
-                .formatted(here, code.text(), port.fingerprint(), kept);
+        """.formatted(here, code.text(), port.fingerprint(), kept);
     }
 
     private boolean wait(JoinPageAttempt attempt, JoinPageServer port, CountDownLatch end) {

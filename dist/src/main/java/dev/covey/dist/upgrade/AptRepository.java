@@ -21,35 +21,27 @@ import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Lists the releases in an apt repository, following apt's chain of trust from {@code InRelease} to
- * {@code Packages}. It does not use apt, so masters on any distribution can read packages for any
- * architecture. See https://wiki.debian.org/DebianRepository/Format.
+ * Lists the releases in an apt repository, following apt's chain of trust from {@code InRelease} to {@code Packages}.
+ * It does not use apt, so masters on any distribution can read packages for any architecture. See
+ * https://wiki.debian.org/DebianRepository/Format.
  */
 record AptRepository(ReleaseFiles files, ReleaseKeyring keyring) {
     /** Returns the releases of a source of the form {@code deb URL SUITE COMPONENT}. */
     List<Release> releases(String source) throws IOException {
         FieldChecks.that(
-                source.matches("deb +\\S+( +\\w[\\w.-]*){2}"),
-                "source",
-                "'deb URL SUITE COMPONENT'",
-                "something else");
+                source.matches("deb +\\S+( +\\w[\\w.-]*){2}"), "source", "'deb URL SUITE COMPONENT'", "something else");
         String[] words = source.split(" +");
         URI root = ReleaseFiles.folder(words[1]);
         URI suite = root.resolve("dists/" + words[2] + "/");
         String index = index(suite, words[2]);
         Map<ReleaseVersion, Map<String, Artifact>> found = new TreeMap<>();
         for (String architecture : SignedReleases.ARCHITECTURES) {
-            for (String stanza :
-                    packages(suite, index, words[3] + "/binary-" + architecture + "/Packages")
-                            .split("\n\n")) {
+            for (String stanza : packages(suite, index, words[3] + "/binary-" + architecture + "/Packages")
+                    .split("\n\n")) {
                 Optional<ReleaseVersion> version = ReleaseVersion.parse(field(stanza, "Version"));
                 if (field(stanza, "Package").equals("covey") && version.isPresent()) {
                     found.computeIfAbsent(version.get(), _ -> new TreeMap<>())
-                            .put(
-                                    architecture,
-                                    new Artifact(
-                                            root + field(stanza, "Filename"),
-                                            field(stanza, "SHA256")));
+                            .put(architecture, new Artifact(root + field(stanza, "Filename"), field(stanza, "SHA256")));
                 }
             }
         }
@@ -80,12 +72,10 @@ record AptRepository(ReleaseFiles files, ReleaseKeyring keyring) {
     /** Returns a package list; empty if the repository has none by that name. */
     private String packages(URI suite, String index, String name) throws IOException {
         for (String file : List.of(name + ".gz", name)) {
-            Matcher entry =
-                    Pattern.compile("(?m)^ ([0-9a-f]{64}) +[0-9]+ " + Pattern.quote(file) + "$")
-                            .matcher(index);
+            Matcher entry = Pattern.compile("(?m)^ ([0-9a-f]{64}) +[0-9]+ " + Pattern.quote(file) + "$")
+                    .matcher(index);
             if (entry.find()) {
-                InputStream raw =
-                        new ByteArrayInputStream(files.read(suite.resolve(file), entry.group(1)));
+                InputStream raw = new ByteArrayInputStream(files.read(suite.resolve(file), entry.group(1)));
                 try (InputStream in = file.equals(name) ? raw : new GZIPInputStream(raw)) {
                     return new String(in.readNBytes(ReleaseFiles.MAX_INDEX_BYTES), UTF_8);
                 }

@@ -18,9 +18,9 @@ import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /**
- * The versions of Covey on this machine, in the install script's layout: a folder {@code
- * covey-DIGEST} for each, the link {@code covey} to the one in use, and {@code covey.previous}. A
- * node that runs from a checkout or a Debian package moves to this layout at its first upgrade.
+ * The versions of Covey on this machine, in the install script's layout: a folder {@code covey-DIGEST} for each, the
+ * link {@code covey} to the one in use, and {@code covey.previous}. A node that runs from a checkout or a Debian
+ * package moves to this layout at its first upgrade.
  *
  * @param running the real path of the installation that the node runs from
  */
@@ -32,27 +32,20 @@ record InstalledVersions(Path running) {
 
     /** Returns the versions of a node's process, or of the default link if it does not run. */
     static InstalledVersions of(Optional<String> process) throws IOException {
-        Path home =
-                process.flatMap(
-                                pid ->
-                                        arguments(pid)
-                                                .filter(word -> word.endsWith(JAR))
-                                                .findFirst())
-                        .map(jar -> Path.of(jar.substring(0, jar.length() - JAR.length())))
-                        .orElse(DEFAULT_PREFIX.resolve("covey"));
+        Path home = process.flatMap(
+                        pid -> arguments(pid).filter(word -> word.endsWith(JAR)).findFirst())
+                .map(jar -> Path.of(jar.substring(0, jar.length() - JAR.length())))
+                .orElse(DEFAULT_PREFIX.resolve("covey"));
         if (!Files.isDirectory(home)) {
             throw UpgradePrograms.refused(
-                    "Expected a running node, or its program in %s. Start the node first."
-                            .formatted(home));
+                    "Expected a running node, or its program in %s. Start the node first.".formatted(home));
         }
         return new InstalledVersions(home.toRealPath());
     }
 
     private static Stream<String> arguments(String pid) {
         try {
-            return Stream.of(
-                    new String(Files.readAllBytes(Path.of("/proc", pid, "cmdline")), UTF_8)
-                            .split("\0"));
+            return Stream.of(new String(Files.readAllBytes(Path.of("/proc", pid, "cmdline")), UTF_8).split("\0"));
         } catch (IOException e) {
             return Stream.empty(); // it has exited
         }
@@ -62,9 +55,7 @@ record InstalledVersions(Path running) {
     static String versionOf(Path home) {
         try (JarFile jar = new JarFile(home + JAR)) {
             return Optional.ofNullable(jar.getManifest())
-                    .map(
-                            manifest ->
-                                    manifest.getMainAttributes().getValue("Implementation-Version"))
+                    .map(manifest -> manifest.getMainAttributes().getValue("Implementation-Version"))
                     .orElse("")
                     .replace("-SNAPSHOT", "");
         } catch (IOException e) {
@@ -73,9 +64,7 @@ record InstalledVersions(Path running) {
     }
 
     Path prefix() {
-        return Files.exists(running.resolve(COMPLETE))
-                ? Objects.requireNonNull(running.getParent())
-                : DEFAULT_PREFIX;
+        return Files.exists(running.resolve(COMPLETE)) ? Objects.requireNonNull(running.getParent()) : DEFAULT_PREFIX;
     }
 
     Path current() {
@@ -98,13 +87,11 @@ record InstalledVersions(Path running) {
     /** Returns why the node cannot change its version. */
     Optional<String> obstacle(DataDirectory directory) {
         if (!SystemService.of(running, directory.root()).installed()) {
-            return Optional.of(
-                    "It does not run as a service of its own. Start it with 'covey up --service'.");
+            return Optional.of("It does not run as a service of its own. Start it with 'covey up --service'.");
         }
         if (Files.isDirectory(current(), LinkOption.NOFOLLOW_LINKS)) {
-            return Optional.of(
-                    "%s must be a link. Move that directory, and run 'covey up --service' from it."
-                            .formatted(current()));
+            return Optional.of("%s must be a link. Move that directory, and run 'covey up --service' from it."
+                    .formatted(current()));
         }
         return Files.isWritable(prefix())
                 ? Optional.empty()
@@ -115,16 +102,14 @@ record InstalledVersions(Path running) {
         long free = directory.toFile().getUsableSpace() >> 20;
         if (free < MIN_FREE_MEGABYTES) {
             throw UpgradePrograms.refused(
-                    "Expected %d MB free under %s, but found %d MB."
-                            .formatted(MIN_FREE_MEGABYTES, directory, free));
+                    "Expected %d MB free under %s, but found %d MB.".formatted(MIN_FREE_MEGABYTES, directory, free));
         }
     }
 
     /** Unpacks a verified tarball or Debian package, and checks that its program runs here. */
     void unpack(Path file, String digest, String version) throws IOException {
         requireSpace(prefix());
-        try (InputStream script =
-                Objects.requireNonNull(InstalledVersions.class.getResourceAsStream("unpack.sh"))) {
+        try (InputStream script = Objects.requireNonNull(InstalledVersions.class.getResourceAsStream("unpack.sh"))) {
             // Nodes that share a machine take turns.
             UpgradePrograms.run(
                     "flock",
@@ -145,26 +130,21 @@ record InstalledVersions(Path running) {
     void activate(Path home) throws IOException {
         DurableFiles.symlink(current(), home);
         Path command = Path.of("/usr/local/bin/covey");
-        if (prefix().equals(DEFAULT_PREFIX)
-                && !Files.exists(command)
-                && Files.isWritable(command.getParent())) {
+        if (prefix().equals(DEFAULT_PREFIX) && !Files.exists(command) && Files.isWritable(command.getParent())) {
             DurableFiles.symlink(command, current().resolve("bin/covey"));
         }
     }
 
     /** Deletes the other versions, except those that a process such as the VPN core runs from. */
     void pruneExcept(Path kept) throws IOException {
-        List<String> inUse =
-                ProcessHandle.allProcesses()
-                        .flatMap(process -> arguments(Long.toString(process.pid())))
-                        .toList();
-        try (DirectoryStream<Path> folders =
-                Files.newDirectoryStream(prefix().toRealPath(), "covey-*")) {
+        List<String> inUse = ProcessHandle.allProcesses()
+                .flatMap(process -> arguments(Long.toString(process.pid())))
+                .toList();
+        try (DirectoryStream<Path> folders = Files.newDirectoryStream(prefix().toRealPath(), "covey-*")) {
             for (Path folder : folders) {
-                boolean needed =
-                        folder.equals(kept)
-                                || folder.equals(running)
-                                || inUse.stream().anyMatch(word -> word.startsWith(folder + "/"));
+                boolean needed = folder.equals(kept)
+                        || folder.equals(running)
+                        || inUse.stream().anyMatch(word -> word.startsWith(folder + "/"));
                 if (!needed && DurableFiles.delete(folder.resolve(COMPLETE))) {
                     DurableFiles.deleteTree(folder);
                 }

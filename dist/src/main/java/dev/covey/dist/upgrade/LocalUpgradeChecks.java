@@ -13,54 +13,43 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/**
- * Asks the masters, of this version or the one before, whether one node may change its version now.
- * Blocks.
- */
+/** Asks the masters, of this version or the one before, whether one node may change its version now. Blocks. */
 record LocalUpgradeChecks(KnownMasters masters, NodeFile self) {
     /** Throws if the feature level rules the version out. Unreachable masters are ignored. */
     void requireFeatureLevel(ReleaseVersion target) {
         for (JsonNode state : answers(UpgradeEndpoints.PATH).toList()) {
             ReleaseVersion.parse(state.path("minVersion").asString(""))
-                    .flatMap(
-                            min ->
-                                    new FeatureLevel(state.path("featureLevel").asInt(), min, "")
-                                            .refusal(target.toString()))
-                    .ifPresent(
-                            problem -> {
-                                throw new ProblemException(problem);
-                            });
+                    .flatMap(min ->
+                            new FeatureLevel(state.path("featureLevel").asInt(), min, "").refusal(target.toString()))
+                    .ifPresent(problem -> {
+                        throw new ProblemException(problem);
+                    });
         }
     }
 
     /** Throws unless the cluster can spare this node and can run beside the version. */
     void requireHealthyCluster(ReleaseVersion target) {
-        JsonNode status =
-                answers("/v1/status?waitMillis=3000")
-                        .filter(answer -> answer.path("active").asBoolean(false))
-                        .findFirst()
-                        .orElseThrow(() -> refused("an active master, but none answers"));
+        JsonNode status = answers("/v1/status?waitMillis=3000")
+                .filter(answer -> answer.path("active").asBoolean(false))
+                .findFirst()
+                .orElseThrow(() -> refused("an active master, but none answers"));
         if (answers(UpgradeEndpoints.PATH).anyMatch(state -> state.has("operation"))) {
             throw refused("no running cluster-wide upgrade");
         }
         for (JsonNode node : status.at("/nodes/items")) {
             String version = node.at("/status/version").asString("");
             if (VersionSkewPolicy.apart(version, target.toString())) {
-                throw refused(
-                        "a version within one minor release of %s, but found %s"
-                                .formatted(version, target));
+                throw refused("a version within one minor release of %s, but found %s".formatted(version, target));
             }
         }
         for (JsonNode member : status.at("/masters/items")) {
-            boolean otherVoter =
-                    member.path("voter").asBoolean(false)
-                            && !member.path("node").asString("").equals(self.nodeId());
+            boolean otherVoter = member.path("voter").asBoolean(false)
+                    && !member.path("node").asString("").equals(self.nodeId());
             if (self.mayVote()
                     && otherVoter
                     && member.path("state").asString("").equalsIgnoreCase("unreachable")) {
-                throw refused(
-                        "all other masters to be up, but '%s' is unreachable"
-                                .formatted(member.path("name").asString("")));
+                throw refused("all other masters to be up, but '%s' is unreachable"
+                        .formatted(member.path("name").asString("")));
             }
         }
     }
@@ -80,7 +69,6 @@ record LocalUpgradeChecks(KnownMasters masters, NodeFile self) {
     }
 
     private static ProblemException refused(String expected) {
-        return UpgradePrograms.refused(
-                "Expected %s. See 'covey status', or use --force.".formatted(expected));
+        return UpgradePrograms.refused("Expected %s. See 'covey status', or use --force.".formatted(expected));
     }
 }

@@ -28,24 +28,19 @@ import tools.jackson.databind.node.ObjectNode;
 /** The {@code covey upgrade local} command, which needs no help from the node's running version. */
 @Command(
         name = "local",
-        description =
-                "Changes the version of this machine's node only. Use it from and to Covey 1.0, and"
-                        + " to repair a node.")
+        description = "Changes the version of this machine's node only. Use it from and to Covey 1.0, and"
+                + " to repair a node.")
 public final class LocalUpgradeCommand implements Runnable {
     private static final int TIMEOUT_SECONDS = 180;
 
-    @Mixin GlobalOptions connection = new GlobalOptions();
+    @Mixin
+    GlobalOptions connection = new GlobalOptions();
 
-    @Option(
-            names = "--from",
-            paramLabel = "SOURCE",
-            description = "Directory, URL, or 'deb URL SUITE COMPONENT'.")
-    @Nullable String source;
+    @Option(names = "--from", paramLabel = "SOURCE", description = "Directory, URL, or 'deb URL SUITE COMPONENT'.")
+    @Nullable
+    String source;
 
-    @Option(
-            names = "--back",
-            description =
-                    "Return to the previous version, or to an older release given with --from.")
+    @Option(names = "--back", description = "Return to the previous version, or to an older release given with --from.")
     boolean back;
 
     @Option(names = "--plan", description = "Run the checks and change nothing.")
@@ -62,62 +57,48 @@ public final class LocalUpgradeCommand implements Runnable {
             throw new CliException(ExitCode.USAGE, "Expected --from SOURCE or --back.");
         }
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
-        NodeFile node =
-                directory
-                        .node()
-                        .orElseThrow(
-                                () ->
-                                        UpgradePrograms.refused(
-                                                "Expected a node in %s. Run this as root, or use --data-dir."
-                                                        .formatted(directory.root())));
+        NodeFile node = directory
+                .node()
+                .orElseThrow(() -> UpgradePrograms.refused(
+                        "Expected a node in %s. Run this as root, or use --data-dir.".formatted(directory.root())));
         try {
             upgrade(directory, new LocalUpgradeChecks(new KnownMasters(directory, clock), node));
         } catch (IOException e) {
-            throw new CliException(
-                    ExitCode.FAILED, "Expected to install the package, but: " + e.getMessage());
+            throw new CliException(ExitCode.FAILED, "Expected to install the package, but: " + e.getMessage());
         }
     }
 
     private void upgrade(DataDirectory directory, LocalUpgradeChecks checks) throws IOException {
         requireNoSwitch(directory);
         InstalledVersions versions = InstalledVersions.of(directory.holder());
-        versions.obstacle(directory)
-                .ifPresent(
-                        why -> {
-                            throw UpgradePrograms.refused("This node cannot be upgraded. " + why);
-                        });
+        versions.obstacle(directory).ifPresent(why -> {
+            throw UpgradePrograms.refused("This node cannot be upgraded. " + why);
+        });
         SignedReleases releases =
-                new SignedReleases(
-                        SignedReleases.KEYRING, directory.upgrade().resolve("received"), clock);
+                new SignedReleases(SignedReleases.KEYRING, directory.upgrade().resolve("received"), clock);
         Optional<ReleaseRepository.Release> release =
                 Optional.ofNullable(source).map(text -> releases.find(text, Optional.empty()));
-        ReleaseVersion current =
-                ReleaseVersion.parse(InstalledVersions.versionOf(versions.running()))
-                        .orElse(new ReleaseVersion(0, 0, 0));
+        ReleaseVersion current = ReleaseVersion.parse(InstalledVersions.versionOf(versions.running()))
+                .orElse(new ReleaseVersion(0, 0, 0));
         ReleaseVersion target =
-                release.map(ReleaseRepository.Release::version)
-                        .orElseGet(() -> previous(versions, current));
+                release.map(ReleaseRepository.Release::version).orElseGet(() -> previous(versions, current));
         OutputPrinter output = connection.output();
-        ObjectNode result =
-                Json.object().put("from", current.toString()).put("to", target.toString());
+        ObjectNode result = Json.object().put("from", current.toString()).put("to", target.toString());
         if (target.equals(current)) {
             output.done(result, "Nothing to do: the node has Covey %s.".formatted(target));
             return;
         }
         if (!back && target.isBefore(current)) {
             throw UpgradePrograms.refused(
-                    "Expected a version after %s, but found %s. To downgrade, add --back."
-                            .formatted(current, target));
+                    "Expected a version after %s, but found %s. To downgrade, add --back.".formatted(current, target));
         }
         check(checks, target);
         if (!back) {
-            output.note(
-                    "You can go back with 'covey upgrade local --back' until 'covey upgrade"
-                            + " finalize' raises the feature level.");
+            output.note("You can go back with 'covey upgrade local --back' until 'covey upgrade"
+                    + " finalize' raises the feature level.");
         }
         if (planOnly) {
-            output.done(
-                    result, "The node can change from Covey %s to %s.".formatted(current, target));
+            output.done(result, "The node can change from Covey %s to %s.".formatted(current, target));
             return;
         }
         Path home = versions.previous();
@@ -136,11 +117,9 @@ public final class LocalUpgradeCommand implements Runnable {
     private static ReleaseVersion previous(InstalledVersions versions, ReleaseVersion current) {
         return ReleaseVersion.parse(InstalledVersions.versionOf(versions.previous()))
                 .filter(kept -> kept.isBefore(current))
-                .orElseThrow(
-                        () ->
-                                UpgradePrograms.refused(
-                                        "Expected a version before %s in %s. Name an older release with --from."
-                                                .formatted(current, versions.previous())));
+                .orElseThrow(() ->
+                        UpgradePrograms.refused("Expected a version before %s in %s. Name an older release with --from."
+                                .formatted(current, versions.previous())));
     }
 
     private void check(LocalUpgradeChecks checks, ReleaseVersion target) {
@@ -153,13 +132,11 @@ public final class LocalUpgradeCommand implements Runnable {
     private static void requireNoSwitch(DataDirectory directory) {
         if (DirectoryLock.holder(directory.upgrade().resolve("lock")).isPresent()) {
             throw UpgradePrograms.refused(
-                    "Expected no restart in progress. Wait until the node is healthy or has rolled"
-                            + " back.");
+                    "Expected no restart in progress. Wait until the node is healthy or has rolled" + " back.");
         }
     }
 
-    private static Path stage(
-            SignedReleases releases, ReleaseRepository.Release release, InstalledVersions versions)
+    private static Path stage(SignedReleases releases, ReleaseRepository.Release release, InstalledVersions versions)
             throws IOException {
         ReleaseRepository.Artifact artifact = release.packages().get(PackageBuilder.architecture());
         if (artifact == null) {
@@ -167,7 +144,9 @@ public final class LocalUpgradeCommand implements Runnable {
         }
         if (!versions.has(artifact.digest())) {
             versions.unpack(
-                    releases.download(artifact), artifact.digest(), release.version().toString());
+                    releases.download(artifact),
+                    artifact.digest(),
+                    release.version().toString());
             releases.downloads().keepOnly(Set.of());
         }
         return versions.folder(artifact.digest());

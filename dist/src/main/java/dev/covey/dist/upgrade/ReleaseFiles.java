@@ -28,8 +28,7 @@ record ReleaseFiles(Clock clock) {
         FieldChecks.that(
                 directory || source.matches("https?://[A-Za-z0-9.:\\[\\]-]+(/[\\w.~+%:/-]*)?"),
                 "source",
-                "an absolute path, an http(s) URL without login or query, or 'deb URL SUITE"
-                        + " COMPONENT'",
+                "an absolute path, an http(s) URL without login or query, or 'deb URL SUITE" + " COMPONENT'",
                 source.contains(":") ? "another kind of URL" : source);
         String url = directory ? Path.of(source).toUri().toString() : source;
         return URI.create(url.endsWith("/") ? url : url + "/");
@@ -80,9 +79,7 @@ record ReleaseFiles(Clock clock) {
             Path path = Path.of(file);
             if (!Files.isRegularFile(path)) {
                 throw new IOException(
-                        path
-                                + " is missing (for 'covey upgrade' it must be on the active"
-                                + " master, outside /tmp)");
+                        path + " is missing (for 'covey upgrade' it must be on the active" + " master, outside /tmp)");
             }
             return Files.newInputStream(path);
         }

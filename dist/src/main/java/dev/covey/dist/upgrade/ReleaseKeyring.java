@@ -28,42 +28,37 @@ record ReleaseKeyring(Path file) {
         }
         if (Files.readString(file, StandardCharsets.ISO_8859_1).startsWith("-----BEGIN")) {
             throw UpgradePrograms.refused(
-                    "Expected binary keys in %s. Convert them with 'gpg --dearmor'."
-                            .formatted(file));
+                    "Expected binary keys in %s. Convert them with 'gpg --dearmor'.".formatted(file));
         }
         Path work = Files.createTempDirectory("covey-gpgv");
         try {
             Path text = work.resolve("text");
             Path status = work.resolve("status");
             Path signed = Files.write(work.resolve("signature"), signature);
-            List<Object> command =
-                    new ArrayList<>(
-                            List.of(
-                                    "sh",
-                                    "-c",
-                                    "exec gpgv --status-fd 3 \"$@\" 3>\"$0\"",
-                                    status,
-                                    "--homedir",
-                                    work,
-                                    "--weak-digest",
-                                    "SHA1",
-                                    "--keyring",
-                                    file.toAbsolutePath()));
+            List<Object> command = new ArrayList<>(List.of(
+                    "sh",
+                    "-c",
+                    "exec gpgv --status-fd 3 \"$@\" 3>\"$0\"",
+                    status,
+                    "--homedir",
+                    work,
+                    "--weak-digest",
+                    "SHA1",
+                    "--keyring",
+                    file.toAbsolutePath()));
             command.addAll(
                     detached.isPresent()
                             ? List.of(signed, Files.write(text, detached.get()))
                             : List.of("--output", text, signed));
             UpgradePrograms.run(command.toArray());
             // gpgv also exits with 0 if the key has expired or is revoked.
-            if (!Files.readString(status, StandardCharsets.ISO_8859_1)
-                    .contains("\n[GNUPG:] GOODSIG ")) {
+            if (!Files.readString(status, StandardCharsets.ISO_8859_1).contains("\n[GNUPG:] GOODSIG ")) {
                 throw new IOException("the key has expired or is revoked");
             }
             return Files.readString(text);
         } catch (IOException e) {
-            throw UpgradePrograms.refused(
-                    "Expected a valid signature by a key in %s, but: %s. Nothing was installed."
-                            .formatted(file, e.getMessage()));
+            throw UpgradePrograms.refused("Expected a valid signature by a key in %s, but: %s. Nothing was installed."
+                    .formatted(file, e.getMessage()));
         } finally {
             UpgradePrograms.run("rm", "-rf", work);
         }

@@ -25,8 +25,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Reads releases from an apt repository, or from a folder whose {@code SHA256SUMS} has the detached
- * signature {@code SHA256SUMS.gpg}. Thread-safe; blocks.
+ * Reads releases from an apt repository, or from a folder whose {@code SHA256SUMS} has the detached signature
+ * {@code SHA256SUMS.gpg}. Thread-safe; blocks.
  */
 public final class SignedReleases implements ReleaseRepository {
     /** The trusted keys. The API cannot change them, so it cannot install unsigned code. */
@@ -56,22 +56,16 @@ public final class SignedReleases implements ReleaseRepository {
     @Override
     public Release find(String source, Optional<ReleaseVersion> version) {
         try {
-            List<Release> offered =
-                    source.startsWith("deb ")
-                            ? new AptRepository(files, keyring).releases(source)
-                            : List.of(inFolder(ReleaseFiles.folder(source)));
+            List<Release> offered = source.startsWith("deb ")
+                    ? new AptRepository(files, keyring).releases(source)
+                    : List.of(inFolder(ReleaseFiles.folder(source)));
             return offered.stream()
                     .filter(release -> version.map(release.version()::equals).orElse(true))
                     .max(Comparator.comparing(Release::version))
-                    .orElseThrow(
-                            () ->
-                                    new IOException(
-                                            "it has no package of Covey"
-                                                    + version.map(wanted -> " " + wanted)
-                                                            .orElse("")));
+                    .orElseThrow(() -> new IOException("it has no package of Covey"
+                            + version.map(wanted -> " " + wanted).orElse("")));
         } catch (IOException | IllegalArgumentException | DateTimeException e) {
-            throw UpgradePrograms.refused(
-                    "Expected a release at %s, but: %s.".formatted(source, e.getMessage()));
+            throw UpgradePrograms.refused("Expected a release at %s, but: %s.".formatted(source, e.getMessage()));
         }
     }
 
@@ -81,13 +75,10 @@ public final class SignedReleases implements ReleaseRepository {
         Map<String, Artifact> packages = new TreeMap<>();
         for (String architecture : ARCHITECTURES) {
             String name = "covey-linux-" + architecture + ".tar.gz";
-            digest(sums, name)
-                    .ifPresent(
-                            digest ->
-                                    packages.put(
-                                            architecture, new Artifact(folder + name, digest)));
+            digest(sums, name).ifPresent(digest -> packages.put(architecture, new Artifact(folder + name, digest)));
         }
-        byte[] version = files.read(folder.resolve("VERSION"), digest(sums, "VERSION").orElse(""));
+        byte[] version =
+                files.read(folder.resolve("VERSION"), digest(sums, "VERSION").orElse(""));
         return new Release(
                 ReleaseVersion.parse(new String(version, UTF_8).strip())
                         .orElseThrow(() -> new IOException("VERSION holds no version number")),
@@ -110,8 +101,7 @@ public final class SignedReleases implements ReleaseRepository {
             return Files.exists(file) ? file : fetch(artifact, file);
         } catch (IOException e) {
             throw UpgradePrograms.refused(
-                    "Expected to download %s, but: %s."
-                            .formatted(artifact.location(), e.getMessage()));
+                    "Expected to download %s, but: %s.".formatted(artifact.location(), e.getMessage()));
         }
     }
 

@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A node's last change of version. The file outlives the node's process, and the releases before
- * and after this one read it too.
+ * A node's last change of version. The file outlives the node's process, and the releases before and after this one
+ * read it too.
  *
  * @param from the installation that the node ran from
  * @param to the installation to run
@@ -17,17 +17,11 @@ import java.util.Optional;
  * @param outcome absent while it runs; then why it failed, or an empty text
  */
 record SwitchRecord(
-        String attempt,
-        String from,
-        String to,
-        int timeoutSeconds,
-        Instant expires,
-        Optional<String> outcome) {
+        String attempt, String from, String to, int timeoutSeconds, Instant expires, Optional<String> outcome) {
     private static final int MAX_BYTES = 256 << 10;
 
     static Optional<SwitchRecord> read(DataDirectory directory) {
-        return SecretFile.read(file(directory), MAX_BYTES)
-                .map(json -> Json.read(json, SwitchRecord.class));
+        return SecretFile.read(file(directory), MAX_BYTES).map(json -> Json.read(json, SwitchRecord.class));
     }
 
     private static Path file(DataDirectory directory) {

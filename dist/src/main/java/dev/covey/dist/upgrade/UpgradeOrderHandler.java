@@ -35,8 +35,7 @@ public final class UpgradeOrderHandler implements NodeRequestListener {
     private String stagingFailure = "";
 
     /** Creates a handler that does nothing until an order arrives. */
-    public UpgradeOrderHandler(
-            DataDirectory directory, Clock clock, TaskRunner tasks, NodeRequestListener others) {
+    public UpgradeOrderHandler(DataDirectory directory, Clock clock, TaskRunner tasks, NodeRequestListener others) {
         this.directory = directory;
         this.clock = clock;
         this.tasks = tasks;
@@ -44,24 +43,21 @@ public final class UpgradeOrderHandler implements NodeRequestListener {
     }
 
     @Override
-    public void onRequest(
-            NodeRequest request, Supplier<BlockingBidiStream<NodeRequestInput, NodeReply>> answer) {
+    public void onRequest(NodeRequest request, Supplier<BlockingBidiStream<NodeRequestInput, NodeReply>> answer) {
         if (!request.hasUpgrade()) {
             others.onRequest(request, answer);
             return;
         }
-        tasks.execute(
-                () -> {
-                    try (var master = answer.get()) {
-                        master.send(
-                                NodeReply.newBuilder()
-                                        .setErrand(request.getId())
-                                        .setUpgrade(handle(request.getUpgrade()))
-                                        .build());
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                    }
-                });
+        tasks.execute(() -> {
+            try (var master = answer.get()) {
+                master.send(NodeReply.newBuilder()
+                        .setErrand(request.getId())
+                        .setUpgrade(handle(request.getUpgrade()))
+                        .build());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
     }
 
     @Override
@@ -70,10 +66,9 @@ public final class UpgradeOrderHandler implements NodeRequestListener {
     }
 
     private synchronized UpgradeReport handle(UpgradeOrder order) {
-        UpgradeReport.Builder report =
-                UpgradeReport.newBuilder()
-                        .setVersion(BuildVersion.text())
-                        .setArchitecture(PackageBuilder.architecture());
+        UpgradeReport.Builder report = UpgradeReport.newBuilder()
+                .setVersion(BuildVersion.text())
+                .setArchitecture(PackageBuilder.architecture());
         try {
             InstalledVersions versions = InstalledVersions.of(Optional.of("self"));
             Optional<SwitchRecord> last = SwitchRecord.read(directory);
@@ -81,11 +76,9 @@ public final class UpgradeOrderHandler implements NodeRequestListener {
                 return report.setSwitching(true).build();
             }
             // This also stops a witness's other clusters from replacing the machine's program.
-            versions.obstacle(directory)
-                    .ifPresent(
-                            why -> {
-                                throw UpgradePrograms.refused(why);
-                            });
+            versions.obstacle(directory).ifPresent(why -> {
+                throw UpgradePrograms.refused(why);
+            });
             report.setPreviousVersion(InstalledVersions.versionOf(versions.previous()));
             report.setStaged(
                     order.getDigest().isEmpty()
@@ -104,8 +97,7 @@ public final class UpgradeOrderHandler implements NodeRequestListener {
         return report.build();
     }
 
-    private void act(UpgradeOrder order, InstalledVersions versions, UpgradeReport.Builder report)
-            throws IOException {
+    private void act(UpgradeOrder order, InstalledVersions versions, UpgradeReport.Builder report) throws IOException {
         switch (order.getAction()) {
             case STAGE -> {
                 if (!report.getStaged() && !staging) {
@@ -114,8 +106,7 @@ public final class UpgradeOrderHandler implements NodeRequestListener {
                             "previous version",
                             order.getVersion(),
                             report.getPreviousVersion());
-                    FieldChecks.range(
-                            "length", order.getLength(), 1, SignedReleases.MAX_PACKAGE_BYTES);
+                    FieldChecks.range("length", order.getLength(), 1, SignedReleases.MAX_PACKAGE_BYTES);
                     staging = true;
                     tasks.executeHeavy(() -> stage(order, versions));
                 }
@@ -124,12 +115,8 @@ public final class UpgradeOrderHandler implements NodeRequestListener {
                 if (!report.getStaged()) {
                     throw UpgradePrograms.refused("The unpacked package is gone.");
                 }
-                Path to =
-                        order.getDigest().isEmpty()
-                                ? versions.previous()
-                                : versions.folder(order.getDigest());
-                new VersionSwitch(directory, clock)
-                        .start(order.getAttempt(), versions, to, order.getTimeoutSeconds());
+                Path to = order.getDigest().isEmpty() ? versions.previous() : versions.folder(order.getDigest());
+                new VersionSwitch(directory, clock).start(order.getAttempt(), versions, to, order.getTimeoutSeconds());
                 report.setSwitching(true);
             }
             case REPORT, UNRECOGNIZED -> {}
@@ -142,13 +129,9 @@ public final class UpgradeOrderHandler implements NodeRequestListener {
             InstalledVersions.requireSpace(directory.root());
             BlobStore received = new BlobStore(directory.upgrade().resolve("received"));
             received.keepOnly(Set.of(order.getDigest()));
-            new BlobDownloader(
-                            new KnownMasters(directory, clock), UpgradeEndpoints.PACKAGES, received)
+            new BlobDownloader(new KnownMasters(directory, clock), UpgradeEndpoints.PACKAGES, received)
                     .fetch(order.getDigest(), order.getLength());
-            versions.unpack(
-                    received.find(order.getDigest()).orElseThrow(),
-                    order.getDigest(),
-                    order.getVersion());
+            versions.unpack(received.find(order.getDigest()).orElseThrow(), order.getDigest(), order.getVersion());
             received.keepOnly(Set.of());
         } catch (IOException | RuntimeException e) {
             failure = "It could not install the package: " + UpgradePrograms.reason(e);

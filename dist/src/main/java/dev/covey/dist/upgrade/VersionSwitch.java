@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Restarts a node's service with another version, and restores the old one unless the node becomes
- * healthy. This runs in a process of its own, from the program that started it: the rollback
- * depends neither on the new version nor on a master.
+ * Restarts a node's service with another version, and restores the old one unless the node becomes healthy. This runs
+ * in a process of its own, from the program that started it: the rollback depends neither on the new version nor on a
+ * master.
  */
 record VersionSwitch(DataDirectory directory, Clock clock) {
     private static final Duration POLL = Duration.ofMillis(250);
@@ -32,33 +32,25 @@ record VersionSwitch(DataDirectory directory, Clock clock) {
     private static final Duration STOP_MARGIN = Duration.ofSeconds(150);
 
     /** Records a switch and starts the process that performs it. */
-    void start(String attempt, InstalledVersions versions, Path to, int timeoutSeconds)
-            throws IOException {
-        SwitchRecord record =
-                new SwitchRecord(
-                        attempt,
-                        versions.running().toString(),
-                        to.toRealPath().toString(),
-                        timeoutSeconds,
-                        clock.instant().plusSeconds(timeoutSeconds).plus(STOP_MARGIN),
-                        Optional.empty());
+    void start(String attempt, InstalledVersions versions, Path to, int timeoutSeconds) throws IOException {
+        SwitchRecord record = new SwitchRecord(
+                attempt,
+                versions.running().toString(),
+                to.toRealPath().toString(),
+                timeoutSeconds,
+                clock.instant().plusSeconds(timeoutSeconds).plus(STOP_MARGIN),
+                Optional.empty());
         // A transient unit is outside the service's control group and its read-only /etc.
-        List<String> command =
-                new ArrayList<>(
-                        Files.isDirectory(Path.of("/run/systemd/system"))
-                                ? List.of(
-                                        "systemd-run",
-                                        "--quiet",
-                                        "--collect",
-                                        "--description=Covey upgrade")
-                                : List.of("setsid", "--fork"));
-        command.addAll(
-                List.of(
-                        InstallDirectory.find().toRealPath().resolve("bin/covey").toString(),
-                        "upgrade",
-                        "switch",
-                        "--data-dir",
-                        directory.root().toString()));
+        List<String> command = new ArrayList<>(
+                Files.isDirectory(Path.of("/run/systemd/system"))
+                        ? List.of("systemd-run", "--quiet", "--collect", "--description=Covey upgrade")
+                        : List.of("setsid", "--fork"));
+        command.addAll(List.of(
+                InstallDirectory.find().toRealPath().resolve("bin/covey").toString(),
+                "upgrade",
+                "switch",
+                "--data-dir",
+                directory.root().toString()));
         Path log = directory.log().resolve("upgrade.log");
         record.write(directory);
         if (UpgradePrograms.builder(command)
@@ -68,20 +60,17 @@ record VersionSwitch(DataDirectory directory, Clock clock) {
                         .join()
                         .exitValue()
                 != 0) {
-            record.ended("It could not begin its restart. See %s.".formatted(log)).write(directory);
+            record.ended("It could not begin its restart. See %s.".formatted(log))
+                    .write(directory);
         }
     }
 
     /** Performs the recorded switch and records its outcome. */
     void perform() {
-        SwitchRecord record =
-                SwitchRecord.read(directory)
-                        .filter(last -> last.isRunning(clock.instant()))
-                        .orElseThrow(
-                                () ->
-                                        UpgradePrograms.refused(
-                                                "Expected a pending upgrade. Use 'covey upgrade"
-                                                        + " local'."));
+        SwitchRecord record = SwitchRecord.read(directory)
+                .filter(last -> last.isRunning(clock.instant()))
+                .orElseThrow(
+                        () -> UpgradePrograms.refused("Expected a pending upgrade. Use 'covey upgrade" + " local'."));
         try (DirectoryLock _ = DirectoryLock.take(directory.upgrade().resolve("lock"))) {
             String failure;
             try {
@@ -98,13 +87,11 @@ record VersionSwitch(DataDirectory directory, Clock clock) {
         Path to = Path.of(record.to());
         // A version that is not running is not worth returning to.
         boolean rollBack = health().isPresent();
-        Optional<Path> previous =
-                Files.exists(versions.previous())
-                        ? Optional.of(versions.previous().toRealPath())
-                        : Optional.empty();
+        Optional<Path> previous = Files.exists(versions.previous())
+                ? Optional.of(versions.previous().toRealPath())
+                : Optional.empty();
         DurableFiles.symlink(versions.previous(), versions.running());
-        Optional<String> failure =
-                tryVersion(versions, to, Duration.ofSeconds(record.timeoutSeconds()));
+        Optional<String> failure = tryVersion(versions, to, Duration.ofSeconds(record.timeoutSeconds()));
         if (failure.isEmpty()) {
             versions.pruneExcept(to);
             return "";
@@ -121,12 +108,11 @@ record VersionSwitch(DataDirectory directory, Clock clock) {
 
     /** Without systemd, the next start overwrites what the failed version printed. */
     private void keepOutput() {
-        boolean _ =
-                directory
-                        .log()
-                        .resolve("covey.out")
-                        .toFile()
-                        .renameTo(directory.log().resolve("failed-upgrade.out").toFile());
+        boolean _ = directory
+                .log()
+                .resolve("covey.out")
+                .toFile()
+                .renameTo(directory.log().resolve("failed-upgrade.out").toFile());
     }
 
     private void restart(InstalledVersions versions, Path home) throws IOException {
@@ -145,8 +131,7 @@ record VersionSwitch(DataDirectory directory, Clock clock) {
         long stableSince = started;
         Optional<String> last = Optional.empty();
         while (clock.since(started).compareTo(timeout) < 0) {
-            Optional<String> process =
-                    healthyProcess().filter(pid -> SystemService.runs(home, pid));
+            Optional<String> process = healthyProcess().filter(pid -> SystemService.runs(home, pid));
             if (process.isEmpty() || !process.equals(last)) {
                 stableSince = clock.nanos();
             } else if (clock.since(stableSince).compareTo(STABLE) >= 0) {
@@ -161,11 +146,8 @@ record VersionSwitch(DataDirectory directory, Clock clock) {
     /** Returns the node's process id if its database runs and a master confirms its heartbeats. */
     private Optional<String> healthyProcess() {
         // The socket is asked first: testing the lock could refuse a node that is just starting.
-        return health().filter(
-                        health ->
-                                !health.master().isEmpty()
-                                        && health.database().isEmpty()
-                                        && directory.isReady())
+        return health().filter(health ->
+                        !health.master().isEmpty() && health.database().isEmpty() && directory.isReady())
                 .flatMap(_ -> directory.holder());
     }
 

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a witness for each additional cluster that this machine votes in, including those it joins
- * later. One witness failing does not affect the others.
+ * Runs a witness for each additional cluster that this machine votes in, including those it joins later. One witness
+ * failing does not affect the others.
  */
 public final class OtherClusters implements AutoCloseable {
 
@@ -80,8 +80,7 @@ public final class OtherClusters implements AutoCloseable {
         try (DirectoryLock _ = directory.lock()) {
             if (directory.retirementReason().isEmpty()) {
                 try (RunningNode node = RunningNode.start(directory, file, home)) {
-                    node.serve(
-                            () -> LOG.info("votes in cluster '{}', too", file.clusterName()), end);
+                    node.serve(() -> LOG.info("votes in cluster '{}', too", file.clusterName()), end);
                 }
             }
             NodeRetirement.finishIfDue(directory);

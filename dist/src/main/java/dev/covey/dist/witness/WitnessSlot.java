@@ -32,8 +32,8 @@ public record WitnessSlot(DataDirectory directory, int portBase) {
     private static final int MOST = 100;
 
     /**
-     * Returns the slot for a join string; empty unless this machine is a witness and the string is
-     * for a witness of another cluster. The same string always maps to the same directory.
+     * Returns the slot for a join string; empty unless this machine is a witness and the string is for a witness of
+     * another cluster. The same string always maps to the same directory.
      */
     public static Optional<WitnessSlot> beside(DataDirectory first, JoinString string) {
         Optional<NodeFile> node = first.node().filter(NodeFile::witness);
@@ -54,25 +54,21 @@ public record WitnessSlot(DataDirectory directory, int portBase) {
     }
 
     private static int base(DataDirectory first, NodeFile node) {
-        Set<NodePorts> taken =
-                Stream.concat(Stream.of(first), first.others().stream())
-                        .flatMap(each -> each.node().stream())
-                        .map(NodeFile::ports)
-                        .collect(java.util.stream.Collectors.toSet());
+        Set<NodePorts> taken = Stream.concat(Stream.of(first), first.others().stream())
+                .flatMap(each -> each.node().stream())
+                .map(NodeFile::ports)
+                .collect(java.util.stream.Collectors.toSet());
         int own = node.ports().https() - NodePorts.at(1).https() + 1;
         return IntStream.rangeClosed(1, MOST)
                 .map(i -> own + i * STEP)
                 .filter(base -> !taken.contains(NodePorts.at(base)))
                 .filter(base -> isFree(node.listen(), NodePorts.at(base)))
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new ProblemException(
-                                        new Problem.Conflict(
-                                                "too_many",
-                                                "Expected free ports for another witness, but there"
-                                                        + " are none. Choose ports with"
-                                                        + " --port-base.")));
+                .orElseThrow(() -> new ProblemException(new Problem.Conflict(
+                        "too_many",
+                        "Expected free ports for another witness, but there"
+                                + " are none. Choose ports with"
+                                + " --port-base.")));
     }
 
     private static boolean isFree(String listen, NodePorts ports) {

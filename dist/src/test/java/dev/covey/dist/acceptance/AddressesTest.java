@@ -59,7 +59,8 @@ final class AddressesTest {
         move(one, "10.77.0.2");
         move(two, "10.77.0.1");
         move(three, "10.77.0.33");
-        assertThat(machines.run(one, "node readdress none --link0 10.77.0.9").exit()).isEqualTo(3);
+        assertThat(machines.run(one, "node readdress none --link0 10.77.0.9").exit())
+                .isEqualTo(3);
         assertThat(machines.covey(one, "node readdress one --link0 10.77.0.2"))
                 .contains("recorded on this master", "'two' (10.77.0.2)", "'three' (10.77.0.3)");
         machines.covey(one, "node readdress two --link0 10.77.0.1");
@@ -77,17 +78,9 @@ final class AddressesTest {
         move(one, "10.77.0.41");
         move(two, "10.77.0.42");
         move(three, "10.77.0.43");
-        until(
-                "the doctor explains",
-                () -> machines.tried(two, "doctor").contains("It needs no quorum"));
-        for (String change :
-                List.of(
-                        "one --link0 10.77.0.41",
-                        "two --link0 10.77.0.42",
-                        "three --link0 10.77.0.43")) {
-            until(
-                    "it is recorded",
-                    () -> two.exitOf(BOUND, machines.command("node readdress " + change)) == 0);
+        until("the doctor explains", () -> machines.tried(two, "doctor").contains("It needs no quorum"));
+        for (String change : List.of("one --link0 10.77.0.41", "two --link0 10.77.0.42", "three --link0 10.77.0.43")) {
+            until("it is recorded", () -> two.exitOf(BOUND, machines.command("node readdress " + change)) == 0);
         }
         List.of(one, two, three).forEach(host -> awaitHealthy(machines, host));
         stop(work, worker);
@@ -114,59 +107,40 @@ final class AddressesTest {
         LabHost two = machines.host("two", 2);
         LabHost three = machines.host("three", 3, NAT, UNLISTED_HOST_NAME);
         LabHost work = machines.host("work", 4, NAT);
-        RunningProcess first =
-                run(machines, one, "create lab --no-worker --public-address 10.77.0.1");
+        RunningProcess first = run(machines, one, "create lab --no-worker --public-address 10.77.0.1");
         run(machines, two, "join " + joinString(machines, one, "master"));
-        assertThat(run(machines, three, "join " + joinString(machines, one, "master")).output())
+        assertThat(run(machines, three, "join " + joinString(machines, one, "master"))
+                        .output())
                 .contains("behind NAT: link0 advertises 10.77.0.3", "use 192.168.77.3");
 
         work.run("hostname Three.Example.org");
-        work.run(
-                "nft 'add table inet shut; add chain inet shut in { type filter hook input priority"
-                        + " 0; }; add rule inet shut in iif eth0 tcp dport 8443-8445 drop'");
-        assertThat(
-                        run(
-                                        machines,
-                                        work,
-                                        "join --link0 10.77.0.4 "
-                                                + joinString(machines, one, "worker"))
-                                .output())
+        work.run("nft 'add table inet shut; add chain inet shut in { type filter hook input priority"
+                + " 0; }; add rule inet shut in iif eth0 tcp dport 8443-8445 drop'");
+        assertThat(run(machines, work, "join --link0 10.77.0.4 " + joinString(machines, one, "worker"))
+                        .output())
                 .contains("use 192.168.77.4", "as 'three-2'");
         assertThat(TestMachines.asked(one, "nodes/three").path("publicAddress").asString())
                 .isEqualTo("10.77.0.3");
 
         for (LabHost host : List.of(two, work)) {
             String line = commandOf(machines.covey(one, "join-info -o json"));
-            assertThat(
-                            host.run(
-                                    BOUND,
-                                    line.substring(0, line.indexOf(" && echo covey"))
-                                            + " && echo \"$covey\""))
-                    .contains(
-                            "https://" + (host.equals(two) ? one.address() : one.privateAddress()));
+            assertThat(host.run(BOUND, line.substring(0, line.indexOf(" && echo covey")) + " && echo \"$covey\""))
+                    .contains("https://" + (host.equals(two) ? one.address() : one.privateAddress()));
         }
         until("all three vote", () -> machines.tried(one, "quorum show").contains("3 of 3"));
-        List.of(two, three)
-                .forEach(host -> machines.covey(host, "route create via-" + host.name()));
+        List.of(two, three).forEach(host -> machines.covey(host, "route create via-" + host.name()));
         List.of(one, two, three, work).forEach(host -> awaitHealthy(machines, host));
 
         LabHost far = machines.host("far", 5, NAT);
-        assertThat(connect(machines, two, far, far.privateAddress()))
-                .contains("10.77.0.5", "192.168.77.5");
+        assertThat(connect(machines, two, far, far.privateAddress())).contains("10.77.0.5", "192.168.77.5");
         assertThat(TestMachines.asked(one, "nodes/far").path("publicAddress").asString())
                 .isEqualTo("10.77.0.5");
 
         // With another zone, the public address is tried first and fails.
         machines.covey(one, "node update far --zone other");
-        until(
-                "it takes a volume",
-                () -> machines.exit(one, "volume create data --size 4M --on three-2") == 0);
-        until(
-                "it takes a replica",
-                () -> machines.exit(one, "volume update data --replicate-to far --every 1h") == 0);
-        until(
-                "it is replicated",
-                () -> machines.covey(one, "volume list").matches("(?s).*far, [0-9]+ s old.*"));
+        until("it takes a volume", () -> machines.exit(one, "volume create data --size 4M --on three-2") == 0);
+        until("it takes a replica", () -> machines.exit(one, "volume update data --replicate-to far --every 1h") == 0);
+        until("it is replicated", () -> machines.covey(one, "volume list").matches("(?s).*far, [0-9]+ s old.*"));
 
         first.signal("KILL");
         until("the others go on", () -> machines.writes(two, "a") && machines.writes(three, "b"));
@@ -206,8 +180,7 @@ final class AddressesTest {
         RunningProcess offline = run(machines, laptop, "up");
         until("it is set up", () -> offline.output().contains("Ports to open"));
         assertThat(offline.output()).contains("so the node uses 127.0.0.1");
-        assertThat(machines.tried(laptop, "doctor"))
-                .containsPattern("address +warn +127.0.0.1 is loopback");
+        assertThat(machines.tried(laptop, "doctor")).containsPattern("address +warn +127.0.0.1 is loopback");
 
         // The only master gets an address while it is stopped.
         stop(laptop, offline);
@@ -219,17 +192,14 @@ final class AddressesTest {
     }
 
     /** Adds a worker over SSH, and returns its links. */
-    private static String connect(
-            TestMachines machines, LabHost master, LabHost host, String address) {
+    private static String connect(TestMachines machines, LabHost master, LabHost host, String address) {
         master.run("ssh-keygen -q -t ed25519 -N '' -f /root/key");
         machines.startSshd(host, master.run("cat /root/key.pub").strip());
-        String key =
-                host.run("ssh-keygen -lf /etc/covey-test/host_key.pub | cut -d' ' -f2").strip();
+        String key = host.run("ssh-keygen -lf /etc/covey-test/host_key.pub | cut -d' ' -f2")
+                .strip();
         master.run(
                 Duration.ofMinutes(5),
-                machines.command(
-                        "node connect root@%s --key /root/key --host-key %s"
-                                .formatted(address, key)));
+                machines.command("node connect root@%s --key /root/key --host-key %s".formatted(address, key)));
         return TestMachines.asked(master, "nodes/" + host.name()).path("links").toString();
     }
 
@@ -251,13 +221,9 @@ final class AddressesTest {
         Awaitility.await(host.name() + "'s doctor finds no fault with the network")
                 .atMost(BOUND)
                 .pollInterval(Duration.ofSeconds(2))
-                .untilAsserted(
-                        () ->
-                                assertThat(machines.tried(host, "doctor"))
-                                        .containsPattern("agent +ok")
-                                        .containsPattern("address +ok")
-                                        .doesNotContainPattern(
-                                                "(?m)^(master \\S+|network|quorum)"
-                                                        + " +(warn|bad|FAIL)"));
+                .untilAsserted(() -> assertThat(machines.tried(host, "doctor"))
+                        .containsPattern("agent +ok")
+                        .containsPattern("address +ok")
+                        .doesNotContainPattern("(?m)^(master \\S+|network|quorum)" + " +(warn|bad|FAIL)"));
     }
 }

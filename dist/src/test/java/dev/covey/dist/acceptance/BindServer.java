@@ -23,8 +23,7 @@ final class BindServer {
     /** Starts it. */
     static BindServer on(LabHost host) {
         String named = TestMachines.program("named", "COVEY_NAMED");
-        host.run(
-                """
+        host.run("""
                 mkdir -p /run/named /var/lib/bind
                 tsig-keygen covey >/etc/bind/covey.key
                 cat >/var/lib/bind/example.org <<'END'

@@ -23,29 +23,21 @@ final class BrowserStory {
     BrowserStory(String file) {
         Path console = Path.of("../console").toAbsolutePath().normalize();
         String node = TestMachines.program("node", "COVEY_NODE");
-        String chromium =
-                TestMachines.onPath("chromium-headless-shell")
-                        .filter(_ -> System.getenv("CHROMIUM") == null)
-                        .orElseGet(() -> TestMachines.program("chromium", "CHROMIUM"));
+        String chromium = TestMachines.onPath("chromium-headless-shell")
+                .filter(_ -> System.getenv("CHROMIUM") == null)
+                .orElseGet(() -> TestMachines.program("chromium", "CHROMIUM"));
         Path playwright = console.resolve("node_modules/@playwright/test/cli.js");
-        Assumptions.assumeTrue(
-                Files.exists(playwright), "needs the console's packages: ./dev test installs them");
-        command =
-                "CHROMIUM=%s COVEY_TEST_RESULTS=/root/results %s %s test -c %s %s"
-                        .formatted(
-                                chromium,
-                                node,
-                                playwright,
-                                console.resolve("e2e/real/playwright.config.ts"),
-                                "real/" + file);
+        Assumptions.assumeTrue(Files.exists(playwright), "needs the console's packages: ./dev test installs them");
+        command = "CHROMIUM=%s COVEY_TEST_RESULTS=/root/results %s %s test -c %s %s"
+                .formatted(
+                        chromium, node, playwright, console.resolve("e2e/real/playwright.config.ts"), "real/" + file);
     }
 
     /** Runs the story with the variables that describe its cluster, and returns its exit code. */
     int run(TestMachines machines, Map<String, String> told) throws IOException {
-        String environment =
-                told.entrySet().stream()
-                        .map(e -> e.getKey() + "='" + e.getValue() + "'")
-                        .collect(Collectors.joining(" "));
+        String environment = told.entrySet().stream()
+                .map(e -> e.getKey() + "='" + e.getValue() + "'")
+                .collect(Collectors.joining(" "));
         LabHost browser = machines.host("browser", 30);
         RunningProcess story = browser.start("story", "env " + environment + " " + command);
         int exit = story.await(BOUND);
@@ -58,9 +50,9 @@ final class BrowserStory {
     private static void keepScreenshots(Path from) throws IOException {
         Path to = Files.createDirectories(Path.of("../console/target/real"));
         try (Stream<Path> files = Files.walk(from)) {
-            for (Path file : files.filter(each -> each.toString().endsWith(".png")).toList()) {
-                Files.copy(
-                        file, to.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+            for (Path file :
+                    files.filter(each -> each.toString().endsWith(".png")).toList()) {
+                Files.copy(file, to.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
             }
         }
     }

@@ -16,11 +16,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A web server for tests: {@code /N} answers N known bytes, {@code /slow/N} the same at {@value
- * #SLOW} bytes a second, and the last tenth not before it is released by whoever connects to port
- * 82 on loopback. {@code /endless/0} sends zeros until that release, then {@link #END}. It counts
- * every byte of its connections, both ways, by the client's address; whoever connects to port 81 on
- * loopback reads the counts.
+ * A web server for tests: {@code /N} answers N known bytes, {@code /slow/N} the same at {@value #SLOW} bytes a second,
+ * and the last tenth not before it is released by whoever connects to port 82 on loopback. {@code /endless/0} sends
+ * zeros until that release, then {@link #END}. It counts every byte of its connections, both ways, by the client's
+ * address; whoever connects to port 81 on loopback reads the counts.
  */
 public final class ByteServer {
 
@@ -81,23 +80,21 @@ public final class ByteServer {
 
     private static void tell(Socket socket) throws IOException {
         StringBuilder text = new StringBuilder();
-        new TreeMap<>(COUNTS).forEach((a, n) -> text.append(a).append(' ').append(n).append('\n'));
+        new TreeMap<>(COUNTS)
+                .forEach((a, n) -> text.append(a).append(' ').append(n).append('\n'));
         socket.getOutputStream().write(text.toString().getBytes(StandardCharsets.US_ASCII));
     }
 
     private static void serve(Socket socket) throws IOException {
-        AtomicLong count =
-                COUNTS.computeIfAbsent(
-                        socket.getInetAddress().getHostAddress(), _ -> new AtomicLong());
+        AtomicLong count = COUNTS.computeIfAbsent(socket.getInetAddress().getHostAddress(), _ -> new AtomicLong());
         // Little is under way when a connection is cut: what was counted has nearly been sent.
         socket.setSendBufferSize(BLOCK);
         String path = request(socket.getInputStream(), count).split(" ", 3)[1];
         long length = Long.parseLong(path.substring(path.lastIndexOf('/') + 1));
         OutputStream out = socket.getOutputStream();
-        byte[] head =
-                "HTTP/1.1 200 OK\r\nContent-Length: %d\r\nConnection: close\r\n\r\n"
-                        .formatted(length)
-                        .getBytes(StandardCharsets.US_ASCII);
+        byte[] head = "HTTP/1.1 200 OK\r\nContent-Length: %d\r\nConnection: close\r\n\r\n"
+                .formatted(length)
+                .getBytes(StandardCharsets.US_ASCII);
         out.write(head);
         count.addAndGet(head.length);
         send(out, length, path.startsWith("/slow/"), count);
@@ -131,8 +128,7 @@ public final class ByteServer {
         return text.toString();
     }
 
-    private static void send(OutputStream out, long length, boolean slow, AtomicLong count)
-            throws IOException {
+    private static void send(OutputStream out, long length, boolean slow, AtomicLong count) throws IOException {
         byte[] block = new byte[BLOCK];
         long begun = System.nanoTime();
         for (long place = 0; place < length; place += BLOCK) {

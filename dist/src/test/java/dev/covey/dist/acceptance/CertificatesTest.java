@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Keys, certificates and the authority are replaced under three masters and a worker, and no
- * connection between them ends; those of a removed node do.
+ * Keys, certificates and the authority are replaced under three masters and a worker, and no connection between them
+ * ends; those of a removed node do.
  */
 @Tag("acceptance")
 @Tag("shared")
@@ -88,12 +88,11 @@ final class CertificatesTest {
             machines.covey(three, "route create by-three");
             until(
                     "it has a new certificate",
-                    () ->
-                            items("node").stream()
-                                            .map(item -> item.path("issuer").asString())
-                                            .distinct()
-                                            .count()
-                                    == 1);
+                    () -> items("node").stream()
+                                    .map(item -> item.path("issuer").asString())
+                                    .distinct()
+                                    .count()
+                            == 1);
         }
 
         /** A stranger who has the worker's key holds a connection to each port of each master. */
@@ -119,15 +118,13 @@ final class CertificatesTest {
 
         /** As far as each protocol wants it, so that it is not ended for want of a word. */
         private void hold(LabHost master, int port) {
-            String words =
-                    port == 8443
-                            ? "GET /healthz HTTP/1.1\\r\\nHost: x\\r\\n\\r\\n"
-                            : "PRI * HTTP/2.0\\r\\n\\r\\nSM\\r\\n\\r\\n\\0\\0\\0\\4\\0\\0\\0\\0\\0";
+            String words = port == 8443
+                    ? "GET /healthz HTTP/1.1\\r\\nHost: x\\r\\n\\r\\n"
+                    : "PRI * HTTP/2.0\\r\\n\\r\\nSM\\r\\n\\r\\n\\0\\0\\0\\4\\0\\0\\0\\0\\0";
             four.start(
                     "held-%s-%d".formatted(master.name(), port),
                     "bash -c \"{ printf '%s'; sleep 600; } | openssl s_client -quiet -connect %s:%d %s -cert /root/node.crt -key /root/node.key\""
-                            .formatted(
-                                    words, master.address(), port, port == 8443 ? "" : "-alpn h2"));
+                            .formatted(words, master.address(), port, port == 8443 ? "" : "-alpn h2"));
         }
 
         private List<JsonNode> items(String use) {
@@ -146,10 +143,9 @@ final class CertificatesTest {
 
         private Map<String, String> keys() {
             return items("node").stream()
-                    .collect(
-                            Collectors.toMap(
-                                    item -> item.path("name").asString(),
-                                    item -> item.path("keyPin").asString()));
+                    .collect(Collectors.toMap(
+                            item -> item.path("name").asString(),
+                            item -> item.path("keyPin").asString()));
         }
 
         private int votes() {
@@ -164,10 +160,8 @@ final class CertificatesTest {
         private Set<String> lines() {
             Set<String> all = new TreeSet<>();
             for (LabHost master : List.of(one, two, three)) {
-                String found =
-                        master.run(
-                                "ss -Htn state established '( sport = :8444 or sport = :8445 )' |"
-                                        + " awk '{print $3, $4}'");
+                String found = master.run(
+                        "ss -Htn state established '( sport = :8444 or sport = :8445 )' |" + " awk '{print $3, $4}'");
                 found.lines().forEach(all::add);
             }
             return all;

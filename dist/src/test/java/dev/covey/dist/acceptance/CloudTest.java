@@ -34,9 +34,8 @@ final class CloudTest {
         try (LocalTestNode covey = new LocalTestNode(folder)) {
             covey.start("create lab --no-worker");
             covey.run("cloud add north --network backend --public-network public");
-            covey.run(
-                    "cluster create shop --cloud north --image app-v1 --flavor m1.tiny --min 2"
-                            + " --port 80 --instance-port 8080 --keypair lab --drain 3");
+            covey.run("cluster create shop --cloud north --image app-v1 --flavor m1.tiny --min 2"
+                    + " --port 80 --instance-port 8080 --keypair lab --drain 3");
             assertThat(images(covey)).containsExactly("app-v1", "app-v1");
             assertThat(shop(covey).at("/balancers/0/address").asString("")).isNotEmpty();
 
@@ -50,9 +49,7 @@ final class CloudTest {
             covey.run("cluster update shop --min 3 --max 3");
             until("it has grown", () -> shop(covey).path("answering").asInt(0) == 3);
             covey.run("cluster rollout shop --image app-bad --no-wait");
-            until(
-                    "it says what the cloud refuses",
-                    () -> shop(covey).toString().contains("No valid host was found"));
+            until("it says what the cloud refuses", () -> shop(covey).toString().contains("No valid host was found"));
             assertThat(shop(covey).path("answering").asInt(0)).isEqualTo(3);
 
             covey.run("cluster delete shop --yes");
@@ -71,9 +68,8 @@ final class CloudTest {
             covey.start("create lab --no-worker");
             covey.run("cloud add north --network backend --public-network public");
             covey.run("route create pool");
-            covey.run(
-                    "cluster create crowd --cloud north --image app-v1 --flavor m1.tiny --min 1"
-                            + " --drain 1 --vpn-route pool --masquerade www.example.com --no-wait");
+            covey.run("cluster create crowd --cloud north --image app-v1 --flavor m1.tiny --min 1"
+                    + " --drain 1 --vpn-route pool --masquerade www.example.com --no-wait");
             until("Nova has a server", () -> !userData("crowd-1").isEmpty());
             String script = userData("crowd-1");
             assertThat(script).contains("COVEY_HOST='203.0.113.", "--node-name 'crowd-1'");
@@ -89,27 +85,21 @@ final class CloudTest {
     }
 
     @Test
-    void deletingTheWholeClusterDeletesItsServers(@TempDir Path folder, @TempDir Path backups)
-            throws IOException {
+    void deletingTheWholeClusterDeletesItsServers(@TempDir Path folder, @TempDir Path backups) throws IOException {
         assumeThat(System.getenv("OS_AUTH_URL")).as("a cloud's variables").isNotNull();
         Path passphrase = Files.writeString(backups.resolve("passphrase"), "an iron, often");
         try (LocalTestNode covey = new LocalTestNode(folder)) {
             covey.start("create lab --no-worker");
             covey.run("cloud add north --network backend --public-network public");
-            covey.run(
-                    "cluster create doomed --cloud north --image app-v1 --flavor m1.tiny --min 1"
-                            + " --port 80");
-            covey.run(
-                    "backup schedule --to %s --passphrase-file %s".formatted(backups, passphrase));
+            covey.run("cluster create doomed --cloud north --image app-v1 --flavor m1.tiny --min 1" + " --port 80");
+            covey.run("backup schedule --to %s --passphrase-file %s".formatted(backups, passphrase));
             assertThat(all()).contains("doomed");
             assertThat(covey.run("cluster delete lab --plan")).contains("OpenStack (1)");
-            String id =
-                    Json.readTree(Json.utf8(covey.run("cluster delete lab --yes -o json")))
-                            .path("id")
-                            .asString();
-            covey.run(
-                    "operation confirm %s %s"
-                            .formatted(id, covey.run("operation show --code " + id).strip()));
+            String id = Json.readTree(Json.utf8(covey.run("cluster delete lab --yes -o json")))
+                    .path("id")
+                    .asString();
+            covey.run("operation confirm %s %s"
+                    .formatted(id, covey.run("operation show --code " + id).strip()));
             assertThat(all()).doesNotContain("doomed");
         }
     }
@@ -129,7 +119,8 @@ final class CloudTest {
                 .path("servers")
                 .valueStream()
                 .filter(server -> server.path("name").asString("").equals(name))
-                .map(server -> Base64.getDecoder().decode(server.path("user_data").asString("")))
+                .map(server ->
+                        Base64.getDecoder().decode(server.path("user_data").asString("")))
                 .map(text -> new String(text, StandardCharsets.UTF_8))
                 .findFirst()
                 .orElse("");
@@ -138,9 +129,7 @@ final class CloudTest {
     private static String all() {
         URI dump = URI.create(System.getenv("COVEY_HEAT_CLOUD") + "/_dump");
         try (HttpClient client = HttpClient.newHttpClient()) {
-            return client.send(
-                            HttpRequest.newBuilder(dump).build(),
-                            HttpResponse.BodyHandlers.ofString())
+            return client.send(HttpRequest.newBuilder(dump).build(), HttpResponse.BodyHandlers.ofString())
                     .body();
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException(e);

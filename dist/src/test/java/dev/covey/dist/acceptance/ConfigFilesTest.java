@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Uses the configuration files on two masters, a witness and a worker, all installed as services.
- * The first master runs under systemd where the machine allows it.
+ * Uses the configuration files on two masters, a witness and a worker, all installed as services. The first master runs
+ * under systemd where the machine allows it.
  */
 @Tag("acceptance")
 final class ConfigFilesTest {
@@ -35,22 +35,20 @@ final class ConfigFilesTest {
     @Test
     void filesAreSharedCheckedAndSurviveFailures() {
         Assumptions.assumeTrue(Files.exists(Path.of("/dev/fuse")), "needs /dev/fuse");
-        for (String program :
-                "vi nano rsync git inotifywait jsonschema yq haproxy nft".split(" ")) {
+        for (String program : "vi nano rsync git inotifywait jsonschema yq haproxy nft".split(" ")) {
             Assumptions.assumeTrue(TestMachines.onPath(program).isPresent(), "needs " + program);
         }
-        TestMachines.play(
-                machines -> {
-                    Scenario scenario = new Scenario(machines);
-                    scenario.start();
-                    scenario.ordinaryToolsWork();
-                    scenario.oneOfTwoWritersWins();
-                    scenario.concurrentWritesLoseNothing();
-                    scenario.rulesCheckFilesAndRunCommands();
-                    scenario.aWorkerCannotBypassRules();
-                    scenario.theMountReturnsAfterTheAgentDies();
-                    scenario.withoutQuorumFilesAreReadOnly();
-                });
+        TestMachines.play(machines -> {
+            Scenario scenario = new Scenario(machines);
+            scenario.start();
+            scenario.ordinaryToolsWork();
+            scenario.oneOfTwoWritersWins();
+            scenario.concurrentWritesLoseNothing();
+            scenario.rulesCheckFilesAndRunCommands();
+            scenario.aWorkerCannotBypassRules();
+            scenario.theMountReturnsAfterTheAgentDies();
+            scenario.withoutQuorumFilesAreReadOnly();
+        });
     }
 
     /** Runs a script in the mount, with the functions of {@code config-files.sh}. */
@@ -60,9 +58,7 @@ final class ConfigFilesTest {
                 "exec 2>&1; covey() { %s; }; . %s\n%s"
                         .formatted(
                                 machines.command("\"$@\""),
-                                Objects.requireNonNull(
-                                                ConfigFilesTest.class.getResource(
-                                                        "config-files.sh"))
+                                Objects.requireNonNull(ConfigFilesTest.class.getResource("config-files.sh"))
                                         .getPath(),
                                 script));
     }
@@ -98,29 +94,28 @@ final class ConfigFilesTest {
             machines.covey(one, "create lab --no-worker --service");
             for (LabHost host : List.of(two, witness, worker)) {
                 String role = host.equals(two) ? "master" : host.name();
-                machines.covey(
-                        host, "join --service " + machines.value(one, "join-info --role " + role));
+                machines.covey(host, "join --service " + machines.value(one, "join-info --role " + role));
             }
             until(
                     "three vote",
-                    () -> TestMachines.asked(one, "masters").at("/quorum/reached").asInt() == 3);
+                    () -> TestMachines.asked(one, "masters")
+                                    .at("/quorum/reached")
+                                    .asInt()
+                            == 3);
         }
 
         void ordinaryToolsWork() {
             on(worker, "editors; copies; version_control; locks_and_watches; attributes; limits");
             on(witness, "eventually holds edited 'nano sed'; git -C repository fsck --strict");
-            try (RunningProcess tail =
-                    two.start("tail", "tail -f -s 0.1 /etc/covey/cluster/edited")) {
+            try (RunningProcess tail = two.start("tail", "tail -f -s 0.1 /etc/covey/cluster/edited")) {
                 until("tail has the file", () -> tail.output().contains("nano sed"));
                 on(witness, "echo appended | tee -a edited");
                 until("tail follows another node", () -> tail.output().contains("appended"));
             }
-            assertThat(on(two, "covey config history edited"))
-                    .contains("root@witness", "root@worker");
+            assertThat(on(two, "covey config history edited")).contains("root@witness", "root@worker");
             // A redirection makes one version; no empty file precedes it.
-            assertThat(
-                            TestMachines.asked(one, "config-files/history?path=redirected")
-                                    .path("items"))
+            assertThat(TestMachines.asked(one, "config-files/history?path=redirected")
+                            .path("items"))
                     .hasSize(2);
             on(
                     two,
@@ -150,14 +145,12 @@ final class ConfigFilesTest {
         void concurrentWritesLoseNothing() throws IOException {
             on(one, "echo start >edits");
             CompletableFuture<String> other =
-                    CompletableFuture.supplyAsync(
-                            () -> on(two, "contend two worker"), Thread.ofVirtual()::start);
+                    CompletableFuture.supplyAsync(() -> on(two, "contend two worker"), Thread.ofVirtual()::start);
             on(worker, "contend worker two");
             other.join();
             on(one, "eventually contended");
 
-            try (OutputStream _ =
-                    Files.newOutputStream(file(worker, "held"), StandardOpenOption.CREATE_NEW)) {
+            try (OutputStream _ = Files.newOutputStream(file(worker, "held"), StandardOpenOption.CREATE_NEW)) {
                 on(two, "fails 'exist' sh -Cc ': >held'");
             }
             try (OutputStream rotation = Files.newOutputStream(file(worker, "log"))) {
@@ -170,9 +163,7 @@ final class ConfigFilesTest {
 
         void rulesCheckFilesAndRunCommands() {
             on(one, "validators");
-            on(
-                    one,
-                    """
+            on(one, """
                     covey config rule set apps/web --nodes one,workers \\
                         --on-change 'cat /etc/covey/cluster/apps/web/* >>/etc/applied; \
                             test $(hostname) = one'
@@ -181,9 +172,7 @@ final class ConfigFilesTest {
                     """);
             until(
                     "both results are shown",
-                    () ->
-                            machines.covey(one, "config results")
-                                    .matches("(?s).*one +succeeded.*worker +failed.*"));
+                    () -> machines.covey(one, "config results").matches("(?s).*one +succeeded.*worker +failed.*"));
             on(worker, "holds /etc/applied first");
             on(two, "test ! -e /etc/applied");
             until(
@@ -200,10 +189,9 @@ final class ConfigFilesTest {
             on(witness, "eventually holds token was-public; test ! -e private");
             on(worker, "eventually holds token was-public");
             on(one, "covey config rule set token --readers masters; covey master transfer one");
-            long version =
-                    TestMachines.asked(one, "config-files?path=private/key")
-                            .at("/items/0/version")
-                            .asLong();
+            long version = TestMachines.asked(one, "config-files?path=private/key")
+                    .at("/items/0/version")
+                    .asLong();
             on(worker, "hostile_worker %s %d".formatted(one.address(), version));
         }
 
@@ -221,8 +209,7 @@ final class ConfigFilesTest {
             on(two, "eventually touch failover; holds durable acknowledged");
             on(worker, "eventually holds durable acknowledged");
             witness.powerOff();
-            String readOnly =
-                    """
+            String readOnly = """
                     eventually fails 'Read-only file system' tee -a durable
                     eventually fails 'Read-only file system' mkdir new
                     holds durable acknowledged
@@ -230,20 +217,14 @@ final class ConfigFilesTest {
             on(two, readOnly);
             until(
                     "the status says so",
-                    () ->
-                            two.tried(BOUND, machines.command("status --timeout 3s"))
-                                    .contains("Configuration files are read-only"));
+                    () -> two.tried(BOUND, machines.command("status --timeout 3s"))
+                            .contains("Configuration files are read-only"));
             two.powerOff();
             worker.run("rm -f /etc/cron.d/covey");
             worker.reboot();
-            worker.start(
-                    "service",
-                    "env %s /var/lib/covey/run/supervise.sh".formatted(BuiltProgram.environment()));
+            worker.start("service", "env %s /var/lib/covey/run/supervise.sh".formatted(BuiltProgram.environment()));
             on(worker, readOnly);
-            on(
-                    worker,
-                    "cd /; kill $(cat /var/lib/covey/run/supervisor.pid); eventually test ! -e"
-                            + " $mount");
+            on(worker, "cd /; kill $(cat /var/lib/covey/run/supervisor.pid); eventually test ! -e" + " $mount");
         }
     }
 }

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The console as a master serves it, driven in Chromium on a host of its own. What it does there is
- * told by {@code console/e2e/real}; nothing is pretended.
+ * The console as a master serves it, driven in Chromium on a host of its own. What it does there is told by
+ * {@code console/e2e/real}; nothing is pretended.
  */
 @Tag("acceptance")
 final class ConsoleInBrowserTest {
@@ -28,11 +28,9 @@ final class ConsoleInBrowserTest {
     @Test
     void aClusterIsRunInARealBrowser() {
         BrowserStory story = new BrowserStory("console.spec.ts");
-        TestMachines.play(
-                machines ->
-                        assertThat(story.run(machines, cluster(machines)))
-                                .as("exit code of Playwright")
-                                .isZero());
+        TestMachines.play(machines -> assertThat(story.run(machines, cluster(machines)))
+                .as("exit code of Playwright")
+                .isZero());
     }
 
     /** Starts a cluster on one host and a bare server on another; returns what the story needs. */
@@ -62,6 +60,7 @@ final class ConsoleInBrowserTest {
     }
 
     private static String hostKey(LabHost host) {
-        return host.run("ssh-keygen -lf /etc/covey-test/host_key.pub | cut -d' ' -f2").strip();
+        return host.run("ssh-keygen -lf /etc/covey-test/host_key.pub | cut -d' ' -f2")
+                .strip();
     }
 }

@@ -18,9 +18,8 @@ import org.awaitility.Awaitility;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Counts upwards in the cluster's title, through any master. It repeats each request until it is
- * acknowledged, and once more after the next one. The cluster's generation therefore tells whether
- * a write was lost or applied twice.
+ * Counts upwards in the cluster's title, through any master. It repeats each request until it is acknowledged, and once
+ * more after the next one. The cluster's generation therefore tells whether a write was lost or applied twice.
  */
 final class CountingWriter {
 
@@ -55,23 +54,21 @@ final class CountingWriter {
 
     private boolean send(long number) {
         String body = "{\"profileTitle\":\"%d\"}".formatted(number);
-        String request =
-                String.join(
-                        "\r\n",
-                        "PATCH /v1/clusters/self HTTP/1.1",
-                        "Host: localhost",
-                        "Authorization: Bearer " + token,
-                        "Request-Id: " + new UUID(1, number),
-                        "Content-Type: application/json",
-                        "Content-Length: " + body.length(),
-                        "Connection: close",
-                        "",
-                        body);
+        String request = String.join(
+                "\r\n",
+                "PATCH /v1/clusters/self HTTP/1.1",
+                "Host: localhost",
+                "Authorization: Bearer " + token,
+                "Request-Id: " + new UUID(1, number),
+                "Content-Type: application/json",
+                "Content-Length: " + body.length(),
+                "Connection: close",
+                "",
+                body);
         Path socket = hosts.get(next++ % hosts.size()).path("/var/lib/covey/run/api.sock");
         try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             Channels.newOutputStream(channel).write(Json.utf8(request));
-            return new String(
-                            Channels.newInputStream(channel).readAllBytes(), StandardCharsets.UTF_8)
+            return new String(Channels.newInputStream(channel).readAllBytes(), StandardCharsets.UTF_8)
                     .startsWith("HTTP/1.1 200");
         } catch (IOException e) {
             return false;
@@ -81,18 +78,15 @@ final class CountingWriter {
     /** Checks the first answer of a master that is not marked as stale. */
     void verify(LabHost master) {
         long atLeast = acknowledged.get();
-        JsonNode cluster =
-                Awaitility.await(master.name() + " has a quorum")
-                        .atMost(Duration.ofMinutes(2))
-                        .ignoreExceptions()
-                        .until(
-                                () -> InProcessCli.client(master).get("/v1/clusters/self"),
-                                reply -> reply.staleSeconds().isEmpty())
-                        .json();
+        JsonNode cluster = Awaitility.await(master.name() + " has a quorum")
+                .atMost(Duration.ofMinutes(2))
+                .ignoreExceptions()
+                .until(
+                        () -> InProcessCli.client(master).get("/v1/clusters/self"),
+                        reply -> reply.staleSeconds().isEmpty())
+                .json();
         long count = Long.parseLong(cluster.path("profileTitle").asString());
-        assertThat(count)
-                .as("no write is lost on " + master.name())
-                .isGreaterThanOrEqualTo(atLeast);
+        assertThat(count).as("no write is lost on " + master.name()).isGreaterThanOrEqualTo(atLeast);
         assertThat(cluster.path("generation").asLong() - firstGeneration)
                 .as("each write is applied once")
                 .isEqualTo(count);

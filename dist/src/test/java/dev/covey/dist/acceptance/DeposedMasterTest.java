@@ -43,9 +43,7 @@ final class DeposedMasterTest {
         String status = late.output().strip();
         assertThat(status).as("the late write").matches(".*(201|409|5\\d\\d)");
         for (LabHost host : cluster.masters()) {
-            until(
-                    "all know the same",
-                    () -> machines.covey(host, "route list").contains("meanwhile"));
+            until("all know the same", () -> machines.covey(host, "route list").contains("meanwhile"));
             boolean there = machines.covey(host, "route list").contains("late");
             assertThat(there || !status.endsWith("201")).isTrue();
             assertThat(!there || !status.endsWith("503")).isTrue();

@@ -53,11 +53,7 @@ final class DockerTest {
         machines.covey(one, "image delete copy --yes");
         machines.covey(one, "image delete web --yes");
         machines.covey(one, "network delete back --yes");
-        until(
-                "nothing is left",
-                () ->
-                        containers(one) == 0
-                                && one.exitOf(SHORT, "ls /sys/class/net | grep cvy-") != 0);
+        until("nothing is left", () -> containers(one) == 0 && one.exitOf(SHORT, "ls /sys/class/net | grep cvy-") != 0);
     }
 
     private static long containers(LabHost one) {

@@ -35,11 +35,9 @@ final class DoctorOnHostsTest {
 
         void run() {
             String join = "join " + machines.value(cluster.one, "join-info");
-            RunningProcess process =
-                    TestMachines.ready(worker, machines.start(worker, "node", join));
+            RunningProcess process = TestMachines.ready(worker, machines.start(worker, "node", join));
             assertThat(machines.covey(worker, join)).contains("as 'work' already");
-            assertThat(awaitOutput(worker, "nodes -o json", "three", "Ready"))
-                    .doesNotContain("keyPin", "labels");
+            assertThat(awaitOutput(worker, "nodes -o json", "three", "Ready")).doesNotContain("keyPin", "labels");
             aCopyIsRefused();
             aPauseAndAFullDiskAreReported(process);
             mastersBehindFirewallsHaveNoLeader();
@@ -79,9 +77,8 @@ final class DoctorOnHostsTest {
 
         private void mastersBehindFirewallsHaveNoLeader() {
             for (LabHost master : cluster.masters()) {
-                master.run(
-                        "nft 'add table inet t; add chain inet t in { type filter hook input"
-                            + " priority 0; }; add rule inet t in iif != lo tcp dport 8445 drop'");
+                master.run("nft 'add table inet t; add chain inet t in { type filter hook input"
+                        + " priority 0; }; add rule inet t in iif != lo tcp dport 8445 drop'");
             }
             String quorum = "NO (3 of 3 voters run, but have no leader)";
             awaitOutput(worker, "status", quorum, "Unavailable");

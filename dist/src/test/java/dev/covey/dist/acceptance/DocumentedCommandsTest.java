@@ -23,14 +23,13 @@ import org.junit.jupiter.api.Test;
 final class DocumentedCommandsTest {
 
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-    private static final List<String> ORDER =
-            List.of(
-                    "README.md",
-                    "docs/vpn.md",
-                    "docs/users.md",
-                    "docs/command-line.md",
-                    "docs/troubleshooting.md",
-                    "docs/servers.md");
+    private static final List<String> ORDER = List.of(
+            "README.md",
+            "docs/vpn.md",
+            "docs/users.md",
+            "docs/command-line.md",
+            "docs/troubleshooting.md",
+            "docs/servers.md");
     private static final Duration BOUND = Duration.ofMinutes(3);
     private static final Duration READY = Duration.ofMinutes(5);
     private static final String END = "exit=";
@@ -154,8 +153,7 @@ final class DocumentedCommandsTest {
             exec env %s
             END
             chmod +x /usr/local/bin/covey && ln -sf /usr/local/bin/covey /root/covey/covey
-            """
-                    .formatted(machines.command("\"$@\""));
+            """.formatted(machines.command("\"$@\""));
         }
 
         void play(FencedCodeBlock fence) {
@@ -183,13 +181,7 @@ final class DocumentedCommandsTest {
         /** A command of a comparison, for the node that the documents speak of. */
         void compare(String command, List<String> wrong) {
             String said =
-                    at("one")
-                            .tried(
-                                    BOUND,
-                                    command.replace("NODE", "frankfurt")
-                                            + " < /dev/null; echo "
-                                            + END
-                                            + "$?");
+                    at("one").tried(BOUND, command.replace("NODE", "frankfurt") + " < /dev/null; echo " + END + "$?");
             if (!said.strip().endsWith(END + "0")) {
                 wrong.add(command + "\nsaid\n" + said);
             }
@@ -197,27 +189,25 @@ final class DocumentedCommandsTest {
 
         private void start(FencedCodeBlock fence, LabHost host) {
             String command = String.join(" && ", fence.body());
-            RunningProcess running =
-                    host.start("background", "bash -c 'cd ~/covey && " + command + "'");
+            RunningProcess running = host.start("background", "bash -c 'cd ~/covey && " + command + "'");
             Awaitility.await(fence.place())
                     .atMost(READY)
                     .until(() -> !running.alive() || running.output().contains("Ctrl-C to stop"));
-            assertThat(running.alive()).as(() -> fence.place() + "\n" + running.output()).isTrue();
+            assertThat(running.alive())
+                    .as(() -> fence.place() + "\n" + running.output())
+                    .isTrue();
         }
 
         /** Every command of a script must succeed; the locale is the poorest that there is. */
         private String script(FencedCodeBlock fence, String command) {
-            String join =
-                    fence.host().equals("bare")
-                            ? "export JOIN='%s'\n".formatted(machines.value(at("one"), "join-info"))
-                            : "";
-            String run =
-                    fence.has("answer")
-                            ? "printf '%s\\n%s\\n' | script -qec 'bash -e /tmp/step.sh' /dev/null"
-                                    .formatted(
-                                            fence.marks().get("answer"),
-                                            fence.marks().get("answer"))
-                            : "bash -eo pipefail /tmp/step.sh < /dev/null";
+            String join = fence.host().equals("bare")
+                    ? "export JOIN='%s'\n".formatted(machines.value(at("one"), "join-info"))
+                    : "";
+            String run = fence.has("answer")
+                    ? "printf '%s\\n%s\\n' | script -qec 'bash -e /tmp/step.sh' /dev/null"
+                            .formatted(
+                                    fence.marks().get("answer"), fence.marks().get("answer"))
+                    : "bash -eo pipefail /tmp/step.sh < /dev/null";
             return "export HOME=/root LC_ALL=C TERM=dumb; cd ~/covey 2>/dev/null || cd ~\n"
                     + join
                     + "cat > /tmp/step.sh <<'END-OF-STEP'\n"

@@ -5,8 +5,8 @@ import java.net.Socket;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Asks a guest's echo service 50 times a second over one TCP connection, and prints each wait that
- * is longer than all before. It runs as a program on a test host, and needs nothing but Java.
+ * Asks a guest's echo service 50 times a second over one TCP connection, and prints each wait that is longer than all
+ * before. It runs as a program on a test host, and needs nothing but Java.
  */
 public final class EchoClient {
 

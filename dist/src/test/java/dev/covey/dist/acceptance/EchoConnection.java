@@ -15,10 +15,8 @@ record EchoConnection(RunningProcess client) implements AutoCloseable {
      *
      * @param wrapper a command prefix, such as one that enters a container's network
      */
-    static EchoConnection open(
-            TestMachines machines, LabHost host, String wrapper, String address) {
-        EchoConnection connection =
-                new EchoConnection(machines.startClass(host, wrapper, EchoClient.class, address));
+    static EchoConnection open(TestMachines machines, LabHost host, String wrapper, String address) {
+        EchoConnection connection = new EchoConnection(machines.startClass(host, wrapper, EchoClient.class, address));
         connection.awaitAnswers();
         return connection;
     }

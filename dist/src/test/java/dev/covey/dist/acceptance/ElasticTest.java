@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A web application behind HAProxy grows with its load, becomes another version and loses an
- * instance, while not one request fails.
+ * A web application behind HAProxy grows with its load, becomes another version and loses an instance, while not one
+ * request fails.
  */
 @Tag("acceptance")
 final class ElasticTest {
@@ -24,10 +24,9 @@ final class ElasticTest {
     @Test
     void notOneRequestFailsWhateverBecomesOfItsInstances() {
         TestMachines.needPodman();
-        TestMachines.play(
-                machines -> {
-                    new Story(machines).tell();
-                });
+        TestMachines.play(machines -> {
+            new Story(machines).tell();
+        });
     }
 
     private static final class Story {
@@ -65,14 +64,13 @@ final class ElasticTest {
             until(
                     "the workers say what they have",
                     () -> TestMachines.asked(master, "nodes").toString().contains("Ready"));
-            assertThat(
-                            machines.covey(
-                                    master,
-                                    "cluster create web --image first --flavor small --min 2"
-                                            + " --max 4 --port 8000 --instance-port 80"
-                                            + " --health-path /version --drain 10 --network back"
-                                            + " --keypair ops --bastion --bastion-image jump"
-                                            + " -- httpd -f -p 80 -h /www"))
+            assertThat(machines.covey(
+                            master,
+                            "cluster create web --image first --flavor small --min 2"
+                                    + " --max 4 --port 8000 --instance-port 80"
+                                    + " --health-path /version --drain 10 --network back"
+                                    + " --keypair ops --bastion --bastion-image jump"
+                                    + " -- httpd -f -p 80 -h /www"))
                     .contains("2 instances are healthy");
             assertThat(asked(one, "version")).isEqualTo("first");
             assertThat(asked(two, "version")).isEqualTo("first");
@@ -82,8 +80,7 @@ final class ElasticTest {
             load();
             itIsReachedByTlsWhileItServes();
             until("it has grown", () -> web().path("answering").asInt(0) > 2);
-            assertThat(web().path("decisions").path(0).path("why").asString(""))
-                    .contains("busy, more than 70 %");
+            assertThat(web().path("decisions").path(0).path("why").asString("")).contains("busy, more than 70 %");
             assertThat(machines.covey(master, "cluster rollout web --image second"))
                     .contains("instances are updated");
             assertThat(asked(one, "version")).isEqualTo("second");
@@ -95,19 +92,15 @@ final class ElasticTest {
             machines.covey(master, "cluster delete web --yes");
             until(
                     "nothing is left",
-                    () ->
-                            two.run("podman ps -aq").isBlank()
-                                    && one.run("podman ps -aq").isBlank()
-                                    && two.exitOf(SHORT, "curl -s -m 5 http://127.0.0.1:8000/")
-                                            != 0);
+                    () -> two.run("podman ps -aq").isBlank()
+                            && one.run("podman ps -aq").isBlank()
+                            && two.exitOf(SHORT, "curl -s -m 5 http://127.0.0.1:8000/") != 0);
             clients.forEach(client -> client.signal("KILL"));
         }
 
         private void aGuestLeavesTheWorkerWhereItsPortIsTaken() {
             RunningProcess foreign = one.start("foreign", "busybox httpd -f -p 8100 -h /usr/share");
-            until(
-                    "the port is taken",
-                    () -> one.exitOf(SHORT, "curl -s -m 5 http://127.0.0.1:8100/") == 0);
+            until("the port is taken", () -> one.exitOf(SHORT, "curl -s -m 5 http://127.0.0.1:8100/") == 0);
             machines.tried(
                     master,
                     "instance create guest --image first --flavor small --prefer one --port 8100:80"
@@ -135,36 +128,32 @@ final class ElasticTest {
                     () -> web().at("/bastion/state").asString("").equals("Running"));
             until(
                     "somebody has got in",
-                    () ->
-                            master.tried(
-                                            SHORT,
-                                            "printf 'GET /version HTTP/1.0\\r\\n\\r\\n' | ssh -i /root/key -p %s -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -W %s:80 root@%s"
-                                                    .formatted(
-                                                            web().at("/bastion/port").asInt(),
-                                                            web().at("/instances/0/address")
-                                                                    .asString(),
-                                                            web().at("/bastion/address")
-                                                                    .asString()))
-                                    .contains("first"));
+                    () -> master.tried(
+                                    SHORT,
+                                    "printf 'GET /version HTTP/1.0\\r\\n\\r\\n' | ssh -i /root/key -p %s -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -W %s:80 root@%s"
+                                            .formatted(
+                                                    web().at("/bastion/port").asInt(),
+                                                    web().at("/instances/0/address")
+                                                            .asString(),
+                                                    web().at("/bastion/address").asString()))
+                            .contains("first"));
         }
 
         private void itIsReachedByTlsWhileItServes() {
-            master.run(
-                    "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2"
-                        + " -subj /CN=www.example.org -addext subjectAltName=DNS:www.example.org"
-                        + " -keyout /root/www.key -out /root/www.crt 2>/dev/null");
+            master.run("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2"
+                    + " -subj /CN=www.example.org -addext subjectAltName=DNS:www.example.org"
+                    + " -keyout /root/www.key -out /root/www.crt 2>/dev/null");
             String add = "cluster domain add web www.example.org ";
             assertThat(machines.tried(master, add)).contains("agree");
             machines.covey(master, add + "--cert /root/www.crt --key /root/www.key");
             for (LabHost worker : List.of(one, two)) {
                 until(
                         worker.name() + " serves it by TLS",
-                        () ->
-                                master.tried(
-                                                SHORT,
-                                                "curl -sS -m 5 --cacert /root/www.crt --resolve www.example.org:443:%s https://www.example.org/version"
-                                                        .formatted(worker.address()))
-                                        .contains("first"));
+                        () -> master.tried(
+                                        SHORT,
+                                        "curl -sS -m 5 --cacert /root/www.crt --resolve www.example.org:443:%s https://www.example.org/version"
+                                                .formatted(worker.address()))
+                                .contains("first"));
             }
         }
 
@@ -180,7 +169,8 @@ final class ElasticTest {
         }
 
         private static String asked(LabHost worker, String path) {
-            return worker.tried(SHORT, "curl -s -m 5 http://127.0.0.1:8000/" + path).strip();
+            return worker.tried(SHORT, "curl -s -m 5 http://127.0.0.1:8000/" + path)
+                    .strip();
         }
 
         private JsonNode web() {
@@ -196,14 +186,11 @@ final class ElasticTest {
 
         private void load() {
             for (int i = 0; i < CLIENTS; i++) {
-                clients.add(
-                        master.start(
-                                "load" + i,
-                                "sh -c 'while curl -fsS -m 30 -o /dev/null http://%s:8000/cgi-bin/work"
-                                                .formatted(
-                                                        i % 2 == 0 ? one.address() : two.address())
-                                        + " 2>/root/load.%1$d; do :; done; echo $? >/root/failed.%1$d'"
-                                                .formatted(i)));
+                clients.add(master.start(
+                        "load" + i,
+                        "sh -c 'while curl -fsS -m 30 -o /dev/null http://%s:8000/cgi-bin/work"
+                                        .formatted(i % 2 == 0 ? one.address() : two.address())
+                                + " 2>/root/load.%1$d; do :; done; echo $? >/root/failed.%1$d'".formatted(i)));
             }
         }
 

@@ -46,8 +46,7 @@ final class ElasticVpnTest {
         void tell(String app) {
             TestMachines.ready(master, machines.start(master, "first", "create lab --no-worker"));
             String string = machines.value(master, "join-info --role worker");
-            TestMachines.ready(
-                    worker, machines.start(worker, "join", "join --node-name worker " + string));
+            TestMachines.ready(worker, machines.start(worker, "join", "join --node-name worker " + string));
             String xray = TestMachines.program("xray", "COVEY_XRAY");
             PodmanSetup.serverImage(master, "/root/server.tar", xray);
             machines.covey(master, "image import server /root/server.tar");
@@ -76,7 +75,9 @@ final class ElasticVpnTest {
         }
 
         private int live() {
-            return TestMachines.asked(master, "routes").at("/items/0/status/live").asInt(-1);
+            return TestMachines.asked(master, "routes")
+                    .at("/items/0/status/live")
+                    .asInt(-1);
         }
 
         private int nodes() {

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Machines that were off until long after their certificates had expired come back by themselves.
- * Everything begins forty days ago; certificates last for one.
+ * Machines that were off until long after their certificates had expired come back by themselves. Everything begins
+ * forty days ago; certificates last for one.
  */
 @Tag("acceptance")
 @Tag("long")
@@ -65,11 +65,7 @@ final class ExpiredCertificatesTest {
             RunningProcess up = started(one, "up --masquerade " + SITE);
             RunningProcess worker = joined(two, "worker");
             RunningProcess gone = joined(three, "worker");
-            covey(
-                    one,
-                    "inbound create on-two --node two --port 443 --route default --force"
-                            + " --masquerade "
-                            + SITE);
+            covey(one, "inbound create on-two --node two --port 443 --route default --force" + " --masquerade " + SITE);
             until("inbounds", () -> live() == 2);
             for (RunningProcess node : new RunningProcess[] {worker, gone, up}) {
                 node.signal("TERM");
@@ -174,12 +170,10 @@ final class ExpiredCertificatesTest {
         /** A machine with much to do may not answer the first time. */
         private String covey(LabHost host, String arguments) {
             StringBuilder output = new StringBuilder();
-            until(
-                    "covey " + arguments,
-                    () -> {
-                        output.append(machines.covey(host, arguments));
-                        return true;
-                    });
+            until("covey " + arguments, () -> {
+                output.append(machines.covey(host, arguments));
+                return true;
+            });
             return output.toString();
         }
 

@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A fenced block of a document. After the language {@code sh} (a script) or {@code console}
- * (commands after {@code $}, with what they print) stand marks:
+ * A fenced block of a document. After the language {@code sh} (a script) or {@code console} (commands after {@code $},
+ * with what they print) stand marks:
  *
  * <ul>
  *   <li>{@code host=NAME}: not on the first master;
@@ -25,11 +25,9 @@ import java.util.regex.Pattern;
  *   <li>{@code not-run="reason"}: cannot be run here.
  * </ul>
  */
-record FencedCodeBlock(
-        String place, String language, Map<String, String> marks, List<String> body) {
+record FencedCodeBlock(String place, String language, Map<String, String> marks, List<String> body) {
 
-    private static final Set<String> KNOWN =
-            Set.of("host", "exit", "answer", "background", "last", "not-run");
+    private static final Set<String> KNOWN = Set.of("host", "exit", "answer", "background", "last", "not-run");
     private static final Pattern MARK = Pattern.compile("([a-z-]+)(?:=(?:\"([^\"]*)\"|(\\S+)))?");
 
     /** One command and the lines that the document shows as its answer. */
@@ -109,8 +107,8 @@ record FencedCodeBlock(
     }
 
     /**
-     * A line of an answer as a pattern: blanks stand for any blanks, a number for any number, and
-     * {@code …} for anything.
+     * A line of an answer as a pattern: blanks stand for any blanks, a number for any number, and {@code …} for
+     * anything.
      */
     static Pattern shape(String line) {
         StringBuilder pattern = new StringBuilder();

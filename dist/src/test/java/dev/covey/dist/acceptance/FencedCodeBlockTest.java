@@ -12,14 +12,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class FencedCodeBlockTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void blocksAreReadWithTheirMarks() throws IOException {
-        Path file =
-                Files.writeString(
-                        directory.resolve("d.md"),
-                        """
+        Path file = Files.writeString(directory.resolve("d.md"), """
                         # T
                         ```sh host=two exit=4 not-run="a good reason"
                         covey x
@@ -46,10 +44,14 @@ final class FencedCodeBlockTest {
 
     @Test
     void aShapeFitsOtherNumbersAndGaps() {
-        assertThat(FencedCodeBlock.shape("State  Active 3").matcher("State     Active 17").find())
+        assertThat(FencedCodeBlock.shape("State  Active 3")
+                        .matcher("State     Active 17")
+                        .find())
                 .isTrue();
         assertThat(FencedCodeBlock.shape("a … z").matcher("a b c z").find()).isTrue();
-        assertThat(FencedCodeBlock.shape("State Active").matcher("State Degraded").find())
+        assertThat(FencedCodeBlock.shape("State Active")
+                        .matcher("State Degraded")
+                        .find())
                 .isFalse();
     }
 }

@@ -20,8 +20,7 @@ final class FirewallLab {
     static final String BANNED = "10.77.0.32";
     static final Duration BOUND = Duration.ofSeconds(60);
 
-    static final String BASE =
-            """
+    static final String BASE = """
             [OPTIONS]
             enable: 1
             log_level_in: info
@@ -31,8 +30,7 @@ final class FirewallLab {
             """;
 
     /** Prints its arguments (protocol, source, destination, port) and what became of a packet. */
-    private static final String PROBE =
-            """
+    private static final String PROBE = """
             cat >/root/probe <<'END'
             from=$2 to=$3 version=4
             case $2 in *:*) from=[$2] to=[$3] version=6 ;; esac
@@ -65,9 +63,8 @@ final class FirewallLab {
         client = machines.host("client", 30);
         one.run("ip addr add fd77::1/64 dev eth0 nodad");
         two.run("ip addr add fd77::2/64 dev eth0 nodad");
-        client.run(
-                "for n in 30 31 32; do ip addr replace 10.77.0.$n/24 dev eth0; ip addr add"
-                        + " fd77::$n/64 dev eth0 nodad; done");
+        client.run("for n in 30 31 32; do ip addr replace 10.77.0.$n/24 dev eth0; ip addr add"
+                + " fd77::$n/64 dev eth0 nodad; done");
         List.of(one, two, client).forEach(host -> host.run(PROBE));
         master = TestMachines.ready(one, machines.start(one, "first", "create lab --no-worker"));
     }
@@ -78,8 +75,7 @@ final class FirewallLab {
 
     /** Starts a trial and waits until the given nodes enforce it. */
     void trial(String text, int seconds, LabHost... nodes) {
-        InProcessCli.client(one)
-                .put("/v1/clusters/self/firewall", Map.of("text", text, "timeoutSeconds", seconds));
+        InProcessCli.client(one).put("/v1/clusters/self/firewall", Map.of("text", text, "timeoutSeconds", seconds));
         Stream.of(nodes).forEach(node -> awaitState(node, "trial"));
     }
 
@@ -90,10 +86,7 @@ final class FirewallLab {
     }
 
     void awaitState(LabHost node, String state) {
-        eventually(
-                () ->
-                        assertThat(activity(node).path("node").toString())
-                                .contains("\"state\":\"" + state));
+        eventually(() -> assertThat(activity(node).path("node").toString()).contains("\"state\":\"" + state));
     }
 
     JsonNode activity(LabHost node) {
@@ -102,9 +95,7 @@ final class FirewallLab {
 
     static void listen(LabHost host, int... ports) {
         for (int port : ports) {
-            host.start(
-                    "tcp" + port,
-                    "socat TCP6-LISTEN:%d,fork,reuseaddr,backlog=64 PIPE".formatted(port));
+            host.start("tcp" + port, "socat TCP6-LISTEN:%d,fork,reuseaddr,backlog=64 PIPE".formatted(port));
             until(
                     "port " + port + " listens",
                     () -> !host.run("ss -Hltn sport = " + port).isBlank());
@@ -113,13 +104,8 @@ final class FirewallLab {
 
     /** Checks what happens to a real TCP connection from the client. */
     void expect(String verdict, String from, LabHost to, int port) {
-        eventually(
-                () ->
-                        assertThat(
-                                        client.run(
-                                                "sh /root/probe tcp %s %s %d"
-                                                        .formatted(from, to.address(), port)))
-                                .endsWith(verdict + "\n"));
+        eventually(() -> assertThat(client.run("sh /root/probe tcp %s %s %d".formatted(from, to.address(), port)))
+                .endsWith(verdict + "\n"));
     }
 
     /** Like {@link #expect}, and checks that {@code covey firewall test} predicts it. */
@@ -131,16 +117,13 @@ final class FirewallLab {
 
     /** Sends probes at once, compares each result with the API's verdict, and returns them. */
     List<String> compare(LabHost sender, List<String> probes) {
-        List<String> predicted =
-                probes.stream().map(probe -> probe + " " + predict(probe.split(" "))).toList();
-        String script =
-                probes.stream()
-                        .map(probe -> "sh /root/probe " + probe + " & ")
-                        .collect(Collectors.joining("", "", "wait"));
-        eventually(
-                () ->
-                        assertThat(sender.run(script).lines())
-                                .containsExactlyInAnyOrderElementsOf(predicted));
+        List<String> predicted = probes.stream()
+                .map(probe -> probe + " " + predict(probe.split(" ")))
+                .toList();
+        String script = probes.stream()
+                .map(probe -> "sh /root/probe " + probe + " & ")
+                .collect(Collectors.joining("", "", "wait"));
+        eventually(() -> assertThat(sender.run(script).lines()).containsExactlyInAnyOrderElementsOf(predicted));
         return predicted;
     }
 
@@ -161,9 +144,8 @@ final class FirewallLab {
         covey("flavor create small --cpu 0.2 --memory 64MiB");
         covey("network create back");
         for (String instance : List.of("db --port 8081:80", "app --port 8082:80")) {
-            covey(
-                    "instance create %s --image web --flavor small --network back -- httpd -f -p 80 -h /www"
-                            .formatted(instance));
+            covey("instance create %s --image web --flavor small --network back -- httpd -f -p 80 -h /www"
+                    .formatted(instance));
         }
         expectPredicted("ACCEPT", STRANGER, two, 8081);
         String rules = BASE + "[INSTANCE db]\nIN HTTP(ACCEPT) -source +management\n";
@@ -180,23 +162,17 @@ final class FirewallLab {
     }
 
     private void expectBetweenInstances(String verdict, String from, String to) {
-        assertThat(
-                        machines.tried(
-                                one,
-                                "instance exec %s -- busybox nc -w 2 %s 80 -e busybox echo; echo exit=$?"
-                                        .formatted(from, to)))
+        assertThat(machines.tried(
+                        one,
+                        "instance exec %s -- busybox nc -w 2 %s 80 -e busybox echo; echo exit=$?".formatted(from, to)))
                 .contains(verdict.equals("DROP") ? "timed out" : "exit=0");
-        assertThat(
-                        covey(
-                                "firewall test --from instance:%s --to instance:%s:80"
-                                        .formatted(from, to)))
+        assertThat(covey("firewall test --from instance:%s --to instance:%s:80".formatted(from, to)))
                 .startsWith(verdict);
     }
 
     /** Returns every table but the firewall's, without counters. */
     static String otherTables(LabHost host) {
-        return host.run(
-                "nft -s list ruleset 2>/dev/null | sed '/^table inet covey_firewall/,/^}/d'");
+        return host.run("nft -s list ruleset 2>/dev/null | sed '/^table inet covey_firewall/,/^}/d'");
     }
 
     static boolean hasTable(LabHost host) {

@@ -17,9 +17,7 @@ import org.junit.jupiter.api.Test;
 /** The firewall with real packets, on a master and a worker that runs under systemd. */
 @Tag("acceptance")
 final class FirewallTest {
-    private static final String RULES =
-            BASE
-                    + """
+    private static final String RULES = BASE + """
                     [ALIASES]
                     lab 10.77.0.5/24
                     [IPSET blacklist]
@@ -47,21 +45,20 @@ final class FirewallTest {
         TestMachines.needPodman();
         String _ = TestMachines.program("ufw", "COVEY_UFW");
         String _ = TestMachines.program("fail2ban-client", "COVEY_FAIL2BAN");
-        TestMachines.play(
-                machines -> {
-                    FirewallLab lab = new FirewallLab(machines);
-                    aChangeNeedsANewSshLogin(lab);
-                    aNodeJoinsThroughTheFirewall(lab);
-                    packetsMeetThePredictedRules(lab);
-                    dropsAreCountedAndLogged(lab);
-                    lab.instancesAreFiltered();
-                    otherFirewallsKeepWorking(lab);
-                    aStoppingInstanceStaysClosed(lab);
-                    flushedRulesReturnUnlessStopped(lab);
-                    theKernelRollsBackAlone(lab);
-                    aRebootLoadsTheConfirmedRulesFirst(lab);
-                    nothingIsLeftBehind(lab);
-                });
+        TestMachines.play(machines -> {
+            FirewallLab lab = new FirewallLab(machines);
+            aChangeNeedsANewSshLogin(lab);
+            aNodeJoinsThroughTheFirewall(lab);
+            packetsMeetThePredictedRules(lab);
+            dropsAreCountedAndLogged(lab);
+            lab.instancesAreFiltered();
+            otherFirewallsKeepWorking(lab);
+            aStoppingInstanceStaysClosed(lab);
+            flushedRulesReturnUnlessStopped(lab);
+            theKernelRollsBackAlone(lab);
+            aRebootLoadsTheConfirmedRulesFirst(lab);
+            nothingIsLeftBehind(lab);
+        });
     }
 
     private static void aChangeNeedsANewSshLogin(FirewallLab lab) {
@@ -74,8 +71,7 @@ final class FirewallTest {
 
         assertThat(ssh(lab, STRANGER, apply)).contains("locked out", "SSH from " + STRANGER);
         assertThat(FirewallLab.hasTable(lab.one)).isFalse();
-        assertThat(ssh(lab, ADMIN, apply + "; " + confirm))
-                .contains("trial", "older than the new rules");
+        assertThat(ssh(lab, ADMIN, apply + "; " + confirm)).contains("trial", "older than the new rules");
         assertThat(lab.machines.tried(lab.one, "firewall confirm")).contains("proves nothing");
         assertThat(ssh(lab, ADMIN, confirm)).contains("is confirmed");
         lab.expectPredicted("DROP", STRANGER, lab.one, 22);
@@ -108,8 +104,7 @@ final class FirewallTest {
         List<String> probes = new ArrayList<>();
         for (String source : List.of(ADMIN, STRANGER, BANNED, "fd77::30", "fd77::31", "fd77::32")) {
             String ends = source + (source.contains(":") ? " fd77::2 " : " 10.77.0.2 ");
-            Stream.of(22, 80, 7000, 7001, 7002, 8443)
-                    .forEach(port -> probes.add("tcp " + ends + port));
+            Stream.of(22, 80, 7000, 7001, 7002, 8443).forEach(port -> probes.add("tcp " + ends + port));
             probes.addAll(List.of("udp " + ends + 123, "icmp " + ends + 0));
         }
         assertThat(lab.compare(lab.client, probes))
@@ -120,56 +115,41 @@ final class FirewallTest {
                         "tcp 10.77.0.30 10.77.0.2 7002 DROP",
                         "udp 10.77.0.30 10.77.0.2 123 ACCEPT",
                         "icmp fd77::30 fd77::2 0 ACCEPT");
-        assertThat(
-                        lab.compare(
-                                lab.two,
-                                List.of(
-                                        "tcp fd77::2 fd77::30 7000",
-                                        "tcp fd77::2 fd77::31 7000",
-                                        "tcp 10.77.0.2 10.77.0.30 7001",
-                                        "tcp 10.77.0.2 10.77.0.1 8443")))
+        assertThat(lab.compare(
+                        lab.two,
+                        List.of(
+                                "tcp fd77::2 fd77::30 7000",
+                                "tcp fd77::2 fd77::31 7000",
+                                "tcp 10.77.0.2 10.77.0.30 7001",
+                                "tcp 10.77.0.2 10.77.0.1 8443")))
                 .map(result -> result.endsWith("ACCEPT"))
                 .containsExactly(true, false, false, true);
     }
 
     private static void dropsAreCountedAndLogged(FirewallLab lab) {
-        FirewallLab.eventually(
-                () ->
-                        assertThat(lab.covey("firewall log two"))
-                                .containsPattern(
-                                        "REJECT +tcp +\\[fd77:[0:]+31]:\\d+ +\\[fd77:[0:]+2]:7001"
-                                                + " +\\[NODE two]")
-                                .containsPattern("DROP +\\w+ +10.77.0.3.* policy_in: DROP"));
-        String flood =
-                BASE
-                        + "[OPTIONS]\n"
-                        + "log_ratelimit: rate=1/hour,burst=3\n"
-                        + "[RULES]\n"
-                        + "IN DROP -p udp -dport 9 -log info";
+        FirewallLab.eventually(() -> assertThat(lab.covey("firewall log two"))
+                .containsPattern("REJECT +tcp +\\[fd77:[0:]+31]:\\d+ +\\[fd77:[0:]+2]:7001" + " +\\[NODE two]")
+                .containsPattern("DROP +\\w+ +10.77.0.3.* policy_in: DROP"));
+        String flood = BASE
+                + "[OPTIONS]\n"
+                + "log_ratelimit: rate=1/hour,burst=3\n"
+                + "[RULES]\n"
+                + "IN DROP -p udp -dport 9 -log info";
         lab.enforce(flood, lab.two);
         lab.client.run("for n in $(seq 200); do echo >/dev/udp/10.77.0.2/9; done");
-        FirewallLab.eventually(
-                () ->
-                        assertThat(lab.covey("firewall log two").lines())
-                                .filteredOn(line -> line.contains("10.77.0.2:9 "))
-                                .hasSize(3));
+        FirewallLab.eventually(() -> assertThat(lab.covey("firewall log two").lines())
+                .filteredOn(line -> line.contains("10.77.0.2:9 "))
+                .hasSize(3));
         lab.enforce(flood + "\nIN DROP\nOUT DROP", lab.one, lab.two);
         assertThat(lab.covey("firewall rules two")).containsPattern(" 200 +DROP .* -dport 9 ");
         // Not even these rules separate the nodes.
-        assertThat(
-                        lab.compare(
-                                lab.two,
-                                List.of(
-                                        "tcp 10.77.0.2 10.77.0.1 8444",
-                                        "tcp 10.77.0.2 10.77.0.1 8445")))
+        assertThat(lab.compare(lab.two, List.of("tcp 10.77.0.2 10.77.0.1 8444", "tcp 10.77.0.2 10.77.0.1 8445")))
                 .allMatch(result -> result.endsWith("ACCEPT"));
         lab.enforce(BASE, lab.one, lab.two);
     }
 
     private static void otherFirewallsKeepWorking(FirewallLab lab) {
-        lab.two.run(
-                BOUND,
-                """
+        lab.two.run(BOUND, """
                 set -e
                 sed -i 's/^IPT_SYSCTL=.*//; s/_POLICY="DROP"/_POLICY="ACCEPT"/' /etc/default/ufw
                 ufw logging off && ufw deny 7001/tcp && ufw --force enable
@@ -181,13 +161,10 @@ final class FirewallTest {
         lab.two.start("fail2ban", "fail2ban-server -f start");
         until(
                 "fail2ban bans",
-                () ->
-                        lab.two.exitOf(
-                                        BOUND,
-                                        "test -S /run/fail2ban/fail2ban.sock && fail2ban-client set"
-                                                + " sshd banip "
-                                                + BANNED)
-                                == 0);
+                () -> lab.two.exitOf(
+                                BOUND,
+                                "test -S /run/fail2ban/fail2ban.sock && fail2ban-client set" + " sshd banip " + BANNED)
+                        == 0);
         until("the ban is loaded", () -> FirewallLab.otherTables(lab.two).contains(BANNED));
         String before = FirewallLab.otherTables(lab.two);
         assertThat(before).contains("ufw-user-input", "f2b-table", "NETAVARK");
@@ -203,9 +180,7 @@ final class FirewallTest {
     private static void aStoppingInstanceStaysClosed(FirewallLab lab) {
         lab.enforce(OPEN_7000 + "\n[INSTANCE db]", lab.two);
         lab.covey("instance delete db --yes");
-        until(
-                "its rules are gone",
-                () -> !lab.two.run("nft list ruleset inet").contains("dport 8081"));
+        until("its rules are gone", () -> !lab.two.run("nft list ruleset inet").contains("dport 8081"));
         assertThat(lab.client.run("sh /root/probe tcp %s 10.77.0.2 8081".formatted(STRANGER)))
                 .doesNotContain("ACCEPT");
         lab.covey("instance delete app --yes");
@@ -227,9 +202,7 @@ final class FirewallTest {
         lab.expect("ACCEPT", STRANGER, lab.two, 80);
         lab.expect("ACCEPT", STRANGER, lab.two, 7000);
         lab.expect("DROP", STRANGER, lab.two, 80);
-        until(
-                "the rollback is reported",
-                () -> lab.covey("events").contains("not confirmed in time"));
+        until("the rollback is reported", () -> lab.covey("events").contains("not confirmed in time"));
         // The node misses this change.
         lab.enforce(BASE + "[RULES]\nIN ACCEPT -p tcp -dport 7002", lab.one);
         lab.two.run("systemctl start covey");
@@ -242,8 +215,7 @@ final class FirewallTest {
         lab.two.run("cp -a /etc/systemd/system /root/units");
         lab.two.reboot();
         lab.two.startSystemd();
-        lab.two.run(
-                """
+        lab.two.run("""
                 set -e
                 cd /etc/systemd/system && cp -a /root/units/. .
                 echo '[Unit]' >network-pre.target
@@ -268,20 +240,16 @@ final class FirewallTest {
         lab.covey("node remove two --yes");
         until(
                 "table and unit are gone",
-                () ->
-                        !FirewallLab.hasTable(lab.two)
-                                && lab.two
-                                        .run("find /etc/systemd/system -name 'covey-firewall*'")
-                                        .isEmpty());
+                () -> !FirewallLab.hasTable(lab.two)
+                        && lab.two
+                                .run("find /etc/systemd/system -name 'covey-firewall*'")
+                                .isEmpty());
         until(
                 "its unit has stopped for good",
-                () ->
-                        lab.two
-                                .tried(
-                                        BOUND,
-                                        "systemctl is-enabled covey; systemctl is-active covey")
-                                .strip()
-                                .equals("disabled\ninactive"));
+                () -> lab.two
+                        .tried(BOUND, "systemctl is-enabled covey; systemctl is-active covey")
+                        .strip()
+                        .equals("disabled\ninactive"));
         lab.two.powerOff();
         lab.one.run("kill $(cat /var/lib/covey/run/ready)");
         lab.master.await(BOUND);

@@ -13,8 +13,8 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * Writes through some masters again and again, and prints for each write that was accepted when it
- * began and when it ended, in milliseconds since 1970.
+ * Writes through some masters again and again, and prints for each write that was accepted when it began and when it
+ * ended, in milliseconds since 1970.
  */
 public final class FirstWrite {
 
@@ -29,9 +29,7 @@ public final class FirstWrite {
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(null, new TrustManager[] {new Anybody()}, null);
         for (int i = 2; i < arguments.length; i++) {
-            String url =
-                    "https://%s:8443/v1/clusters/self/users/%s"
-                            .formatted(arguments[i], arguments[0]);
+            String url = "https://%s:8443/v1/clusters/self/users/%s".formatted(arguments[i], arguments[0]);
             HttpClient client = HttpClient.newBuilder().sslContext(tls).build();
             Thread.ofPlatform().start(() -> write(client, url, arguments[1]));
         }
@@ -40,16 +38,12 @@ public final class FirstWrite {
     private static void write(HttpClient client, String url, String token) {
         for (long n = 0; ; n++) {
             long begun = System.currentTimeMillis();
-            HttpRequest request =
-                    HttpRequest.newBuilder(URI.create(url))
-                            .timeout(LONGEST)
-                            .header("Authorization", "Bearer " + token)
-                            .header("Content-Type", "application/merge-patch+json")
-                            .method(
-                                    "PATCH",
-                                    HttpRequest.BodyPublishers.ofString(
-                                            "{\"note\":\"%d\"}".formatted(n)))
-                            .build();
+            HttpRequest request = HttpRequest.newBuilder(URI.create(url))
+                    .timeout(LONGEST)
+                    .header("Authorization", "Bearer " + token)
+                    .header("Content-Type", "application/merge-patch+json")
+                    .method("PATCH", HttpRequest.BodyPublishers.ofString("{\"note\":\"%d\"}".formatted(n)))
+                    .build();
             String answer = answer(client, request);
             System.out.printf("%d %d %s%n", begun, System.currentTimeMillis(), answer);
             LockSupport.parkNanos(PAUSE_NANOS);

@@ -55,7 +55,9 @@ final class FleetOnHostsTest {
             TestMachines.ready(village, other);
             link();
             bear();
-            assertThat(cards().path("items").valueStream().map(c -> c.path("name").asString()))
+            assertThat(cards().path("items")
+                            .valueStream()
+                            .map(c -> c.path("name").asString()))
                     .containsExactly("town", "farm", "village");
             console.close();
             assertThat(machines.covey(village, "user create ben")).contains("ben");
@@ -72,15 +74,15 @@ final class FleetOnHostsTest {
             console.close();
 
             String join = machines.value(village, "join-info --role worker");
-            TestMachines.ready(
-                    farm, machines.start(farm, "server", "join --node-name farm " + join));
+            TestMachines.ready(farm, machines.start(farm, "server", "join --node-name farm " + join));
             VpnTestCluster.until(
                     "farm is ready",
                     () -> machines.covey(village, "node show farm").contains("Ready"));
             machines.swap(village, farm);
             machines.covey(farm, "cert rotate --ca");
-            String digest =
-                    TestMachines.answer(farm, "/v1/clusters/self").path("caDigest").asString();
+            String digest = TestMachines.answer(farm, "/v1/clusters/self")
+                    .path("caDigest")
+                    .asString();
 
             console = TestMachines.ready(town, machines.start(town, "again", "server"));
             VpnTestCluster.until(
@@ -98,10 +100,9 @@ final class FleetOnHostsTest {
 
         private void link() {
             town.run("umask 77; echo '%s' > /root/token".formatted(token()));
-            String digest =
-                    Json.readTree(Json.utf8(shown(village, "cluster show -o json")))
-                            .path("caDigest")
-                            .asString();
+            String digest = Json.readTree(Json.utf8(shown(village, "cluster show -o json")))
+                    .path("caDigest")
+                    .asString();
             String to = "cluster link https://%s:8443 --ca-digest ".formatted(village.address());
             assertThat(machines.tried(town, to + "ab".repeat(32) + " --token-file /root/token"))
                     .contains("nothing was sent");
@@ -118,10 +119,9 @@ final class FleetOnHostsTest {
         private void bear() {
             town.run("ssh-keygen -q -t ed25519 -N '' -f /root/key");
             machines.startSshd(farm, town.run("cat /root/key.pub").strip());
-            String hostKey =
-                    farm.run("ssh-keygen -lf /etc/covey-test/host_key.pub | cut -d' ' -f2").strip();
-            String connect =
-                    "cluster connect %s --name farm --key /root/key".formatted(farm.address());
+            String hostKey = farm.run("ssh-keygen -lf /etc/covey-test/host_key.pub | cut -d' ' -f2")
+                    .strip();
+            String connect = "cluster connect %s --name farm --key /root/key".formatted(farm.address());
             assertThat(machines.tried(town, connect)).contains(hostKey);
             assertThat(machines.covey(town, connect + " --host-key " + hostKey))
                     .contains("Connect", "Check", "Upload", "Install", "Create", "Link");

@@ -20,54 +20,41 @@ final class FrozenDiskOnHostsTest {
 
     @Test
     void theClusterCarriesOnAndNamesTheDisk() {
-        TestMachines.play(
-                machines -> {
-                    LabHost one = start(machines, "one", 1, "create lab");
-                    String master = "join " + machines.value(one, "join-info --role master");
-                    LabHost two = start(machines, "two", 2, master);
-                    LabHost three =
-                            start(
-                                    machines,
-                                    "three",
-                                    3,
-                                    "join " + machines.value(one, "join-info --role master"));
-                    LabHost worker =
-                            start(machines, "work", 4, "join " + machines.value(one, "join-info"));
-                    until(
-                            "three vote",
-                            () ->
-                                    TestMachines.asked(one, "masters").at("/quorum/reached").asInt()
-                                            == 3);
+        TestMachines.play(machines -> {
+            LabHost one = start(machines, "one", 1, "create lab");
+            String master = "join " + machines.value(one, "join-info --role master");
+            LabHost two = start(machines, "two", 2, master);
+            LabHost three = start(machines, "three", 3, "join " + machines.value(one, "join-info --role master"));
+            LabHost worker = start(machines, "work", 4, "join " + machines.value(one, "join-info"));
+            until(
+                    "three vote",
+                    () -> TestMachines.asked(one, "masters")
+                                    .at("/quorum/reached")
+                                    .asInt()
+                            == 3);
 
-                    freeze(machines, List.of(one, worker), two);
-                    boolean twoIsActive =
-                            TestMachines.answer(two, "/readyz")
-                                    .path("role")
-                                    .asString()
-                                    .equals("active");
-                    freeze(machines, List.of(twoIsActive ? three : two), one);
+            freeze(machines, List.of(one, worker), two);
+            boolean twoIsActive =
+                    TestMachines.answer(two, "/readyz").path("role").asString().equals("active");
+            freeze(machines, List.of(twoIsActive ? three : two), one);
 
-                    String events = machines.covey(one, "events --last 200");
-                    System.out.println(events);
-                    assertThat(events)
-                            .contains(
-                                    "Node 'one' is slow. Its disk", "Node 'work' is slow. The disk")
-                            .doesNotContain("is lost");
-                });
+            String events = machines.covey(one, "events --last 200");
+            System.out.println(events);
+            assertThat(events)
+                    .contains("Node 'one' is slow. Its disk", "Node 'work' is slow. The disk")
+                    .doesNotContain("is lost");
+        });
     }
 
     private static LabHost start(TestMachines machines, String name, int number, String command) {
         LabHost host = machines.host(name, number, HostCondition.VOLATILE_DISK);
-        RunningProcess _ =
-                TestMachines.ready(
-                        host,
-                        host.start(
-                                "node",
-                                "env COVEY_LOG_FILE=/var/lib/covey/lost+found/covey.log "
-                                        + machines.command(command)
-                                                .replace(
-                                                        BuiltProgram.environment(),
-                                                        BuiltProgram.nodeEnvironment())));
+        RunningProcess _ = TestMachines.ready(
+                host,
+                host.start(
+                        "node",
+                        "env COVEY_LOG_FILE=/var/lib/covey/lost+found/covey.log "
+                                + machines.command(command)
+                                        .replace(BuiltProgram.environment(), BuiltProgram.nodeEnvironment())));
         return host;
     }
 
@@ -95,13 +82,10 @@ final class FrozenDiskOnHostsTest {
             frozen.forEach(LabHost::thawDisk);
         }
         since = System.nanoTime();
-        until(
-                master.name() + " is called ready",
-                () -> !slowness(other, master).matches(".*(disk|database).*"));
-        assertThat(TestMachines.answer(master, "/readyz").path("quorum").asBoolean()).isTrue();
-        System.out.printf(
-                "%s thawed: ready after %d ms%n",
-                master.name(), (System.nanoTime() - since) / 1_000_000);
+        until(master.name() + " is called ready", () -> !slowness(other, master).matches(".*(disk|database).*"));
+        assertThat(TestMachines.answer(master, "/readyz").path("quorum").asBoolean())
+                .isTrue();
+        System.out.printf("%s thawed: ready after %d ms%n", master.name(), (System.nanoTime() - since) / 1_000_000);
     }
 
     private static String slowness(LabHost asked, LabHost host) {

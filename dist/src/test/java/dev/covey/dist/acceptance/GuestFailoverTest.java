@@ -22,26 +22,22 @@ final class GuestFailoverTest {
 
     @Test
     void itServesFromItsReplicaAndKeepsWhatTheLostWorkerHad() {
-        TestMachines.play(
-                machines -> {
-                    GuestLab lab = new GuestLab(machines, true);
-                    LabHost one = lab.workers("one").getFirst();
-                    lab.covey(
-                            "instance create db %s --class singleton --prefer one --port 8080:80"
-                                    .formatted(GuestLab.TINY));
-                    lab.awaitBoot("db");
-                    replicates(lab);
-                    survivesAPowerFailure(lab, one);
-                    migratesBack(lab);
-                    isFencedWhenCutOff(lab, one);
-                    scalesAsAnElasticCluster(lab);
-                });
+        TestMachines.play(machines -> {
+            GuestLab lab = new GuestLab(machines, true);
+            LabHost one = lab.workers("one").getFirst();
+            lab.covey("instance create db %s --class singleton --prefer one --port 8080:80".formatted(GuestLab.TINY));
+            lab.awaitBoot("db");
+            replicates(lab);
+            survivesAPowerFailure(lab, one);
+            migratesBack(lab);
+            isFencedWhenCutOff(lab, one);
+            scalesAsAnElasticCluster(lab);
+        });
     }
 
     private static void replicates(GuestLab lab) {
         lab.exec("db", "echo first >/data/file");
-        assertThat(lab.refused("volume update db-root --replicate-to one"))
-                .contains("other than the volume's own");
+        assertThat(lab.refused("volume update db-root --replicate-to one")).contains("other than the volume's own");
         lab.covey("volume update db-root --replicate-to master --every 1h");
         VpnTestCluster.until(
                 "the replica has data",
@@ -68,40 +64,33 @@ final class GuestFailoverTest {
         one.powerOff();
         await().atMost(Duration.ofMinutes(2))
                 .pollInterval(Duration.ofMillis(100))
-                .until(
-                        () ->
-                                lab.workerOf("db").equals("master")
-                                        && lab.api("instances/db")
-                                                .at("/status/state")
-                                                .asString()
-                                                .equals("Running"));
+                .until(() -> lab.workerOf("db").equals("master")
+                        && lab.api("instances/db")
+                                .at("/status/state")
+                                .asString()
+                                .equals("Running"));
         double started = HeartbeatInstance.now(lab.master);
-        lab.master.run(
-                Duration.ofMinutes(2),
-                "until curl -sm 0.5 http://10.77.0.1:8080/; do sleep 0.1; done");
+        lab.master.run(Duration.ofMinutes(2), "until curl -sm 0.5 http://10.77.0.1:8080/; do sleep 0.1; done");
         System.out.printf(
                 "power lost: started elsewhere after %.1f s, booted and serving after %.1f s%n",
                 started - lost, HeartbeatInstance.now(lab.master) - lost);
         assertThat(lab.awaitExec("db", "cat /data/file")).isEqualTo("replicated");
-        assertThat(lab.api("volumes/db-root").at("/status/failover/dataFrom").isString()).isTrue();
+        assertThat(lab.api("volumes/db-root").at("/status/failover/dataFrom").isString())
+                .isTrue();
 
         lab.powerOn(one);
-        String kept =
-                lab.api("volumes")
-                        .path("items")
-                        .valueStream()
-                        .map(volume -> volume.path("name").asString())
-                        .filter(name -> name.startsWith("db-root-before-failover"))
-                        .findFirst()
-                        .orElseThrow();
+        String kept = lab.api("volumes")
+                .path("items")
+                .valueStream()
+                .map(volume -> volume.path("name").asString())
+                .filter(name -> name.startsWith("db-root-before-failover"))
+                .findFirst()
+                .orElseThrow();
         VpnTestCluster.until(
-                "replication has reversed",
-                () -> lab.covey("volume list").matches("(?s).*one, [0-9]+ s old.*"));
+                "replication has reversed", () -> lab.covey("volume list").matches("(?s).*one, [0-9]+ s old.*"));
         assertThat(GuestLab.qemuCount(one)).isZero();
-        assertThat(
-                        one.run(
-                                "grep -alx newest /var/lib/covey/guests/volumes/data/* || grep -al"
-                                        + " 'newest$' /var/lib/covey/guests/volumes/data/*-0"))
+        assertThat(one.run("grep -alx newest /var/lib/covey/guests/volumes/data/* || grep -al"
+                        + " 'newest$' /var/lib/covey/guests/volumes/data/*-0"))
                 .as("the last write")
                 .isNotBlank();
         assertThat(lab.api("volumes/" + kept).at("/status/state").asString()).isEqualTo("Ready");
@@ -115,8 +104,7 @@ final class GuestFailoverTest {
                 "replication has reversed again",
                 () -> lab.covey("volume list").matches("(?s).*master, [0-9]+ s old.*"));
         assertThat(lab.exec("db", "cat /proc/sys/kernel/random/boot_id")).isEqualTo(boot);
-        VpnTestCluster.until(
-                "the source has ended its process", () -> GuestLab.qemuCount(lab.master) == 0);
+        VpnTestCluster.until("the source has ended its process", () -> GuestLab.qemuCount(lab.master) == 0);
     }
 
     /** With its agent dead as well, only the watchdog can stop it. */
@@ -130,8 +118,7 @@ final class GuestFailoverTest {
             assertThat(lab.awaitExec("db", "cat /data/file")).isEqualTo("back");
             double last = Double.parseDouble(old.output().lines().toList().getLast());
             double first = Double.parseDouble(fresh.output().lines().toList().getFirst());
-            System.out.printf(
-                    "cut off: the old one ended %.1f s before the new one started%n", first - last);
+            System.out.printf("cut off: the old one ended %.1f s before the new one started%n", first - last);
             assertThat(last).isLessThan(first);
         }
         lab.covey("instance delete db --yes");
@@ -140,14 +127,11 @@ final class GuestFailoverTest {
     private static void scalesAsAnElasticCluster(GuestLab lab) {
         lab.covey("flavor create small --memory 128M");
         lab.covey(
-                "cluster create shop --image tiny --flavor small --min 2 --max 2 --port 8000"
-                        + " --instance-port 80");
+                "cluster create shop --image tiny --flavor small --min 2 --max 2 --port 8000" + " --instance-port 80");
         Set<String> names = new HashSet<>();
         VpnTestCluster.until(
                 "both virtual machines answer behind the load balancer",
-                () ->
-                        names.add(lab.master.run("curl -fsm 5 http://10.77.0.1:8000/"))
-                                && names.size() == 2);
+                () -> names.add(lab.master.run("curl -fsm 5 http://10.77.0.1:8000/")) && names.size() == 2);
         assertThat(names).allMatch(name -> name.startsWith("shop"));
     }
 }

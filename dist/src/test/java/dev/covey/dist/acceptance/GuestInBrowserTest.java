@@ -21,23 +21,16 @@ final class GuestInBrowserTest {
         String image = GuestLab.image("tiny.qcow2");
         String _ = TestMachines.program("qemu-system-x86_64", "COVEY_QEMU");
         BrowserStory story = new BrowserStory("guest.spec.ts");
-        TestMachines.play(
-                machines -> {
-                    LabHost one = machines.host("one", 1);
-                    RunningProcess up = machines.start(one, "up", "up");
-                    VpnTestCluster.until(
-                            "the cluster is up", () -> up.output().contains("Ports to open"));
-                    machines.covey(one, "image import tiny " + image);
-                    String password = one.run("cat /var/lib/covey/admin-password").strip();
-                    var told =
-                            Map.of(
-                                    "COVEY_URL",
-                                    "https://" + one.address() + ":8443",
-                                    "COVEY_PASSWORD",
-                                    password);
-                    assertThat(story.run(machines, told)).as("exit code of Playwright").isZero();
-                    useCommandLine(machines, one);
-                });
+        TestMachines.play(machines -> {
+            LabHost one = machines.host("one", 1);
+            RunningProcess up = machines.start(one, "up", "up");
+            VpnTestCluster.until("the cluster is up", () -> up.output().contains("Ports to open"));
+            machines.covey(one, "image import tiny " + image);
+            String password = one.run("cat /var/lib/covey/admin-password").strip();
+            var told = Map.of("COVEY_URL", "https://" + one.address() + ":8443", "COVEY_PASSWORD", password);
+            assertThat(story.run(machines, told)).as("exit code of Playwright").isZero();
+            useCommandLine(machines, one);
+        });
     }
 
     private static void useCommandLine(TestMachines machines, LabHost host) {
@@ -46,11 +39,8 @@ final class GuestInBrowserTest {
 
         // script provides a terminal, and the open FIFO keeps its input from ending.
         host.run("mkfifo /root/keys");
-        RunningProcess terminal =
-                host.start(
-                        "terminal",
-                        "script -qefc \"%s\" /dev/null <>/root/keys"
-                                .formatted(machines.command(CONSOLE)));
+        RunningProcess terminal = host.start(
+                "terminal", "script -qefc \"%s\" /dev/null <>/root/keys".formatted(machines.command(CONSOLE)));
         VpnTestCluster.until("it is connected", () -> terminal.output().contains("Ctrl-]"));
         host.run("echo 'echo terminal-$((6*7))' >/root/keys");
         VpnTestCluster.until("the guest answers", () -> terminal.output().contains("terminal-42"));
@@ -58,8 +48,6 @@ final class GuestInBrowserTest {
         assertThat(terminal.await(BOUND)).as(terminal::output).isZero();
 
         assertThat(TestMachines.asked(host, "events").toString())
-                .contains(
-                        "opens the serial console of instance 'demo'",
-                        "opens the graphical console");
+                .contains("opens the serial console of instance 'demo'", "opens the graphical console");
     }
 }

@@ -22,9 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import tools.jackson.databind.JsonNode;
 
-/**
- * A master and workers that run virtual machines and containers, with the images "tiny" and "web".
- */
+/** A master and workers that run virtual machines and containers, with the images "tiny" and "web". */
 final class GuestLab {
 
     /** The options of the smallest virtual machine that boots. */
@@ -78,8 +76,7 @@ final class GuestLab {
     static String image(String file) {
         String directory = System.getenv("COVEY_GUEST_IMAGES");
         Assumptions.assumeTrue(
-                directory != null,
-                "needs the guest images, which ./dev test builds as root on Debian for amd64");
+                directory != null, "needs the guest images, which ./dev test builds as root on Debian for amd64");
         return directory + "/" + file;
     }
 
@@ -96,13 +93,11 @@ final class GuestLab {
     private void prepare(LabHost host) {
         PodmanSetup.prepare(host);
         // Puts the host's own card into a bridge, as on a Proxmox VE host.
-        host.run(
-                """
+        host.run("""
                 ip link add vmbr0 type bridge && ip link set vmbr0 address 02:77:00:00:00:%1$02x
                 ip address flush dev eth0 && ip link set eth0 master vmbr0 && ip link set vmbr0 up
                 ip address add 10.77.0.%1$d/24 dev vmbr0
-                """
-                        .formatted(numbers.get(host)));
+                """.formatted(numbers.get(host)));
     }
 
     /** Adds workers, which have a bridge vmbr0 on the lab's switch. */
@@ -143,8 +138,7 @@ final class GuestLab {
 
     /** Starts a snapshot of a volume on the master, and runs a script once its guard waits. */
     void duringFreeze(String volume, String script) {
-        String watch =
-                """
+        String watch = """
                 pid=$(cat /var/lib/covey/run/ready); echo watching
                 for _ in $(seq 6000); do
                     pgrep -f '^timeout -s KILL . sh -c read' && break
@@ -152,13 +146,11 @@ final class GuestLab {
                 done
                 %s
                 echo interrupted
-                """
-                        .formatted(script);
+                """.formatted(script);
         master.run("cat >/root/interrupt <<'END'\n%sEND".formatted(watch));
         try (RunningProcess watcher = master.start("interrupt-" + ++starts, "sh /root/interrupt")) {
             VpnTestCluster.until("it watches", () -> watcher.output().contains("watching"));
-            machines.start(
-                    master, "snapshot-" + starts, "volume snapshot " + volume + " interrupted");
+            machines.start(master, "snapshot-" + starts, "volume snapshot " + volume + " interrupted");
             VpnTestCluster.until("it has struck", () -> watcher.output().contains("interrupted"));
         }
     }
@@ -168,16 +160,11 @@ final class GuestLab {
         await("the snapshot has failed")
                 .atMost(BOUND)
                 .ignoreExceptions()
-                .until(
-                        () ->
-                                api("operations")
-                                        .path("items")
-                                        .valueStream()
-                                        .noneMatch(
-                                                each ->
-                                                        each.at("/status/result")
-                                                                .asString("")
-                                                                .isEmpty()));
+                .until(() -> api("operations")
+                        .path("items")
+                        .valueStream()
+                        .noneMatch(
+                                each -> each.at("/status/result").asString("").isEmpty()));
         assertThat(covey("volume snapshots " + volume)).doesNotContain("interrupted");
     }
 
@@ -193,12 +180,10 @@ final class GuestLab {
         await("the end of " + operation)
                 .atMost(BOUND.multipliedBy(2))
                 .ignoreExceptions()
-                .until(
-                        () ->
-                                !api("operations/" + operation)
-                                        .at("/status/result")
-                                        .asString("")
-                                        .isEmpty());
+                .until(() -> !api("operations/" + operation)
+                        .at("/status/result")
+                        .asString("")
+                        .isEmpty());
         return api("operations/" + operation).path("status");
     }
 
@@ -243,7 +228,10 @@ final class GuestLab {
     void awaitState(String instance, String state) {
         VpnTestCluster.until(
                 instance + " is " + state,
-                () -> api("instances/" + instance).at("/status/state").asString().equals(state));
+                () -> api("instances/" + instance)
+                        .at("/status/state")
+                        .asString()
+                        .equals(state));
     }
 
     /** Runs a script in a container, or through the guest agent in a virtual machine. */
@@ -258,21 +246,17 @@ final class GuestLab {
     /** Uses the API directly, which costs a tenth of a command as a process. */
     private ShellRunner.Result tryExec(String instance, String script) {
         StringBuilder output = new StringBuilder();
-        try (InputStream events =
-                InProcessCli.client(master)
-                        .events(
-                                "/v1/clusters/self/instances/%s/commands".formatted(instance),
-                                Map.of("command", List.of("/bin/sh", "-c", script)))) {
-            for (String line :
-                    new String(events.readAllBytes(), StandardCharsets.UTF_8)
-                            .lines()
-                            .filter(each -> each.startsWith("data:"))
-                            .toList()) {
+        try (InputStream events = InProcessCli.client(master)
+                .events(
+                        "/v1/clusters/self/instances/%s/commands".formatted(instance),
+                        Map.of("command", List.of("/bin/sh", "-c", script)))) {
+            for (String line : new String(events.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(each -> each.startsWith("data:"))
+                    .toList()) {
                 JsonNode data = Json.readTree(Json.utf8(line.substring("data:".length())));
-                output.append(
-                                new String(
-                                        Base64.getDecoder().decode(data.path("data").asString("")),
-                                        StandardCharsets.UTF_8))
+                output.append(new String(
+                                Base64.getDecoder().decode(data.path("data").asString("")), StandardCharsets.UTF_8))
                         .append(data.path("why").asString(""));
                 if (data.has("code")) {
                     return new ShellRunner.Result(data.path("code").asInt(), output.toString());
@@ -291,19 +275,13 @@ final class GuestLab {
                 .atMost(BOUND)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(500))
-                .untilAsserted(
-                        () -> {
-                            ShellRunner.Result result = tryExec(instance, script);
-                            last.set(result);
-                            assertThat(result.exit())
-                                    .as(
-                                            () ->
-                                                    result.output()
-                                                            + "\n"
-                                                            + machines.tried(
-                                                                    master, "instance list"))
-                                    .isZero();
-                        });
+                .untilAsserted(() -> {
+                    ShellRunner.Result result = tryExec(instance, script);
+                    last.set(result);
+                    assertThat(result.exit())
+                            .as(() -> result.output() + "\n" + machines.tried(master, "instance list"))
+                            .isZero();
+                });
         return Objects.requireNonNull(last.get()).output().strip();
     }
 
@@ -311,8 +289,7 @@ final class GuestLab {
     void awaitBoot(String instance) {
         awaitExec(
                 instance,
-                "grep -q /data /proc/mounts && ip route | grep -q default && netstat -ltn | grep -q"
-                        + " :80");
+                "grep -q /data /proc/mounts && ip route | grep -q default && netstat -ltn | grep -q" + " :80");
     }
 
     /** Returns how many QEMU processes run on a host. */
@@ -322,6 +299,8 @@ final class GuestLab {
 
     /** Returns the names of the files in a host's default pool. */
     static List<String> disks(LabHost host) {
-        return host.run("ls /var/lib/covey/guests/volumes/data 2>/dev/null || :").lines().toList();
+        return host.run("ls /var/lib/covey/guests/volumes/data 2>/dev/null || :")
+                .lines()
+                .toList();
     }
 }

@@ -18,16 +18,15 @@ final class GuestsOnBlockStorageTest {
     @Test
     void aVirtualMachineIsClonedGrownAndRolledBack() {
         String _ = GuestLab.image("tiny.qcow2"); // this machine can run guests
-        List<String> command =
-                List.of(
-                        System.getProperty("covey.root") + "/tools/test/storage-guest",
-                        "env",
-                        "JAVA_HOME=" + System.getProperty("java.home"),
-                        "COVEY_JAVA_OPTS=" + BuiltProgram.flags(),
-                        "bash",
-                        Objects.requireNonNull(getClass().getResource("block-storage.sh"))
-                                .getPath(),
-                        BuiltProgram.home() + "/bin/covey");
+        List<String> command = List.of(
+                System.getProperty("covey.root") + "/tools/test/storage-guest",
+                "env",
+                "JAVA_HOME=" + System.getProperty("java.home"),
+                "COVEY_JAVA_OPTS=" + BuiltProgram.flags(),
+                "bash",
+                Objects.requireNonNull(getClass().getResource("block-storage.sh"))
+                        .getPath(),
+                BuiltProgram.home() + "/bin/covey");
 
         ShellRunner.Result result = ShellRunner.run(Duration.ofHours(1), command);
 

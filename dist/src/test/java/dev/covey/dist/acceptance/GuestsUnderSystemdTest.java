@@ -17,23 +17,20 @@ final class GuestsUnderSystemdTest {
 
     @Test
     void guestsOutliveTheServiceAndShutDownBeforeTheMachine() {
-        TestMachines.play(
-                machines -> {
-                    GuestLab lab = GuestLab.underSystemd(machines);
-                    lab.covey(
-                            "instance create db %s --class singleton --boot-order 1"
-                                    .formatted(GuestLab.TINY));
-                    lab.covey("instance create app %s --boot-order 2".formatted(GuestLab.TINY));
-                    aContainerWritesToItsVolume(lab);
-                    lab.awaitBoot("db");
-                    lab.awaitBoot("app");
-                    outliveARestart(lab);
-                    shutDownInReverseOrder(lab);
-                    lab.master.powerOff();
-                    lab.powerOn(lab.master);
-                    lab.awaitBoot("db");
-                    lab.awaitBoot("app");
-                });
+        TestMachines.play(machines -> {
+            GuestLab lab = GuestLab.underSystemd(machines);
+            lab.covey("instance create db %s --class singleton --boot-order 1".formatted(GuestLab.TINY));
+            lab.covey("instance create app %s --boot-order 2".formatted(GuestLab.TINY));
+            aContainerWritesToItsVolume(lab);
+            lab.awaitBoot("db");
+            lab.awaitBoot("app");
+            outliveARestart(lab);
+            shutDownInReverseOrder(lab);
+            lab.master.powerOff();
+            lab.powerOn(lab.master);
+            lab.awaitBoot("db");
+            lab.awaitBoot("app");
+        });
     }
 
     /** The service has mounts of its own, and Podman must see the volume nevertheless. */
@@ -53,27 +50,22 @@ final class GuestsUnderSystemdTest {
     }
 
     private static void shutDownInReverseOrder(GuestLab lab) {
-        List<String> ids =
-                Stream.of("app", "db")
-                        .map(name -> lab.api("instances/" + name).path("id").asString())
-                        .toList();
+        List<String> ids = Stream.of("app", "db")
+                .map(name -> lab.api("instances/" + name).path("id").asString())
+                .toList();
         // It takes longer than the singleton's lease lasts, and than a plain stop of the node may.
-        lab.exec(
-                "app",
-                "touch /tmp/ignore-shutdown; (sleep 20; rm /tmp/ignore-shutdown) >/dev/null 2>&1"
-                        + " &");
-        lab.master.run(
-                Duration.ofMinutes(3),
-                """
+        lab.exec("app", "touch /tmp/ignore-shutdown; (sleep 20; rm /tmp/ignore-shutdown) >/dev/null 2>&1" + " &");
+        lab.master.run(Duration.ofMinutes(3), """
                 printf '[Unit]\\nDefaultDependencies=no\\n' >/etc/systemd/system/shutdown.target
                 systemctl daemon-reload && systemctl start shutdown.target
                 """);
         assertThat(GuestLab.qemuCount(lab.master)).isZero();
-        String logs =
-                ids.stream()
-                        .map("/var/lib/covey/guests/machines/%s/run/serial.log"::formatted)
-                        .collect(Collectors.joining(" "));
-        assertThat(lab.master.run("for log in %s; do tail -n 1 $log; done".formatted(logs)).lines())
+        String logs = ids.stream()
+                .map("/var/lib/covey/guests/machines/%s/run/serial.log"::formatted)
+                .collect(Collectors.joining(" "));
+        assertThat(lab.master
+                        .run("for log in %s; do tail -n 1 $log; done".formatted(logs))
+                        .lines())
                 .as(() -> lab.master.run("tail -n 50 /var/log/units.log"))
                 .hasSize(2)
                 .allMatch(line -> line.contains("Power down"));

@@ -4,19 +4,17 @@ import dev.covey.dist.lab.LabHost;
 import java.util.List;
 
 /**
- * An instance that says itself when it runs: ten times a second it writes down the time since the
- * machine was started, which is the same for all test hosts.
+ * An instance that says itself when it runs: ten times a second it writes down the time since the machine was started,
+ * which is the same for all test hosts.
  */
 public final class HeartbeatInstance {
 
     /** The end of the command line that makes it. */
-    public static final String RUN =
-            " --image web --flavor small"
-                    + " -- /bin/sh -c 'while :; do cat /proc/uptime >>/www/beats; sleep 0.1; done'";
+    public static final String RUN = " --image web --flavor small"
+            + " -- /bin/sh -c 'while :; do cat /proc/uptime >>/www/beats; sleep 0.1; done'";
 
     private static final String READ =
-            "for each in $(podman ps -aq); do cat $(podman mount $each)/www/beats; done"
-                    + " 2>/dev/null || :";
+            "for each in $(podman ps -aq); do cat $(podman mount $each)/www/beats; done" + " 2>/dev/null || :";
 
     private HeartbeatInstance() {}
 

@@ -26,32 +26,13 @@ final class ImperfectServersTest {
 
     @Test
     void aClusterWorksUnderAMixOfConditions() {
-        TestMachines.play(
-                machines ->
-                        new Scenario(
-                                        machines,
-                                        machines.host(
-                                                "one",
-                                                1,
-                                                DUAL_STACK,
-                                                VOLATILE_DISK,
-                                                UNLISTED_HOST_NAME),
-                                        machines.host(
-                                                "two",
-                                                2,
-                                                DUAL_STACK,
-                                                NAT,
-                                                VOLATILE_DISK,
-                                                WRONG_CLOCK),
-                                        machines.host(
-                                                "three", 3, DUAL_STACK, SMALL_MTU, TENTH_OF_A_CORE),
-                                        machines.host(
-                                                "four",
-                                                4,
-                                                IPV6_ONLY,
-                                                VOLATILE_DISK,
-                                                UNLISTED_HOST_NAME))
-                                .run());
+        TestMachines.play(machines -> new Scenario(
+                        machines,
+                        machines.host("one", 1, DUAL_STACK, VOLATILE_DISK, UNLISTED_HOST_NAME),
+                        machines.host("two", 2, DUAL_STACK, NAT, VOLATILE_DISK, WRONG_CLOCK),
+                        machines.host("three", 3, DUAL_STACK, SMALL_MTU, TENTH_OF_A_CORE),
+                        machines.host("four", 4, IPV6_ONLY, VOLATILE_DISK, UNLISTED_HOST_NAME))
+                .run());
     }
 
     @Tag("long")
@@ -59,17 +40,14 @@ final class ImperfectServersTest {
     @EnumSource
     void aClusterWorksUnderEachConditionAlone(HostCondition condition) {
         // Masters that agree on a date are believed, so most of them keep the right time.
-        HostCondition[] majority =
-                condition == WRONG_CLOCK ? new HostCondition[0] : new HostCondition[] {condition};
-        TestMachines.play(
-                machines ->
-                        new Scenario(
-                                        machines,
-                                        machines.host("one", 1, condition),
-                                        machines.host("two", 2, majority),
-                                        machines.host("three", 3, majority),
-                                        machines.host("four", 4, condition))
-                                .run());
+        HostCondition[] majority = condition == WRONG_CLOCK ? new HostCondition[0] : new HostCondition[] {condition};
+        TestMachines.play(machines -> new Scenario(
+                        machines,
+                        machines.host("one", 1, condition),
+                        machines.host("two", 2, majority),
+                        machines.host("three", 3, majority),
+                        machines.host("four", 4, condition))
+                .run());
     }
 
     private static final class Scenario {
@@ -83,12 +61,7 @@ final class ImperfectServersTest {
         private final LabHost internet;
         private final LabHost client;
 
-        Scenario(
-                TestMachines machines,
-                LabHost first,
-                LabHost second,
-                LabHost third,
-                LabHost worker) {
+        Scenario(TestMachines machines, LabHost first, LabHost second, LabHost third, LabHost worker) {
             this.machines = machines;
             this.first = first;
             this.second = second;
@@ -115,7 +88,9 @@ final class ImperfectServersTest {
             cutThePower();
             until("the user downloads again", () -> user.downloads(DOWNLOAD));
             assertThat(client.run("curl -fsk -A sing-box '%s'".formatted(link))).contains("vless");
-            assertThat(TestMachines.asked(second, "users/anna").at("/status/state").asString())
+            assertThat(TestMachines.asked(second, "users/anna")
+                            .at("/status/state")
+                            .asString())
                     .isEqualTo("active");
         }
 
@@ -131,10 +106,7 @@ final class ImperfectServersTest {
 
         /** Only a master outside the private network can tell a node its public address. */
         private RunningProcess start(LabHost host, String command) {
-            String option =
-                    behindNat(host) && behindNat(first)
-                            ? " --public-address " + host.address()
-                            : "";
+            String option = behindNat(host) && behindNat(first) ? " --public-address " + host.address() : "";
             return machines.start(host, "first", command + option);
         }
 
@@ -157,9 +129,7 @@ final class ImperfectServersTest {
         }
 
         private String webServer() {
-            return worker.address().contains(":")
-                    ? "[" + internet.ipv6Address() + "]"
-                    : internet.address();
+            return worker.address().contains(":") ? "[" + internet.ipv6Address() + "]" : internet.address();
         }
 
         private void cutThePower() {
@@ -176,24 +146,22 @@ final class ImperfectServersTest {
         private void awaitHealthy(LabHost master) {
             until(
                     "three masters vote",
-                    () -> TestMachines.asked(master, "masters").at("/quorum/reached").asInt() == 3);
+                    () -> TestMachines.asked(master, "masters")
+                                    .at("/quorum/reached")
+                                    .asInt()
+                            == 3);
             until(
                     "all nodes are ready, under their host names",
-                    () ->
-                            nodes.stream()
-                                    .map(host -> TestMachines.asked(master, "nodes/" + host.name()))
-                                    .allMatch(
-                                            node ->
-                                                    node.at("/status/state")
-                                                            .asString()
-                                                            .equals("Ready")));
+                    () -> nodes.stream()
+                            .map(host -> TestMachines.asked(master, "nodes/" + host.name()))
+                            .allMatch(
+                                    node -> node.at("/status/state").asString().equals("Ready")));
         }
 
         /** Like most real sites, this one has addresses of both families. */
         private void resolveSite(LabHost host) {
-            host.run(
-                    "printf '%%s site.test\\n' %s %s >>/etc/hosts"
-                            .formatted(internet.address(), internet.ipv6Address()));
+            host.run("printf '%%s site.test\\n' %s %s >>/etc/hosts"
+                    .formatted(internet.address(), internet.ipv6Address()));
         }
     }
 }

@@ -20,17 +20,16 @@ import java.time.InstantSource;
 import java.util.regex.Pattern;
 
 /**
- * Runs the command line in the test's JVM, through the Unix socket of a host's master, at a tenth
- * of the cost of a process. {@link DocumentedCommandsTest} runs the same commands as processes.
+ * Runs the command line in the test's JVM, through the Unix socket of a host's master, at a tenth of the cost of a
+ * process. {@link DocumentedCommandsTest} runs the same commands as processes.
  */
 final class InProcessCli {
 
     /** Commands that only call the API, with no file name and nothing for a shell to expand. */
-    private static final Pattern API_ONLY =
-            Pattern.compile(
-                    "(status|nodes?|masters?|links|events|join-info|operation|user|route|inbound|volume|pool|token|cert|flavor|image|network|cluster|quorum"
-                        + " show|config results|firewall (confirm|test|rules|log)|instance(?! exec|"
-                        + " logs))( (?!-- )[\\w.:,=-]+)*");
+    private static final Pattern API_ONLY = Pattern.compile(
+            "(status|nodes?|masters?|links|events|join-info|operation|user|route|inbound|volume|pool|token|cert|flavor|image|network|cluster|quorum"
+                    + " show|config results|firewall (confirm|test|rules|log)|instance(?! exec|"
+                    + " logs))( (?!-- )[\\w.:,=-]+)*");
 
     private InProcessCli() {}
 
@@ -51,20 +50,16 @@ final class InProcessCli {
         String[] words = (arguments + " --data-dir=" + data(host)).split(" ");
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output, true);
-        var line =
-                CliFactory.commandLine("test", CliFactory.commands(InstantSource.system()), words);
+        var line = CliFactory.commandLine("test", CliFactory.commands(InstantSource.system()), words);
         line.setOut(writer).setErr(writer);
-        int exit =
-                assertTimeoutPreemptively(
-                        bound, () -> line.execute(words), () -> arguments + "\n" + output);
+        int exit = assertTimeoutPreemptively(bound, () -> line.execute(words), () -> arguments + "\n" + output);
         return new ShellRunner.Result(exit, output.toString());
     }
 
     /** An API client with the rights of root on the host. */
     static ApiClient client(LabHost host) {
         LoginContexts contexts = new LoginContexts(host.path("/root/.config/covey"));
-        return new ApiClient(
-                ApiTarget.find(new ApiTarget.Overrides(null, null, data(host)), contexts));
+        return new ApiClient(ApiTarget.find(new ApiTarget.Overrides(null, null, data(host)), contexts));
     }
 
     private static Path data(LabHost host) {

@@ -29,25 +29,17 @@ final class InboundProbesTest {
         assertThat(up.output()).contains("the cluster will be Degraded");
         for (LabHost worker : List.of(two, machines.host("three", 3))) {
             String join =
-                    "join --node-name %s %s"
-                            .formatted(
-                                    worker.name(), machines.value(one, "join-info --role worker"));
+                    "join --node-name %s %s".formatted(worker.name(), machines.value(one, "join-info --role worker"));
             TestMachines.ready(worker, machines.start(worker, "join", join));
         }
         two.run("nft add table inet t");
         two.run("nft add chain inet t in '{ type filter hook input priority 0; }'");
         two.run("nft add rule inet t in iif != lo tcp dport 443 drop");
         machines.covey(one, "route create other");
-        machines.covey(
-                one,
-                "inbound create on-two --node two --port 443 --route other --masquerade"
-                        + " 10.77.0.20");
-        String subscription =
-                "curl -fsk '%s?format=links'".formatted(machines.value(one, "user link first"));
+        machines.covey(one, "inbound create on-two --node two --port 443 --route other --masquerade" + " 10.77.0.20");
+        String subscription = "curl -fsk '%s?format=links'".formatted(machines.value(one, "user link first"));
 
-        until(
-                "both are withdrawn",
-                () -> machines.covey(one, "status").contains("and 1 more are not offered"));
+        until("both are withdrawn", () -> machines.covey(one, "status").contains("and 1 more are not offered"));
         assertThat(machines.covey(one, "status")).contains("Degraded");
         assertThat(machines.covey(one, "inbound list"))
                 .contains("Unreachable from your servers", "Masquerade site unavailable");

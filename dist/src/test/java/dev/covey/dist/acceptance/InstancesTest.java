@@ -22,8 +22,7 @@ final class InstancesTest {
     /** Gives the window another size once something runs in it. */
     private static final String RESIZE = "(sleep 2; stty -F /dev/tty cols 132 rows 43)";
 
-    private static final String UNTIL_RESIZED =
-            "until busybox stty size | busybox grep 132; do sleep 1; done";
+    private static final String UNTIL_RESIZED = "until busybox stty size | busybox grep 132; do sleep 1; done";
 
     /** A web server that says whose it is, and since when there has been its disk. */
     private static final String RUN =
@@ -33,10 +32,9 @@ final class InstancesTest {
     @Test
     void guestsRunWhereThereIsRoomAndStayThere() {
         TestMachines.needPodman();
-        TestMachines.play(
-                machines -> {
-                    new Town(machines).tell();
-                });
+        TestMachines.play(machines -> {
+            new Town(machines).tell();
+        });
     }
 
     private static final class Town {
@@ -56,16 +54,13 @@ final class InstancesTest {
 
         void tell() {
             RunningProcess first =
-                    TestMachines.ready(
-                            master, machines.start(master, "first", "create lab --no-worker"));
+                    TestMachines.ready(master, machines.start(master, "first", "create lab --no-worker"));
             PodmanSetup.image(master, "/root/web.tar");
-            assertThat(machines.covey(master, "image import web /root/web.tar"))
-                    .contains("is ready");
+            assertThat(machines.covey(master, "image import web /root/web.tar")).contains("is ready");
             assertThat(machines.covey(master, "image import web /root/web.tar"))
                     .as("once more")
                     .contains("is ready");
-            assertThat(machines.tried(master, "image import bad /etc/passwd"))
-                    .contains("not a tar file");
+            assertThat(machines.tried(master, "image import bad /etc/passwd")).contains("not a tar file");
             machines.covey(master, "flavor create small --cpu 0.5 --memory 64MiB");
             assertThat(machines.tried(master, create("early", ""))).contains("There is no worker");
             machines.covey(master, "instance delete early --yes");
@@ -74,19 +69,15 @@ final class InstancesTest {
             joined(two);
             until(
                     "the workers say what they have",
-                    () ->
-                            machines.exit(master, create("a", "--apart web --env GREETING=hello"))
-                                    == 0);
-            machines.covey(
-                    master, create("b", "--apart web --cap-add NET_RAW,MKNOD --max-processes 77"));
+                    () -> machines.exit(master, create("a", "--apart web --env GREETING=hello")) == 0);
+            machines.covey(master, create("b", "--apart web --cap-add NET_RAW,MKNOD --max-processes 77"));
             assertThat(machines.tried(master, create("c", "--apart web")))
                     .contains("No worker can take it", "2 with another 'web'");
             serves("a");
             serves("b");
             assertThat(machines.covey(master, "instance list -o json")).doesNotContain("hello");
             assertThat(machines.tried(master, "image delete web --yes")).contains("'a' and 2 more");
-            assertThat(machines.tried(master, "node remove one --yes"))
-                    .contains("Delete them first");
+            assertThat(machines.tried(master, "node remove one --yes")).contains("Delete them first");
 
             assertPrivileges("a", 0, 2048);
             assertPrivileges("b", MKNOD_AND_NET_RAW, 77);
@@ -104,8 +95,7 @@ final class InstancesTest {
         }
 
         private static String create(String name, String more) {
-            return "instance create %s --image web --flavor small --port 8080:80 %s %s"
-                    .formatted(name, more, RUN);
+            return "instance create %s --image web --flavor small --port 8080:80 %s %s".formatted(name, more, RUN);
         }
 
         private RunningProcess joined(LabHost host) {
@@ -115,26 +105,22 @@ final class InstancesTest {
         }
 
         private LabHost placeOf(String instance) {
-            return machines.covey(master, "instance explain " + instance).contains("is on 'one'")
-                    ? one
-                    : two;
+            return machines.covey(master, "instance explain " + instance).contains("is on 'one'") ? one : two;
         }
 
         private void serves(String instance) {
             LabHost place = placeOf(instance);
             until(
                     instance + " answers",
-                    () ->
-                            master.tried(SHORT, "curl -s -m 5 http://" + place.address() + ":8080/")
-                                    .strip()
-                                    .equals(instance));
+                    () -> master.tried(SHORT, "curl -s -m 5 http://" + place.address() + ":8080/")
+                            .strip()
+                            .equals(instance));
         }
 
         private void assertPrivileges(String instance, long capabilities, int processes) {
             String cat = "instance exec " + instance + " cat ";
             String bounding =
-                    machines.covey(master, cat + "/proc/1/status")
-                            .replaceAll("(?s).*CapBnd:.([0-9a-f]+).*", "$1");
+                    machines.covey(master, cat + "/proc/1/status").replaceAll("(?s).*CapBnd:.([0-9a-f]+).*", "$1");
             assertThat(Long.parseLong(bounding, 16) & MKNOD_AND_NET_RAW).isEqualTo(capabilities);
             assertThat(machines.covey(master, cat + "/sys/fs/cgroup/pids/pids.max"))
                     .isEqualTo(processes + "\n");
@@ -146,9 +132,7 @@ final class InstancesTest {
                     master,
                     "instance create greedy --image web --flavor cramped"
                             + " -- /bin/sh -c 'trap exit TERM; while sleep 1; do :; done'");
-            machines.covey(
-                    master,
-                    "instance exec greedy -- busybox dd if=/dev/zero of=/www/big bs=1M count=20");
+            machines.covey(master, "instance exec greedy -- busybox dd if=/dev/zero of=/www/big bs=1M count=20");
         }
 
         private void oneCrashesAndIsDeleted() {
@@ -172,31 +156,26 @@ final class InstancesTest {
         private void peopleLookIntoIt() {
             assertThat(machines.covey(master, "instance logs a --lines 1")).isEqualTo("two\n");
             assertThat(machines.covey(master, "instance exec a -- env")).contains("GREETING=hello");
-            assertThat(machines.exit(master, "instance exec a -- sh -c 'exit 7'")).isEqualTo(7);
+            assertThat(machines.exit(master, "instance exec a -- sh -c 'exit 7'"))
+                    .isEqualTo(7);
             assertThat(machines.tried(master, "instance exec a nothing-like-that"))
                     .contains("nothing-like-that");
             String sum = "head -c 3000000 /dev/urandom | tee /root/bytes | sha256sum";
             String sent = master.run(sum);
-            String back =
-                    master.run(
-                            BOUND,
-                            machines.command("instance exec a cat")
-                                    + " </root/bytes 2>/dev/null | sha256sum");
+            String back = master.run(
+                    BOUND, machines.command("instance exec a cat") + " </root/bytes 2>/dev/null | sha256sum");
             assertThat(back).as("bytes there and back").isEqualTo(sent);
             String since = asked(placeOf("a"), "since");
-            String screen =
-                    master.run(
-                            BOUND,
-                            "printf 'tty; %s; exit 3\\n' | script -qec \"%s & "
-                                            .formatted(UNTIL_RESIZED, RESIZE)
-                                    + machines.command("instance exec a")
-                                    + "\" /dev/null; echo code $?");
+            String screen = master.run(
+                    BOUND,
+                    "printf 'tty; %s; exit 3\\n' | script -qec \"%s & ".formatted(UNTIL_RESIZED, RESIZE)
+                            + machines.command("instance exec a")
+                            + "\" /dev/null; echo code $?");
             assertThat(screen).contains("/dev/pts/", "43 132", "code 3");
             machines.covey(master, "instance exec a -- sh -c 'echo kept >/kept'");
             assertThat(machines.covey(master, "instance snapshot a web-2")).contains("masters");
             machines.covey(master, "instance create from-a --image web-2 --flavor small");
-            assertThat(machines.covey(master, "instance exec from-a cat /kept"))
-                    .isEqualTo("kept\n");
+            assertThat(machines.covey(master, "instance exec from-a cat /kept")).isEqualTo("kept\n");
             machines.covey(master, "instance delete from-a --yes");
             machines.covey(master, "image delete web-2 --yes");
             assertThat(machines.covey(master, "instance restart a")).contains("is restarting");
@@ -214,14 +193,9 @@ final class InstancesTest {
             String pull = "image pull pulled %s --node one".formatted(reference);
             String login = " --user ci --password-stdin <<<";
             assertThat(machines.tried(master, pull)).contains(reference, "authentication");
-            assertThat(machines.tried(master, pull + login + "another"))
-                    .contains(reference, "authentication");
-            assertThat(
-                            machines.tried(
-                                    master,
-                                    "image pull pulled localhost:5000/none --node one"
-                                            + login
-                                            + "its-secret"))
+            assertThat(machines.tried(master, pull + login + "another")).contains(reference, "authentication");
+            assertThat(machines.tried(
+                            master, "image pull pulled localhost:5000/none --node one" + login + "its-secret"))
                     .contains("localhost:5000/none:latest")
                     .doesNotContain("authentication");
             machines.covey(master, pull + login + "its-secret");
@@ -239,23 +213,17 @@ final class InstancesTest {
             inNetwork("right", two, "back");
             inNetwork("stranger", one, "other");
             String right = addressOf("right");
-            assertThat(
-                            machines.covey(
-                                    master,
-                                    "instance exec right -- cat /root/.ssh/authorized_keys"))
+            assertThat(machines.covey(master, "instance exec right -- cat /root/.ssh/authorized_keys"))
                     .isEqualTo(master.run("cat /root/key.pub"));
             until("one reaches the other", () -> heard(one, "left", right).equals("right"));
-            assertThat(
-                            machines.covey(
-                                    master,
-                                    "instance exec left -- busybox wget -q -O -"
-                                            + " http://right/first"))
+            assertThat(machines.covey(master, "instance exec left -- busybox wget -q -O -" + " http://right/first"))
                     .as("by name")
                     .isEqualTo("right\n");
             RunningProcess restarted = containersSurvive(agent);
             assertThat(heard(two, "right", addressOf("left"))).isEqualTo("left");
             assertThat(heard(one, "stranger", right)).as("another network").isEmpty();
-            assertThat(two.tried(SHORT, "curl -s -m 5 http://127.0.0.1:8081/first").strip())
+            assertThat(two.tried(SHORT, "curl -s -m 5 http://127.0.0.1:8081/first")
+                            .strip())
                     .as("a published port")
                     .isEqualTo("right");
             assertThat(machines.tried(master, "network delete back --yes")).contains("'left'");
@@ -267,31 +235,28 @@ final class InstancesTest {
             machines.covey(master, "keypair delete ops --yes");
             until(
                     "nothing is left of the networks",
-                    () ->
-                            one.exitOf(SHORT, "ls /sys/class/net | grep cvy-") != 0
-                                    && two.exitOf(SHORT, "ls /sys/class/net | grep cvy-") != 0);
+                    () -> one.exitOf(SHORT, "ls /sys/class/net | grep cvy-") != 0
+                            && two.exitOf(SHORT, "ls /sys/class/net | grep cvy-") != 0);
             return restarted;
         }
 
         /** Restarts the agent, whose session must hold nothing that containers depend on. */
         private RunningProcess containersSurvive(RunningProcess agent) {
 
-            String helpers =
-                    ("ps -o pid=,sid=,comm= -p $(pgrep -d, --ns $$ --nslist net -f '^[^ ]*(podman"
-                         + " system|wireguard-go)'),$(podman inspect -f '{{.State.ConmonPid}}'"
-                         + " covey-%s)")
-                            .formatted(
-                                    TestMachines.asked(master, "instances/left")
-                                            .path("id")
-                                            .asString(""));
+            String helpers = ("ps -o pid=,sid=,comm= -p $(pgrep -d, --ns $$ --nslist net -f '^[^ ]*(podman"
+                            + " system|wireguard-go)'),$(podman inspect -f '{{.State.ConmonPid}}'"
+                            + " covey-%s)")
+                    .formatted(TestMachines.asked(master, "instances/left")
+                            .path("id")
+                            .asString(""));
             String before = one.run(helpers);
-            String session = one.run("ps -o sid= -p $(pgrep --ns $$ --nslist net -o java)").strip();
+            String session = one.run("ps -o sid= -p $(pgrep --ns $$ --nslist net -o java)")
+                    .strip();
             assertThat(before).contains("podman", "conmon").doesNotContain(" " + session + " ");
             agent.signal("TERM");
             var _ = agent.await(BOUND);
             assertThat(heard(two, "right", addressOf("left"))).isEqualTo("left");
-            RunningProcess restarted =
-                    TestMachines.ready(one, machines.start(one, "restarted", "server"));
+            RunningProcess restarted = TestMachines.ready(one, machines.start(one, "restarted", "server"));
             String byName = "instance exec left -- busybox wget -q -O - http://right/first";
             until("names resolve", () -> machines.tried(master, byName).equals("right\n"));
             assertThat(one.run(helpers)).as("the same processes").isEqualTo(before);
@@ -308,12 +273,16 @@ final class InstancesTest {
         }
 
         private String addressOf(String instance) {
-            return TestMachines.asked(master, "instances/" + instance).path("address").asString("");
+            return TestMachines.asked(master, "instances/" + instance)
+                    .path("address")
+                    .asString("");
         }
 
         /** What an instance gets from an address. */
         private String heard(LabHost place, String instance, String address) {
-            String id = TestMachines.asked(master, "instances/" + instance).path("id").asString("");
+            String id = TestMachines.asked(master, "instances/" + instance)
+                    .path("id")
+                    .asString("");
             return place.tried(
                             SHORT,
                             "nsenter -n -t $(podman inspect -f '{{.State.Pid}}' covey-%s) curl -s -m 5 http://%s/first"
@@ -346,7 +315,8 @@ final class InstancesTest {
         }
 
         private static String asked(LabHost place, String path) {
-            return place.tried(SHORT, "curl -s -m 5 http://127.0.0.1:8080/" + path).strip();
+            return place.tried(SHORT, "curl -s -m 5 http://127.0.0.1:8080/" + path)
+                    .strip();
         }
 
         private void itStopsStartsAndGoes() {
@@ -354,7 +324,8 @@ final class InstancesTest {
             String since = asked(place, "since");
             assertThat(since).hasSize(36);
             assertThat(machines.covey(master, "instance stop a")).contains("is stopped");
-            assertThat(place.exitOf(SHORT, "curl -s -m 5 http://127.0.0.1:8080/")).isNotZero();
+            assertThat(place.exitOf(SHORT, "curl -s -m 5 http://127.0.0.1:8080/"))
+                    .isNotZero();
             assertThat(machines.covey(master, "instance start a")).contains("is running");
             until("its disk is as it was", () -> asked(place, "since").equals(since));
             for (String each : new String[] {"a", "b", "c"}) {
@@ -363,13 +334,13 @@ final class InstancesTest {
             machines.covey(master, "image delete web --yes");
             until(
                     "nothing is left of them",
-                    () ->
-                            place.run("podman ps -aq").isBlank()
-                                    && !place.run("podman images").contains("covey")
-                                    && master.run("ls /var/lib/covey/images").isBlank());
+                    () -> place.run("podman ps -aq").isBlank()
+                            && !place.run("podman images").contains("covey")
+                            && master.run("ls /var/lib/covey/images").isBlank());
             until(
                     "its environment is erased",
-                    () -> place.run("grep -rla -D skip GREETING /var/lib/covey || :").isBlank());
+                    () -> place.run("grep -rla -D skip GREETING /var/lib/covey || :")
+                            .isBlank());
         }
     }
 }

@@ -77,7 +77,9 @@ final class JoiningTest {
                                 + " 10.77.0.1.")
                 .doesNotContain("TCP port 8443");
         assertThat(machines.exit(two, "join " + string)).isEqualTo(4);
-        assertThat(two.exitOf(SOON, "test -e /var/lib/covey")).as("nothing is left").isNotZero();
+        assertThat(two.exitOf(SOON, "test -e /var/lib/covey"))
+                .as("nothing is left")
+                .isNotZero();
         one.run("nft delete table inet t");
         two.run("nft delete table inet t");
         assertThat(machines.tried(two, "join --dry-run " + string)).contains("All checks pass");
@@ -102,12 +104,13 @@ final class JoiningTest {
         String string = machines.value(one, "join-info --approval");
         RunningProcess join = machines.start(two, "rejected", "join " + string);
         VpnTestCluster.until("it waits", () -> join.output().contains("node approve two"));
-        assertThat(machines.covey(one, "join-info --pending"))
-                .contains("two", "10.77.0.2", key(join.output()));
+        assertThat(machines.covey(one, "join-info --pending")).contains("two", "10.77.0.2", key(join.output()));
         assertThat(machines.covey(one, "node reject two")).contains("Rejected");
         assertThat(join.await(SOON)).as(join::output).isEqualTo(5);
         assertThat(join.output()).contains("rejected it");
-        assertThat(two.exitOf(SOON, "test -e /var/lib/covey")).as("nothing is left").isNotZero();
+        assertThat(two.exitOf(SOON, "test -e /var/lib/covey"))
+                .as("nothing is left")
+                .isNotZero();
         assertThat(nodes()).isEqualTo(1);
     }
 
@@ -115,18 +118,18 @@ final class JoiningTest {
     private void whoDiesAtAnyStageJoinsWithTheSameLine() {
         String string = machines.value(one, "join-info");
         int died = 0;
-        for (String file :
-                List.of("lock", "joining", "pki/node.key", "pki/node.crt", "masters.json")) {
-            String killed =
-                    ("%s & p=$!; until test -e /var/lib/covey/%s || ! kill -0 $p; do sleep 0.002;"
-                                    + " done; kill -9 $p; wait $p")
-                            .formatted(machines.command("join " + string), file);
+        for (String file : List.of("lock", "joining", "pki/node.key", "pki/node.crt", "masters.json")) {
+            String killed = ("%s & p=$!; until test -e /var/lib/covey/%s || ! kill -0 $p; do sleep 0.002;"
+                            + " done; kill -9 $p; wait $p")
+                    .formatted(machines.command("join " + string), file);
             String said = two.tried(SOON, killed);
             if (two.exitOf(SOON, "test -e /var/lib/covey/node.json") == 0) {
                 break;
             }
             died++;
-            assertThat(machines.exit(two, "server --no-page")).as(file + ": " + said).isEqualTo(4);
+            assertThat(machines.exit(two, "server --no-page"))
+                    .as(file + ": " + said)
+                    .isEqualTo(4);
         }
         assertThat(died).as("attempts that came to nothing").isGreaterThanOrEqualTo(3);
 

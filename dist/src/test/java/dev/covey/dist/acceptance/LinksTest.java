@@ -20,14 +20,13 @@ final class LinksTest {
 
     @Test
     void aLinkThatDiesCostsNeitherAnElectionNorASession() {
-        TestMachines.play(
-                machines -> {
-                    Tale tale = new Tale(machines);
-                    tale.allLinksAnswer();
-                    tale.theBestLinkDies();
-                    tale.itComesBack();
-                    tale.aLinkIsTakenAwayWhileItIsUsed();
-                });
+        TestMachines.play(machines -> {
+            Tale tale = new Tale(machines);
+            tale.allLinksAnswer();
+            tale.theBestLinkDies();
+            tale.itComesBack();
+            tale.aLinkIsTakenAwayWhileItIsUsed();
+        });
     }
 
     private static final class Tale {
@@ -39,8 +38,7 @@ final class LinksTest {
             this.machines = machines;
             one = host("one", 1);
             RunningProcess _ =
-                    TestMachines.ready(
-                            one, machines.start(one, "first", "create lab --no-worker" + links(1)));
+                    TestMachines.ready(one, machines.start(one, "first", "create lab --no-worker" + links(1)));
             join("two", 2, "master");
             join("three", 3, "master");
             work = join("work", 4, "worker");
@@ -72,9 +70,7 @@ final class LinksTest {
             return masters().path("term").asLong();
         }
 
-        /**
-         * Of how many other nodes it is true that a link of the first master does this for them.
-         */
+        /** Of how many other nodes it is true that a link of the first master does this for them. */
         private long of(int link, String what) {
             String address = address(link);
             return TestMachines.asked(one, "metrics")
@@ -111,15 +107,12 @@ final class LinksTest {
             System.out.println(machines.covey(one, "links"));
         }
 
-        /**
-         * All that goes to and from the first master's first address is lost, and nobody is told.
-         */
+        /** All that goes to and from the first master's first address is lost, and nobody is told. */
         private void silence() {
-            one.run(
-                    "nft 'add table ip dead; add chain ip dead in { type filter hook input priority"
-                        + " 0; }; add chain ip dead out { type filter hook output priority 0; };"
-                        + " add rule ip dead in ip daddr 10.77.0.1 drop; add rule ip dead out ip"
-                        + " saddr 10.77.0.1 drop'");
+            one.run("nft 'add table ip dead; add chain ip dead in { type filter hook input priority"
+                    + " 0; }; add chain ip dead out { type filter hook output priority 0; };"
+                    + " add rule ip dead in ip daddr 10.77.0.1 drop; add rule ip dead out ip"
+                    + " saddr 10.77.0.1 drop'");
         }
 
         void theBestLinkDies() {
@@ -135,8 +128,7 @@ final class LinksTest {
                 heal();
                 until("the best link carries again", () -> of(0, "carries") == 3);
             }
-            throw new AssertionError(
-                    "each time a link died a master was elected or a session ended");
+            throw new AssertionError("each time a link died a master was elected or a session ended");
         }
 
         private void heal() {
@@ -153,9 +145,7 @@ final class LinksTest {
             assertThat(machines.covey(one, "events --last 200")).contains(down);
             heal();
             until("the best link carries again", () -> of(0, "carries") == 3);
-            until(
-                    "the warning ends",
-                    () -> !machines.covey(one, "status").contains("link0 is down"));
+            until("the warning ends", () -> !machines.covey(one, "status").contains("link0 is down"));
             assertThat(machines.covey(one, "events --last 200")).contains("link0 is up again");
         }
 

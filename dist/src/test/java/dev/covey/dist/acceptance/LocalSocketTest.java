@@ -15,35 +15,32 @@ final class LocalSocketTest {
 
     private static final Duration BOUND = Duration.ofMinutes(2);
     private static final String CURL =
-            "curl -s -w '%{http_code}' --unix-socket /var/lib/covey/run/api.sock"
-                    + " http://localhost/v1/clusters";
+            "curl -s -w '%{http_code}' --unix-socket /var/lib/covey/run/api.sock" + " http://localhost/v1/clusters";
 
     @Test
     void theSocketNeedsNoTlsButATokenAndIsOptional() {
-        TestMachines.play(
-                machines -> {
-                    LabHost host = machines.host("one", 1);
-                    RunningProcess node = machines.start(host, "first", "create lab --no-worker");
-                    TestMachines.ready(host, node);
+        TestMachines.play(machines -> {
+            LabHost host = machines.host("one", 1);
+            RunningProcess node = machines.start(host, "first", "create lab --no-worker");
+            TestMachines.ready(host, node);
 
-                    assertThat(host.run(CURL)).endsWith("401");
-                    assertThat(host.exitOf(BOUND, "setpriv --reuid 65534 --clear-groups " + CURL))
-                            .as("another user cannot connect")
-                            .isEqualTo(7);
-                    statusInitializesNothingHeavy(host);
+            assertThat(host.run(CURL)).endsWith("401");
+            assertThat(host.exitOf(BOUND, "setpriv --reuid 65534 --clear-groups " + CURL))
+                    .as("another user cannot connect")
+                    .isEqualTo(7);
+            statusInitializesNothingHeavy(host);
 
-                    node.signal("KILL");
-                    node.await(BOUND);
-                    assertThat(machines.exit(host, "route create lost")).isEqualTo(6);
-                    aPathTooLongForASocketFallsBackToTls(machines, host);
-                });
+            node.signal("KILL");
+            node.await(BOUND);
+            assertThat(machines.exit(host, "route create lost")).isEqualTo(6);
+            aPathTooLongForASocketFallsBackToTls(machines, host);
+        });
     }
 
     /** Guards the start-up time without measuring it. */
     private static void statusInitializesNothingHeavy(LabHost host) {
-        String status =
-                "%s COVEY_JAVA_OPTS=-Xlog:class+init:file=/root/init %s/bin/covey status"
-                        .formatted(BuiltProgram.environment(), BuiltProgram.home());
+        String status = "%s COVEY_JAVA_OPTS=-Xlog:class+init:file=/root/init %s/bin/covey status"
+                .formatted(BuiltProgram.environment(), BuiltProgram.home());
         assertThat(host.run(BOUND, status)).contains("Quorum");
         assertThat(host.run("grep Initializing /root/init").lines())
                 .anyMatch(line -> line.contains("UnixSocket"))

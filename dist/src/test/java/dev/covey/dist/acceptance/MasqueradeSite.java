@@ -14,17 +14,16 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLServerSocket;
 
 /**
- * A TLS 1.3 site for any number of clients, for inbounds to wear the face of: it shakes hands, for
- * HTTP/2 too, and has one page of HTTP/1.1 for whoever looks whether it is there.
+ * A TLS 1.3 site for any number of clients, for inbounds to wear the face of: it shakes hands, for HTTP/2 too, and has
+ * one page of HTTP/1.1 for whoever looks whether it is there.
  */
 public final class MasqueradeSite {
 
     /** Of the key store; it protects nothing. */
     static final String PASSWORD = "site";
 
-    private static final byte[] PAGE =
-            "HTTP/1.1 200 OK\r\nContent-Length: 6\r\nConnection: close\r\n\r\nhello\n"
-                    .getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] PAGE = "HTTP/1.1 200 OK\r\nContent-Length: 6\r\nConnection: close\r\n\r\nhello\n"
+            .getBytes(StandardCharsets.US_ASCII);
 
     private MasqueradeSite() {}
 
@@ -39,9 +38,7 @@ public final class MasqueradeSite {
         SSLContext context = SSLContext.getInstance("TLSv1.3");
         context.init(factory.getKeyManagers(), null, null);
         try (SSLServerSocket server =
-                (SSLServerSocket)
-                        context.getServerSocketFactory()
-                                .createServerSocket(Integer.parseInt(arguments[0]))) {
+                (SSLServerSocket) context.getServerSocketFactory().createServerSocket(Integer.parseInt(arguments[0]))) {
             SSLParameters parameters = server.getSSLParameters();
             parameters.setApplicationProtocols(new String[] {"http/1.1", "h2"});
             server.setSSLParameters(parameters);

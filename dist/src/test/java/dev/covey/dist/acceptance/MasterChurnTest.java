@@ -22,9 +22,8 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Takes a cluster from 1 to 3 to 5 to 3 to 1 masters in a dozen steps. At a random moment of each,
- * a random Java or etcd process is killed or frozen, or its host is cut off. {@code -Dcovey.seed=N}
- * repeats the choice of faults.
+ * Takes a cluster from 1 to 3 to 5 to 3 to 1 masters in a dozen steps. At a random moment of each, a random Java or
+ * etcd process is killed or frozen, or its host is cut off. {@code -Dcovey.seed=N} repeats the choice of faults.
  */
 @Tag("acceptance")
 final class MasterChurnTest {
@@ -40,12 +39,11 @@ final class MasterChurnTest {
     private static void churn() {
         long seed = Long.getLong("covey.seed", new Random().nextLong());
         System.out.println("MasterChurnTest: -Dcovey.seed=" + seed);
-        TestMachines.play(
-                machines -> {
-                    try (TaskRunner tasks = new TaskRunner("churn")) {
-                        new Churn(machines, new Random(seed), tasks).run();
-                    }
-                });
+        TestMachines.play(machines -> {
+            try (TaskRunner tasks = new TaskRunner("churn")) {
+                new Churn(machines, new Random(seed), tasks).run();
+            }
+        });
     }
 
     @RepeatedTest(17)
@@ -68,14 +66,13 @@ final class MasterChurnTest {
             this.machines = machines;
             this.random = random;
             this.tasks = tasks;
-            hosts = IntStream.rangeClosed(1, 5).mapToObj(i -> machines.host("n" + i, i)).toList();
+            hosts = IntStream.rangeClosed(1, 5)
+                    .mapToObj(i -> machines.host("n" + i, i))
+                    .toList();
             LabHost first = hosts.getFirst();
-            processes.put(
-                    first, TestMachines.ready(first, machines.start(first, "node", "create lab")));
+            processes.put(first, TestMachines.ready(first, machines.start(first, "node", "create lab")));
             masters.add(first);
-            writer =
-                    new CountingWriter(
-                            hosts, machines.value(first, "token create writer --role admin"));
+            writer = new CountingWriter(hosts, machines.value(first, "token create writer --role admin"));
             tasks.every(Duration.ofMillis(200), writer::step);
         }
 
@@ -94,20 +91,14 @@ final class MasterChurnTest {
             step("a master and a witness join at once", 5, () -> true);
             transfer(5);
             joins.remove(witness);
-            step(
-                    "the witness leaves",
-                    4,
-                    () -> Set.of(0, 3).contains(covey("node remove n5 --yes --force")));
+            step("the witness leaves", 4, () -> Set.of(0, 3).contains(covey("node remove n5 --yes --force")));
             processes.remove(witness);
             witness.powerOff();
 
             swap(remove(3));
             LabHost worker = remove(1);
             masters.add(worker);
-            step(
-                    "add " + worker.name(),
-                    3,
-                    () -> covey("master add --no-wait " + worker.name()) == 0);
+            step("add " + worker.name(), 3, () -> covey("master add --no-wait " + worker.name()) == 0);
             transfer(3);
             remove(1);
             remove(1);
@@ -127,7 +118,8 @@ final class MasterChurnTest {
         }
 
         private LabHost standby() {
-            List<LabHost> standbys = masters.stream().filter(host -> !isActive(host)).toList();
+            List<LabHost> standbys =
+                    masters.stream().filter(host -> !isActive(host)).toList();
             return standbys.get(random.nextInt(standbys.size()));
         }
 
@@ -145,8 +137,7 @@ final class MasterChurnTest {
         }
 
         private LabHost remove(int voters) {
-            LabHost leaving =
-                    masters.size() == 2 ? standby() : masters.get(random.nextInt(masters.size()));
+            LabHost leaving = masters.size() == 2 ? standby() : masters.get(random.nextInt(masters.size()));
             masters.remove(leaving);
             step(
                     "remove " + leaving.name(),
@@ -157,37 +148,30 @@ final class MasterChurnTest {
 
         /** Starts the swap again if a fault made it fail and undo itself. */
         private void swap(LabHost worker) {
-            step(
-                    "swap to " + worker.name(),
-                    3,
-                    () -> {
-                        LabHost asked =
-                                processes.keySet().stream()
-                                        .filter(Churn::isActive)
-                                        .findFirst()
-                                        .orElseThrow();
-                        JsonNode last = TestMachines.asked(asked, "operations").at("/items/0");
-                        String id = last.path("id").asString("");
-                        String state = last.at("/status/state").asString("");
-                        if (id.isEmpty() || state.equals("Failed")) {
-                            machines.exit(asked, "master swap " + worker.name());
-                        } else if (state.equals("AwaitingCode")) {
-                            machines.exit(
-                                    asked,
-                                    "operation confirm --no-wait "
-                                            + id
-                                            + " "
-                                            + machines.value(
-                                                    asked, "operation show " + id + " --code"));
-                        } else if (state.equals("Succeeded")) {
-                            List<String> names =
-                                    TestMachines.asked(worker, "masters")
-                                            .findValuesAsString("name");
-                            masters.add(worker);
-                            masters.removeIf(host -> !names.contains(host.name()));
-                        }
-                        return masters.contains(worker);
-                    });
+            step("swap to " + worker.name(), 3, () -> {
+                LabHost asked = processes.keySet().stream()
+                        .filter(Churn::isActive)
+                        .findFirst()
+                        .orElseThrow();
+                JsonNode last = TestMachines.asked(asked, "operations").at("/items/0");
+                String id = last.path("id").asString("");
+                String state = last.at("/status/state").asString("");
+                if (id.isEmpty() || state.equals("Failed")) {
+                    machines.exit(asked, "master swap " + worker.name());
+                } else if (state.equals("AwaitingCode")) {
+                    machines.exit(
+                            asked,
+                            "operation confirm --no-wait "
+                                    + id
+                                    + " "
+                                    + machines.value(asked, "operation show " + id + " --code"));
+                } else if (state.equals("Succeeded")) {
+                    List<String> names = TestMachines.asked(worker, "masters").findValuesAsString("name");
+                    masters.add(worker);
+                    masters.removeIf(host -> !names.contains(host.name()));
+                }
+                return masters.contains(worker);
+            });
         }
 
         private void step(String name, int voters, Callable<Boolean> command) {
@@ -197,15 +181,13 @@ final class MasterChurnTest {
             long before = writer.acknowledged();
             until("  writes go on", () -> writer.acknowledged() > before);
             int members = Math.max(voters, masters.size());
-            until(
-                    "  %d of %d members vote".formatted(voters, members),
-                    () -> {
-                        JsonNode group = TestMachines.asked(masters.getFirst(), "masters");
-                        return group.path("items").size() == members
-                                && group.at("/quorum/voters").asInt() == voters
-                                && group.at("/quorum/reached").asInt() == voters
-                                && !group.findValuesAsString("state").contains("unreachable");
-                    });
+            until("  %d of %d members vote".formatted(voters, members), () -> {
+                JsonNode group = TestMachines.asked(masters.getFirst(), "masters");
+                return group.path("items").size() == members
+                        && group.at("/quorum/voters").asInt() == voters
+                        && group.at("/quorum/reached").asInt() == voters
+                        && !group.findValuesAsString("state").contains("unreachable");
+            });
             masters.forEach(writer::verify);
         }
 
@@ -214,8 +196,7 @@ final class MasterChurnTest {
             String program = random.nextBoolean() ? "java" : "covey-etcd";
             String kind = List.of("KILL", "STOP", "cut").get(random.nextInt(3));
             int millis = random.nextInt(step.matches(".*(join|swap|add).*") ? 8000 : 400);
-            System.out.printf(
-                    "%s: %s %s on %s after %d ms%n", step, kind, program, victim.name(), millis);
+            System.out.printf("%s: %s %s on %s after %d ms%n", step, kind, program, victim.name(), millis);
             return CompletableFuture.runAsync(
                     () -> {
                         TaskRunner.pause(Duration.ofMillis(millis));
@@ -232,7 +213,8 @@ final class MasterChurnTest {
                 return;
             }
             // The host has a process namespace of its own. A worker has no etcd, only its agent.
-            String pid = victim.tried(SHORT, "pgrep -ox " + program + " || pgrep -ox java").strip();
+            String pid = victim.tried(SHORT, "pgrep -ox " + program + " || pgrep -ox java")
+                    .strip();
             victim.tried(SHORT, "kill -" + kind + " " + pid);
             if (kind.equals("STOP")) {
                 TaskRunner.pause(OUTAGE);
@@ -243,13 +225,10 @@ final class MasterChurnTest {
 
         /** Waits, and meanwhile starts nodes again that have ended, as systemd would. */
         private void until(String what, Callable<Boolean> condition) {
-            VpnTestCluster.until(
-                    what,
-                    () -> {
-                        processes.replaceAll(
-                                (host, node) -> node.alive() ? node : restart(host, node));
-                        return condition.call();
-                    });
+            VpnTestCluster.until(what, () -> {
+                processes.replaceAll((host, node) -> node.alive() ? node : restart(host, node));
+                return condition.call();
+            });
         }
 
         private RunningProcess restart(LabHost host, RunningProcess ended) {
@@ -257,8 +236,7 @@ final class MasterChurnTest {
                 return ended;
             }
             boolean joined = Files.exists(host.path("/var/lib/covey/node.json"));
-            return machines.start(
-                    host, "node", joined ? "server" : Objects.requireNonNull(joins.get(host)));
+            return machines.start(host, "node", joined ? "server" : Objects.requireNonNull(joins.get(host)));
         }
     }
 }

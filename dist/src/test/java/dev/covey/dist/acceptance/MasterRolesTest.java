@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Workers become masters and masters workers while they run: with k3s and kubeadm that is a new
- * installation, with Proxmox VE every node votes forever.
+ * Workers become masters and masters workers while they run: with k3s and kubeadm that is a new installation, with
+ * Proxmox VE every node votes forever.
  */
 @Tag("acceptance")
 @Tag("long")
@@ -27,10 +27,9 @@ final class MasterRolesTest {
 
     @Test
     void nodesBecomeMastersAndWorkersAgainWhileTheyRun() {
-        TestMachines.play(
-                machines -> {
-                    new Told(machines).tell();
-                });
+        TestMachines.play(machines -> {
+            new Told(machines).tell();
+        });
     }
 
     /** What happens to three machines. */
@@ -48,14 +47,12 @@ final class MasterRolesTest {
         }
 
         void tell() {
-            RunningProcess first =
-                    TestMachines.ready(one, machines.start(one, "first", "create lab"));
+            RunningProcess first = TestMachines.ready(one, machines.start(one, "first", "create lab"));
             RunningProcess second = joinAsWorker(two);
             joinAsWorker(three);
             until("both are ready", () -> nodes(one) == 3);
             machines.startSite(machines.host("site", 20), 443);
-            machines.covey(
-                    one, "inbound create on-two --node two --masquerade 10.77.0.20:443 --port 443");
+            machines.covey(one, "inbound create on-two --node two --masquerade 10.77.0.20:443 --port 443");
             until("its core runs", () -> core(two).matches("[0-9]+"));
             String core = core(two);
             assertThat(two.run(PROBE)).contains("\"role\":\"worker\"");
@@ -88,9 +85,7 @@ final class MasterRolesTest {
             assertThat(one.exitOf(SHORT, "ls %s/pki/ca.key %1$s/pki/seal.key".formatted(DATA)))
                     .isNotZero();
             until("and is there as one", () -> nodes(two) == 3);
-            until(
-                    "of the two others one votes",
-                    () -> masters().contains("learner") && voters(two) == 1);
+            until("of the two others one votes", () -> masters().contains("learner") && voters(two) == 1);
             assertThat(masters()).doesNotContain("one ");
 
             returnsThoughKilled();
@@ -116,9 +111,7 @@ final class MasterRolesTest {
         private void refusesToSurviveLess() {
             until(
                     "the plan says what is lost", // who leads since a moment has not heard all yet
-                    () ->
-                            machines.covey(two, "master remove one --plan")
-                                    .contains("may lose 0 more instead of 1"));
+                    () -> machines.covey(two, "master remove one --plan").contains("may lose 0 more instead of 1"));
             until(
                     "it is refused", // on a busy machine the masters may be electing
                     () -> machines.tried(two, "master remove one --yes").contains("use --force"));
@@ -139,8 +132,7 @@ final class MasterRolesTest {
         private RunningProcess joinAsWorker(LabHost host) {
             String string = machines.value(one, "join-info --role worker");
             return TestMachines.ready(
-                    host,
-                    machines.start(host, "join", "join --node-name " + host.name() + " " + string));
+                    host, machines.start(host, "join", "join --node-name " + host.name() + " " + string));
         }
 
         private long nodes(LabHost host) {

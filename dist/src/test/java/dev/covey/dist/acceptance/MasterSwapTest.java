@@ -20,9 +20,8 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The management of a cluster of two machines moves from one to the other and back, again and
- * again, first while a client fetches its subscription, then while one of them is killed. The codes
- * come by mail to one of them.
+ * The management of a cluster of two machines moves from one to the other and back, again and again, first while a
+ * client fetches its subscription, then while one of them is killed. The codes come by mail to one of them.
  */
 @Tag("acceptance")
 @Tag("long")
@@ -32,12 +31,7 @@ final class MasterSwapTest {
 
     /** Beginnings of the stages' names. */
     private static final List<String> STAGES =
-            List.of(
-                    "The new master",
-                    "Promote it to a voter",
-                    "It takes",
-                    "The other nodes",
-                    "The old");
+            List.of("The new master", "Promote it to a voter", "It takes", "The other nodes", "The old");
 
     @Test
     void aSwapGoesUnnoticedAndSurvivesACrashInEachStage() {
@@ -50,15 +44,12 @@ final class MasterSwapTest {
     }
 
     private static void play(Consumer<Swaps> crashes) {
-        TestMachines.play(
-                machines -> {
-                    Swaps swaps = new Swaps(machines);
-                    swaps.tell();
-                    crashes.accept(swaps);
-                    Assumptions.assumeTrue(
-                            swaps.mailbox.isPresent(),
-                            "all went well, but by mail: needs smtpd (opensmtpd)");
-                });
+        TestMachines.play(machines -> {
+            Swaps swaps = new Swaps(machines);
+            swaps.tell();
+            crashes.accept(swaps);
+            Assumptions.assumeTrue(swaps.mailbox.isPresent(), "all went well, but by mail: needs smtpd (opensmtpd)");
+        });
     }
 
     /** Two machines and a client. */
@@ -106,9 +97,7 @@ final class MasterSwapTest {
             mailbox = TestMailbox.on(one);
             if (mailbox.isPresent()) {
                 machines.covey(
-                        one,
-                        "mail set 127.0.0.1 --security none --from covey@example.org --to "
-                                + TestMailbox.ADDRESS);
+                        one, "mail set 127.0.0.1 --security none --from covey@example.org --to " + TestMailbox.ADDRESS);
                 assertThat(machines.covey(one, "mail test")).contains("accepted for delivery");
             }
         }
@@ -124,9 +113,7 @@ final class MasterSwapTest {
             assertThat(machines.covey(active, "route list")).contains("in-between");
         }
 
-        /**
-         * Asks one master and, where that is none now, the other, as an app with two links does.
-         */
+        /** Asks one master and, where that is none now, the other, as an app with two links does. */
         private String polling(String path) {
             return """
             bash -c 'for i in {1..100000}; do
@@ -137,8 +124,7 @@ final class MasterSwapTest {
               [ "$ok" ] && echo served || echo FAILED
               sleep 0.1
             done'\
-            """
-                    .formatted(one.address(), two.address(), path);
+            """.formatted(one.address(), two.address(), path);
         }
 
         private void refusesWhatIsNotTheCode() {
@@ -148,7 +134,8 @@ final class MasterSwapTest {
             assertThat(machines.tried(one, "node rename two zwei"))
                     .as("the topology is locked")
                     .contains(swap.path("name").asString());
-            assertThat(machines.exit(one, "operation confirm %s 123".formatted(id))).isEqualTo(5);
+            assertThat(machines.exit(one, "operation confirm %s 123".formatted(id)))
+                    .isEqualTo(5);
             assertThat(swap.toString()).doesNotContain(code(id));
             for (int i = 0; i < 4; i++) {
                 machines.exit(one, "operation confirm %s wrong".formatted(id));
@@ -159,8 +146,9 @@ final class MasterSwapTest {
 
         private void swapped(String stage, LabHost... victims) {
             LabHost to = active.equals(one) ? two : one;
-            String id =
-                    document("master swap %s -o json".formatted(to.name())).path("id").asString();
+            String id = document("master swap %s -o json".formatted(to.name()))
+                    .path("id")
+                    .asString();
             until("it waits for its code", () -> state(id).equals("AwaitingCode"));
             machines.covey(active, "operation confirm --no-wait %s %s".formatted(id, code(id)));
             for (LabHost victim : victims) {
@@ -170,20 +158,17 @@ final class MasterSwapTest {
                 processes.put(victim, machines.start(victim, "again", "server"));
             }
             AtomicReference<JsonNode> end = new AtomicReference<>(Json.object());
-            until(
-                    "the swap in '%s' ends".formatted(stage),
-                    () -> {
-                        end.set(operation(id));
-                        return List.of("Succeeded", "Failed").contains(state(end.get()));
-                    });
+            until("the swap in '%s' ends".formatted(stage), () -> {
+                end.set(operation(id));
+                return List.of("Succeeded", "Failed").contains(state(end.get()));
+            });
             assertThat(state(end.get())).as(end.toString()).isEqualTo("Succeeded");
             active = to;
             LabHost old = to.equals(one) ? two : one;
             until(
                     old.name() + " is a worker",
-                    () ->
-                            old.run("curl -fsk -m 5 https://127.0.0.1:8443/readyz")
-                                    .contains("worker"));
+                    () -> old.run("curl -fsk -m 5 https://127.0.0.1:8443/readyz")
+                            .contains("worker"));
         }
 
         /** Whether a stage has begun, or all is over. */

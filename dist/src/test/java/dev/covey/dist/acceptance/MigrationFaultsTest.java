@@ -17,8 +17,7 @@ import tools.jackson.databind.JsonNode;
 final class MigrationFaultsTest {
 
     private static final String IDENTITY =
-            "cat /proc/sys/kernel/random/boot_id; dd if=/dev/sda bs=1M iflag=direct 2>/dev/null |"
-                    + " md5sum";
+            "cat /proc/sys/kernel/random/boot_id; dd if=/dev/sda bs=1M iflag=direct 2>/dev/null |" + " md5sum";
 
     private static final String DAMAGE =
             "bash -c 'for _ in {1..2400}; do for disk in /var/lib/covey/guests/volumes/data/*; do"
@@ -51,24 +50,23 @@ final class MigrationFaultsTest {
 
     @Test
     void theGuestGoesOnAndNothingStaysLocked() {
-        TestMachines.play(
-                machines -> {
-                    GuestLab lab = new GuestLab(machines, false);
-                    Story story = new Story(lab, lab.workers("one", "two"));
-                    for (MigrationStage stage : MigrationStage.values()) {
-                        story.interrupt(stage, MigrationFault.SOURCE_AGENT);
-                        story.interrupt(stage, MigrationFault.TARGET_AGENT);
-                    }
-                    story.interrupt(MigrationStage.DISKS, MigrationFault.TARGET_QEMU);
-                    story.interrupt(MigrationStage.MEMORY, MigrationFault.TARGET_QEMU);
-                    story.interrupt(MigrationStage.SWITCH, MigrationFault.TARGET_QEMU);
-                    story.interrupt(MigrationStage.DISKS, MigrationFault.CANCEL);
-                    story.interrupt(MigrationStage.MEMORY, MigrationFault.CANCEL);
-                    story.interrupt(MigrationStage.MEMORY, MigrationFault.MASTER);
-                    story.interrupt(MigrationStage.MEMORY, MigrationFault.MASTER_PAUSED);
-                    story.damageTheCopy();
-                    story.finish();
-                });
+        TestMachines.play(machines -> {
+            GuestLab lab = new GuestLab(machines, false);
+            Story story = new Story(lab, lab.workers("one", "two"));
+            for (MigrationStage stage : MigrationStage.values()) {
+                story.interrupt(stage, MigrationFault.SOURCE_AGENT);
+                story.interrupt(stage, MigrationFault.TARGET_AGENT);
+            }
+            story.interrupt(MigrationStage.DISKS, MigrationFault.TARGET_QEMU);
+            story.interrupt(MigrationStage.MEMORY, MigrationFault.TARGET_QEMU);
+            story.interrupt(MigrationStage.SWITCH, MigrationFault.TARGET_QEMU);
+            story.interrupt(MigrationStage.DISKS, MigrationFault.CANCEL);
+            story.interrupt(MigrationStage.MEMORY, MigrationFault.CANCEL);
+            story.interrupt(MigrationStage.MEMORY, MigrationFault.MASTER);
+            story.interrupt(MigrationStage.MEMORY, MigrationFault.MASTER_PAUSED);
+            story.damageTheCopy();
+            story.finish();
+        });
     }
 
     private static final class Story {
@@ -81,9 +79,7 @@ final class MigrationFaultsTest {
             this.lab = lab;
             this.workers = workers;
             lab.covey("image import live " + GuestLab.image("tiny.iso"));
-            lab.covey(
-                    "instance create vm --image live --memory 128M --disk 4M --bridge vmbr0 --node"
-                            + " one");
+            lab.covey("instance create vm --image live --memory 128M --disk 4M --bridge vmbr0 --node" + " one");
             lab.awaitExec(
                     "vm",
                     "ip address replace 10.77.0.100/24 dev eth1 && ip link set eth1 up && netstat"
@@ -118,29 +114,21 @@ final class MigrationFaultsTest {
             }
             VpnTestCluster.until(
                     "%s at %s: the migration has ended".formatted(fault, stage),
-                    () ->
-                            !status(operation).path("state").asString().equals("Running")
-                                    && lab.api("instances/vm")
-                                            .at("/guest/migration")
-                                            .asString()
-                                            .isEmpty());
+                    () -> !status(operation).path("state").asString().equals("Running")
+                            && lab.api("instances/vm")
+                                    .at("/guest/migration")
+                                    .asString()
+                                    .isEmpty());
             System.out.println("  " + status(operation).path("result").asString());
-            boolean continues =
-                    fault == MigrationFault.MASTER || fault == MigrationFault.MASTER_PAUSED;
+            boolean continues = fault == MigrationFault.MASTER || fault == MigrationFault.MASTER_PAUSED;
             if (continues) {
                 // The name of a copy contains the number of its migration.
                 assertThat(copies).as("it did not start over").containsAll(GuestLab.disks(target));
             }
             // After the switch only a target that has lost the guest gives it back.
-            boolean moved =
-                    continues
-                            || (stage == MigrationStage.SWITCH
-                                    && fault != MigrationFault.TARGET_QEMU);
-            if (stage != MigrationStage.PREPARE
-                    || fault != MigrationFault.TARGET_AGENT) { // which may be back in time
-                assertThat(lab.workerOf("vm"))
-                        .as("%s at %s", fault, stage)
-                        .isEqualTo((moved ? target : source).name());
+            boolean moved = continues || (stage == MigrationStage.SWITCH && fault != MigrationFault.TARGET_QEMU);
+            if (stage != MigrationStage.PREPARE || fault != MigrationFault.TARGET_AGENT) { // which may be back in time
+                assertThat(lab.workerOf("vm")).as("%s at %s", fault, stage).isEqualTo((moved ? target : source).name());
             }
             client.awaitAnswers();
             assertThat(lab.awaitExec("vm", IDENTITY)).isEqualTo(identity);
@@ -152,18 +140,18 @@ final class MigrationFaultsTest {
             if (stage == MigrationStage.PREPARE) {
                 hold(target, "dport 8442");
             }
-            String operation =
-                    Json.readTree(
-                                    Json.utf8(
-                                            lab.covey(
-                                                    "instance migrate vm %s --max-rate %s --no-wait -o json"
-                                                            .formatted(target.name(), stage.rate))))
-                            .path("id")
-                            .asString();
+            String operation = Json.readTree(
+                            Json.utf8(lab.covey("instance migrate vm %s --max-rate %s --no-wait -o json"
+                                    .formatted(target.name(), stage.rate))))
+                    .path("id")
+                    .asString();
             awaitStage(operation, Math.min(stage.index, MigrationStage.MEMORY.index));
             VpnTestCluster.until(
                     "the workers know of it",
-                    () -> !lab.api("instances/vm").at("/guest/migration").asString().isEmpty());
+                    () -> !lab.api("instances/vm")
+                            .at("/guest/migration")
+                            .asString()
+                            .isEmpty());
             if (stage == MigrationStage.SWITCH) {
                 hold(target, "sport 8444"); // so that it does not learn that it owns the guest
                 awaitStage(operation, stage.index);
@@ -175,27 +163,22 @@ final class MigrationFaultsTest {
 
         /** Drops the incoming TCP packets that match. */
         private static void hold(LabHost host, String match) {
-            host.run(
-                    "nft 'table inet hold { chain held { type filter hook input priority 0; tcp %s drop; }; }'"
-                            .formatted(match));
+            host.run("nft 'table inet hold { chain held { type filter hook input priority 0; tcp %s drop; }; }'"
+                    .formatted(match));
         }
 
         private void awaitStage(String operation, int stage) {
             await("stage " + stage)
                     .atMost(Duration.ofMinutes(2))
                     .pollInterval(Duration.ofMillis(100))
-                    .failFast(
-                            () ->
-                                    assertThat(status(operation).path("result").asString(""))
-                                            .isEmpty())
-                    .until(
-                            () ->
-                                    status(operation)
-                                            .path("stages")
-                                            .path(stage)
-                                            .path("state")
-                                            .asString("")
-                                            .equals("Running"));
+                    .failFast(() -> assertThat(status(operation).path("result").asString(""))
+                            .isEmpty())
+                    .until(() -> status(operation)
+                            .path("stages")
+                            .path(stage)
+                            .path("state")
+                            .asString("")
+                            .equals("Running"));
         }
 
         private JsonNode status(String operation) {
@@ -222,12 +205,12 @@ final class MigrationFaultsTest {
             assertThat(lab.exec("vm", IDENTITY)).isEqualTo(identity);
             VpnTestCluster.until(
                     "one process and one disk are left",
-                    () ->
-                            workers.stream().mapToInt(GuestLab::qemuCount).sum() == 1
-                                    && workers.stream()
-                                                    .mapToInt(host -> GuestLab.disks(host).size())
-                                                    .sum()
-                                            == 1);
+                    () -> workers.stream().mapToInt(GuestLab::qemuCount).sum() == 1
+                            && workers.stream()
+                                            .mapToInt(
+                                                    host -> GuestLab.disks(host).size())
+                                            .sum()
+                                    == 1);
         }
     }
 }

@@ -35,17 +35,14 @@ final class OldLinkChapter {
         String link = createUser("loyal");
         String revoked = createUser("revoked");
         assertThat(link).startsWith("https://" + first.address() + ":8443/");
-        VpnTestCluster.until(
-                "any worker answers",
-                () -> status(link.replace(first.address(), third.address())) == 200);
+        VpnTestCluster.until("any worker answers", () -> status(link.replace(first.address(), third.address())) == 200);
         String oldServer = new VpnSubscriber(phone, link).worker();
 
         machines.swap(first, second);
         machines.swap(second, third);
 
         // Only a refreshed profile works from here on.
-        machines.covey(
-                third, "inbound delete --yes " + VpnTestCluster.inbound(cluster.worker(oldServer)));
+        machines.covey(third, "inbound delete --yes " + VpnTestCluster.inbound(cluster.worker(oldServer)));
         VpnTestCluster.until(
                 "the profile changes",
                 () -> !new VpnSubscriber(phone, link).worker().equals(oldServer));
@@ -65,15 +62,7 @@ final class OldLinkChapter {
 
     private void nothingElseIsPublic() {
         String origin = "https://" + first.address() + ":8443";
-        for (String path :
-                List.of(
-                        "/",
-                        "/healthz",
-                        "/readyz",
-                        "/metrics",
-                        "/v1/status",
-                        "/install.sh",
-                        "/sub/x")) {
+        for (String path : List.of("/", "/healthz", "/readyz", "/metrics", "/v1/status", "/install.sh", "/sub/x")) {
             assertThat(status(origin + path)).as(path).isEqualTo(404);
         }
         assertThat(machines.tried(phone, "login --token x --ca /root/ca.crt --server " + origin))
@@ -97,12 +86,9 @@ final class OldLinkChapter {
     }
 
     private void aFloodIsLimited() {
-        String flood =
-                "curl -skN --http1.1 -X POST 'https://" + second.address() + ":8443/[1-5000]'";
-        String untilRefused =
-                "exec 3< <(exec " + flood + "); grep -m1 -o too_many_requests <&3; kill $!";
-        assertThat(phone.tried(Duration.ofMinutes(2), untilRefused))
-                .startsWith("too_many_requests");
+        String flood = "curl -skN --http1.1 -X POST 'https://" + second.address() + ":8443/[1-5000]'";
+        String untilRefused = "exec 3< <(exec " + flood + "); grep -m1 -o too_many_requests <&3; kill $!";
+        assertThat(phone.tried(Duration.ofMinutes(2), untilRefused)).startsWith("too_many_requests");
     }
 
     /** Verifies the certificate and its address, as an app does; returns 0 if that fails. */

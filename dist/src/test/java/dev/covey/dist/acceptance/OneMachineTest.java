@@ -30,9 +30,7 @@ final class OneMachineTest {
         host = lab.host("one", 1);
         host.run("cp -a %s /opt/own && chmod -R go+rX /opt/own".formatted(BuiltProgram.home()));
         String xray = TestMachines.program("xray", "COVEY_XRAY");
-        covey =
-                "env JAVA_HOME=%s COVEY_XRAY=%s /opt/own/bin/covey "
-                        .formatted(System.getProperty("java.home"), xray);
+        covey = "env JAVA_HOME=%s COVEY_XRAY=%s /opt/own/bin/covey ".formatted(System.getProperty("java.home"), xray);
     }
 
     @AfterEach
@@ -57,18 +55,13 @@ final class OneMachineTest {
         assertThat(host.run("ls -A /mnt")).isEmpty();
         assertThat(host.tried(SOON, "setpriv --reuid 65534 --clear-groups " + covey + "up"))
                 .contains("Expected to write to /var/lib, but this user may not. Run as root");
-        refused(
-                "",
-                "--link0 203.0.113.7,local=192.0.2.77",
-                4,
-                "Expected link address 192.0.2.77 to be on this");
+        refused("", "--link0 203.0.113.7,local=192.0.2.77", 4, "Expected link address 192.0.2.77 to be on this");
         refused("", "--masquerade 'a b'", 2, "Expected");
         certificatesAreRefused();
 
         host.run("mkdir -p /srv/d && echo 99 > /srv/d/format && echo {} > /srv/d/node.json");
         refused("", "--data-dir /srv/d", 4, "to have format 2, but it has format '99'");
-        assertThat(host.run("cat /srv/d/* && ls -A /srv/d"))
-                .isEqualTo("99\n{}\nformat\nnode.json\n");
+        assertThat(host.run("cat /srv/d/* && ls -A /srv/d")).isEqualTo("99\n{}\nformat\nnode.json\n");
     }
 
     private void certificatesAreRefused() {
@@ -79,19 +72,15 @@ final class OneMachineTest {
         given("none", "none", "/root/t/none.pem for TLS, but there is no such file");
         given("good", "other", "it is not the key of /root/t/good.pem");
         given("old", "old", "Expected /root/t/old.pem to be valid now, but it is valid from");
-        given(
-                "other",
-                "other",
-                "to be for '10.77.0.1', but it is for a.test. Give --public-address");
+        given("other", "other", "to be for '10.77.0.1', but it is for a.test. Give --public-address");
         refused("", "--tls-cert /root/t/good.pem", 4, "--tls-cert and --tls-key together");
         host.run("chmod 755 /root /root/t && chmod 600 /root/t/good.key");
-        assertThat(
-                        host.tried(
-                                SOON,
-                                "setpriv --reuid 65534 --clear-groups "
-                                        + covey
-                                        + "up --data-dir /tmp/d"
-                                        + files("good", "good")))
+        assertThat(host.tried(
+                        SOON,
+                        "setpriv --reuid 65534 --clear-groups "
+                                + covey
+                                + "up --data-dir /tmp/d"
+                                + files("good", "good")))
                 .contains("/root/t/good.key for TLS, but this user cannot read it");
     }
 
@@ -113,8 +102,7 @@ final class OneMachineTest {
     @Test
     void aServiceComesBackWhenItIsKilledAndGoesWhenItIsUninstalled() {
         String first = host.run(SOON, covey + "up --service 2>&1");
-        assertThat(first)
-                .contains("Client link", "not the subscription", "It runs in the background");
+        assertThat(first).contains("Client link", "not the subscription", "It runs in the background");
         assertThat(first.indexOf("vless://")).isLessThan(first.indexOf("/sub/"));
         // The default masquerade site is out of reach here, so probes would withdraw the link.
         host.run(SOON, covey + "inbound update inbound-1 --no-probes");
@@ -136,7 +124,8 @@ final class OneMachineTest {
 
         assertThat(host.run(SOON, covey + "uninstall --yes")).contains("no longer runs");
         assertThat(host.run("ps -e -o args=")).doesNotContain("covey", "xray");
-        assertThat(host.exitOf(SOON, "test -e " + DATA + " || ls /etc/cron.d/covey*")).isNotZero();
+        assertThat(host.exitOf(SOON, "test -e " + DATA + " || ls /etc/cron.d/covey*"))
+                .isNotZero();
     }
 
     @Test
@@ -151,16 +140,12 @@ final class OneMachineTest {
         refusedHere("server --zone b", "to be free, but process");
         host.run(
                 SOON,
-                covey
-                        + "up --service --listen 10.77.0.1 --public-address panel.test --zone b"
-                        + " --node-name beta");
+                covey + "up --service --listen 10.77.0.1 --public-address panel.test --zone b" + " --node-name beta");
 
         assertThat(host.run("ss -Hltn sport = :8443")).contains("10.77.0.1");
         assertThat(host.run(SOON, covey + "node show beta -o json").replace(" ", ""))
                 .contains("\"zone\":\"b\"", "\"publicAddress\":\"panel.test\"");
-        host.run(
-                "curl -fsS --cacert %s/pki/authorities.crt https://panel.test:8443/healthz"
-                        .formatted(DATA));
+        host.run("curl -fsS --cacert %s/pki/authorities.crt https://panel.test:8443/healthz".formatted(DATA));
         host.run("curl -fsSk --pinnedpubkey '%s' https://10.77.0.1:8443/healthz".formatted(pin));
         assertThat(host.run("stat -c %a " + DATA + "/pki/server.key")).isEqualTo("600\n");
     }
@@ -177,9 +162,7 @@ final class OneMachineTest {
         String here = " --data-dir /mnt/covey";
         host.run(SOON, covey + "create full --service" + here);
         host.run("kill $(cat /mnt/covey/run/supervisor.pid)");
-        Awaitility.await()
-                .atMost(SOON)
-                .until(() -> !host.run("ps -e -o args=").contains("covey.jar"));
+        Awaitility.await().atMost(SOON).until(() -> !host.run("ps -e -o args=").contains("covey.jar"));
         host.tried(SOON, "dd if=/dev/zero of=/mnt/fill bs=1M");
 
         assertThat(host.tried(SOON, covey + "server" + here + "; echo exit=$?"))
@@ -198,26 +181,16 @@ final class OneMachineTest {
 
     @Test
     void aBoughtCertificateIsShownToEveryoneButTheClustersOwn() {
-        host.run(
-                "echo 10.77.0.1 panel.test >> /etc/hosts; mkdir /root/t; cd /root/t; "
-                        + Certificates.authority());
+        host.run("echo 10.77.0.1 panel.test >> /etc/hosts; mkdir /root/t; cd /root/t; " + Certificates.authority());
         host.run("cd /root/t; " + Certificates.issue("one", "DNS:panel.test", "-days 9"));
         host.run("cd /root/t; " + Certificates.issue("two", "DNS:panel.test", "-days 9"));
-        host.run(
-                "cd /root/t; cp one.pem c.pem; cp one.key c.key; %s/bin/keytool -importcert -noprompt"
-                                .formatted(System.getProperty("java.home"))
-                        + " -storetype PKCS12 -keystore apps.p12 -storepass changeit -file ca.pem");
-        String apps =
-                "COVEY_JAVA_OPTS+=' -Djavax.net.ssl.trustStore=/root/t/apps.p12"
-                        + " -Djavax.net.ssl.trustStorePassword=changeit' ";
+        host.run("cd /root/t; cp one.pem c.pem; cp one.key c.key; %s/bin/keytool -importcert -noprompt"
+                        .formatted(System.getProperty("java.home"))
+                + " -storetype PKCS12 -keystore apps.p12 -storepass changeit -file ca.pem");
+        String apps = "COVEY_JAVA_OPTS+=' -Djavax.net.ssl.trustStore=/root/t/apps.p12"
+                + " -Djavax.net.ssl.trustStorePassword=changeit' ";
 
-        String said =
-                host.run(
-                        SOON,
-                        apps
-                                + covey
-                                + "up --service --public-address panel.test"
-                                + files("c", "c"));
+        String said = host.run(SOON, apps + covey + "up --service --public-address panel.test" + files("c", "c"));
 
         assertThat(said.indexOf("/sub/")).isPositive().isLessThan(said.indexOf("vless://"));
         assertThat(said).doesNotContain("Apps accept");
@@ -225,9 +198,7 @@ final class OneMachineTest {
         theClusterIsReachedAsBefore();
 
         host.run("cd /root/t && cp two.pem c.pem && cp two.key c.key");
-        Awaitility.await("the new certificate is shown")
-                .atMost(SOON)
-                .until(() -> shown().equals(serial("two")));
+        Awaitility.await("the new certificate is shown").atMost(SOON).until(() -> shown().equals(serial("two")));
         theClusterIsReachedAsBefore();
     }
 
@@ -240,21 +211,15 @@ final class OneMachineTest {
                 .contains("Expected a valid token or session");
         String string = host.run(SOON, covey + "join-info").strip();
         String line = string.substring(string.lastIndexOf('\n') + 1);
-        assertThat(
-                        host.run(
-                                SOON,
-                                covey
-                                        + "join "
-                                        + line
-                                        + " --dry-run --data-dir /srv/o --port-base 9000"
-                                        + " --node-name two"))
+        assertThat(host.run(
+                        SOON,
+                        covey + "join " + line + " --dry-run --data-dir /srv/o --port-base 9000" + " --node-name two"))
                 .contains("All checks pass");
     }
 
     private String shown() {
-        return host.run(
-                "echo | openssl s_client -connect panel.test:8443 -servername panel.test"
-                        + " 2>/dev/null | openssl x509 -noout -serial");
+        return host.run("echo | openssl s_client -connect panel.test:8443 -servername panel.test"
+                + " 2>/dev/null | openssl x509 -noout -serial");
     }
 
     private String serial(String name) {
@@ -271,10 +236,10 @@ final class OneMachineTest {
 
         static String issue(String name, String alternative, String days) {
             return ("openssl req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout"
-                        + " %1$s.key -out %1$s.csr -subj /CN=%1$s 2>/dev/null && echo"
-                        + " subjectAltName=%2$s > ext && openssl x509 -req -in %1$s.csr -CA ca.pem"
-                        + " -CAkey ca.key -CAcreateserial -extfile ext %3$s -out %1$s.pem"
-                        + " 2>/dev/null")
+                            + " %1$s.key -out %1$s.csr -subj /CN=%1$s 2>/dev/null && echo"
+                            + " subjectAltName=%2$s > ext && openssl x509 -req -in %1$s.csr -CA ca.pem"
+                            + " -CAkey ca.key -CAcreateserial -extfile ext %3$s -out %1$s.pem"
+                            + " 2>/dev/null")
                     .formatted(name, alternative, days);
         }
     }

@@ -34,18 +34,15 @@ final class PackagedTest {
         lab = NamespaceLab.open();
         host = lab.host("one", 1);
         Path root = Path.of("..").toAbsolutePath().normalize();
-        host.run(
-                SOON,
-                """
+        host.run(SOON, """
                 root='%s' app='%s' && export JAVA_HOME='%s' COVEY_XRAY='%s' && mkdir /srv/made
                 . $root/tools/lib.sh && . $root/tools/package.sh
                 make_package /srv/made "$(machine)" "$(package_version)" && rm -rf /srv/made/deb
-                """
-                        .formatted(
-                                root,
-                                BuiltProgram.home(),
-                                System.getProperty("java.home"),
-                                TestMachines.program("xray", "COVEY_XRAY")));
+                """.formatted(
+                        root,
+                        BuiltProgram.home(),
+                        System.getProperty("java.home"),
+                        TestMachines.program("xray", "COVEY_XRAY")));
         host.run("mount -t tmpfs none /usr/lib/jvm");
     }
 
@@ -74,8 +71,7 @@ final class PackagedTest {
     private void runs(String covey, String data) {
         assertThat(host.run(NOTHING_SET + covey + "--version")).startsWith("covey ");
         String here = " --data-dir " + data;
-        RunningProcess up =
-                host.start("up" + data.replace('/', '-'), NOTHING_SET + covey + "up" + here);
+        RunningProcess up = host.start("up" + data.replace('/', '-'), NOTHING_SET + covey + "up" + here);
         Awaitility.await(covey + "up")
                 .atMost(SOON)
                 .until(() -> !up.alive() || up.output().contains("Ctrl-C to stop"));

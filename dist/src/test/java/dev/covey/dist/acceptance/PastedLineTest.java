@@ -34,7 +34,8 @@ final class PastedLineTest {
     /** To make Java's caches takes a minute of a processor: once is enough to see that it works. */
     private static final String COLD = "export COVEY_WARM=no; ";
 
-    @TempDir Path work;
+    @TempDir
+    Path work;
 
     @SuppressWarnings("NullAway.Init") // the test's first step
     private LabHost master;
@@ -51,8 +52,7 @@ final class PastedLineTest {
                 aLineForAnotherClusterIsRefused();
                 aLineWithAnotherServersKeyIsRefused();
                 theLineMakesAWorker("");
-                assertThat(bare.run("ls /opt/covey/cache").split("\n"))
-                        .contains("cli.aot", "worker.aot");
+                assertThat(bare.run("ls /opt/covey/cache").split("\n")).contains("cli.aot", "worker.aot");
                 programsOnTheWorkerAskHowItIs();
                 uninstallLeavesNothing();
                 master.run(PROGRAM + "node remove bare --yes");
@@ -78,22 +78,20 @@ final class PastedLineTest {
     }
 
     private static LabHost bareHost(NamespaceLab lab) {
-        LabHost host =
-                lab.host(
-                        "bare",
-                        2,
-                        "/usr/lib/jvm",
-                        "/root",
-                        "/tmp",
-                        Path.of("..").toAbsolutePath().normalize().toString());
+        LabHost host = lab.host(
+                "bare",
+                2,
+                "/usr/lib/jvm",
+                "/root",
+                "/tmp",
+                Path.of("..").toAbsolutePath().normalize().toString());
         assertThat(host.exitOf(Duration.ofSeconds(9), "java -version || test -e /opt/own"))
                 .isNotZero();
         return host;
     }
 
     private JsonNode invitation() {
-        return Json.readTree(
-                Json.utf8(master.run(SOON, PROGRAM + "join-info -o json 2>/dev/null")));
+        return Json.readTree(Json.utf8(master.run(SOON, PROGRAM + "join-info -o json 2>/dev/null")));
     }
 
     private void aLineForAnotherClusterIsRefused() {
@@ -101,14 +99,7 @@ final class PastedLineTest {
         String text = made.path("joinString").asString();
         JoinString s = JoinString.parse(text);
         String other =
-                new JoinString(
-                                s.masters(),
-                                "ab".repeat(32),
-                                s.secretId(),
-                                s.secret(),
-                                s.roles(),
-                                s.expiresAt())
-                        .text();
+                new JoinString(s.masters(), "ab".repeat(32), s.secretId(), s.secret(), s.roles(), s.expiresAt()).text();
         String line = made.path("command").asString().replace(text, other);
 
         assertThat(bare.tried(SOON, COLD + line + "; echo \"ended with $?\""))
@@ -161,8 +152,7 @@ final class PastedLineTest {
     }
 
     private void uninstallLeavesNothing() {
-        assertThat(bare.run(SOON, "covey uninstall --yes"))
-                .contains("Covey is removed from this machine");
+        assertThat(bare.run(SOON, "covey uninstall --yes")).contains("Covey is removed from this machine");
         nothingIsLeft();
     }
 

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Moves the tiny guest between two hosts with QEMU alone, driven over QMP as its manual describes:
- * the figure that Covey's migration is compared with. It has no encryption and no master to ask.
+ * Moves the tiny guest between two hosts with QEMU alone, driven over QMP as its manual describes: the figure that
+ * Covey's migration is compared with. It has no encryption and no master to ask.
  */
 final class PlainQemuMigration implements AutoCloseable {
 
@@ -45,34 +45,24 @@ final class PlainQemuMigration implements AutoCloseable {
                     "mkdir %s && ip tuntap add plain mode tap && ip link set plain address fe:00:00:00:00:01 master vmbr0 up"
                             .formatted(DIRECTORY));
         }
-        source.run(
-                "cd %s && qemu-img convert %s disk.raw && %s >/dev/null"
-                        .formatted(DIRECTORY, GuestLab.image("tiny.qcow2"), QEMU));
-        VpnTestCluster.until(
-                "the plain guest has its address",
-                () -> {
-                    source.run(
-                            "echo 'ip address replace %s/24 dev eth0' | socat - UNIX-CONNECT:%s/serial"
-                                    .formatted(ADDRESS, DIRECTORY));
-                    return source.exitOf(
-                                    Duration.ofSeconds(10),
-                                    "curl -sm 1 http://%s/".formatted(ADDRESS))
-                            == 0;
-                });
+        source.run("cd %s && qemu-img convert %s disk.raw && %s >/dev/null"
+                .formatted(DIRECTORY, GuestLab.image("tiny.qcow2"), QEMU));
+        VpnTestCluster.until("the plain guest has its address", () -> {
+            source.run("echo 'ip address replace %s/24 dev eth0' | socat - UNIX-CONNECT:%s/serial"
+                    .formatted(ADDRESS, DIRECTORY));
+            return source.exitOf(Duration.ofSeconds(10), "curl -sm 1 http://%s/".formatted(ADDRESS)) == 0;
+        });
     }
 
     /** Migrates the guest with its disk to the other host. */
     void migrate() throws IOException {
-        target.run(
-                "cd %s && rm -f disk.raw && truncate -s 64M disk.raw && %s -incoming defer >/dev/null"
-                        .formatted(DIRECTORY, QEMU));
+        target.run("cd %s && rm -f disk.raw && truncate -s 64M disk.raw && %s -incoming defer >/dev/null"
+                .formatted(DIRECTORY, QEMU));
         try (PlainMonitor from = new PlainMonitor(source);
                 PlainMonitor to = new PlainMonitor(target)) {
             String server = "{'host': '%s', 'port': '10809'".formatted(target.address());
             to.run("nbd-server-start", "'addr': {'type': 'inet', 'data': %s}}".formatted(server));
-            to.run(
-                    "block-export-add",
-                    "'type': 'nbd', 'id': 'disk', 'node-name': 'disk', 'writable': true");
+            to.run("block-export-add", "'type': 'nbd', 'id': 'disk', 'node-name': 'disk', 'writable': true");
             from.run(
                     "blockdev-add",
                     "'driver': 'nbd', 'node-name': 'to', 'export': 'disk', 'server': %s, 'type': 'inet'}"
@@ -86,9 +76,7 @@ final class PlainQemuMigration implements AutoCloseable {
                     "migrate-set-capabilities",
                     "'capabilities': [{'capability': 'events', 'state': true}, {'capability':"
                             + " 'pause-before-switchover', 'state': true}]");
-            from.run(
-                    "migrate-set-parameters",
-                    "'max-bandwidth': 1099511627776, 'downtime-limit': 50");
+            from.run("migrate-set-parameters", "'max-bandwidth': 1099511627776, 'downtime-limit': 50");
             String uri = "'uri': 'tcp:%s:4444'".formatted(target.address());
             to.run("migrate-incoming", uri);
             from.run("migrate", uri);
@@ -108,9 +96,8 @@ final class PlainQemuMigration implements AutoCloseable {
     /** Ends the QEMU that had the guest last. */
     @Override
     public void close() {
-        source.run(
-                "pid=$(cat %s/pid); kill -9 $pid; while grep -qs qemu /proc/$pid/cmdline; do sleep 0.05; done"
-                        .formatted(DIRECTORY));
+        source.run("pid=$(cat %s/pid); kill -9 $pid; while grep -qs qemu /proc/$pid/cmdline; do sleep 0.05; done"
+                .formatted(DIRECTORY));
     }
 
     /** QEMU accepts single quotes in JSON. */
@@ -126,10 +113,8 @@ final class PlainQemuMigration implements AutoCloseable {
         }
 
         void run(String command, String arguments) throws IOException {
-            channel.write(
-                    StandardCharsets.UTF_8.encode(
-                            "{'execute': '%s', 'arguments': {%s}}\n"
-                                    .formatted(command, arguments)));
+            channel.write(StandardCharsets.UTF_8.encode(
+                    "{'execute': '%s', 'arguments': {%s}}\n".formatted(command, arguments)));
             awaitLine("\"return\"");
             events.removeLast();
         }

@@ -6,8 +6,7 @@ import org.junit.jupiter.api.Assumptions;
 /** Gives test hosts what Podman needs there, and images without a registry. */
 public final class PodmanSetup {
 
-    private static final String SETTINGS =
-            """
+    private static final String SETTINGS = """
             mkdir -p /etc/containers
             cat >/etc/containers/containers.conf <<'END'
             [containers]
@@ -26,8 +25,7 @@ public final class PodmanSetup {
             """;
 
     /** The host's own view of them ends with its network namespace's /sys. */
-    private static final String CONTROL_GROUPS =
-            """
+    private static final String CONTROL_GROUPS = """
             [ ! -d /run/systemd/system ] || exit 0
             mount -t tmpfs cgroup /sys/fs/cgroup
             for each in cpu cpuacct cpuset memory devices freezer blkio pids; do
@@ -50,16 +48,14 @@ public final class PodmanSetup {
 
     /** Writes a root file system with a web server that says where it is. */
     public static void image(LabHost host, String file) {
-        host.run(
-                """
+        host.run("""
                 mkdir -p /root/image/bin /root/image/www
                 cp "$(command -v busybox)" /root/image/bin/busybox
                 for each in sh httpd hostname sleep cat env tty; do
                     ln -sf busybox /root/image/bin/$each
                 done
                 tar -C /root/image -cf %s .
-                """
-                        .formatted(file));
+                """.formatted(file));
     }
 
     /**
@@ -69,8 +65,7 @@ public final class PodmanSetup {
      * @return what the image is called there, on that host
      */
     static String registry(LabHost host, String file, String password) {
-        host.run(
-                """
+        host.run("""
                 cat >/root/registry.yml <<'END'
                 version: 0.1
                 storage: { filesystem: { rootdirectory: /root/registry } }
@@ -82,19 +77,16 @@ public final class PodmanSetup {
                 mkdir -p /etc/containers/registries.conf.d
                 printf '[[registry]]\nlocation = "localhost:5000"\ninsecure = true\n' \
                     >/etc/containers/registries.conf.d/lab.conf
-                """
-                        .formatted(password));
+                """.formatted(password));
         host.start("registry", "docker-registry serve /root/registry.yml");
-        host.run(
-                """
+        host.run("""
                 podman import -q %1$s localhost:5000/web:1
                 for try in $(seq 50); do
                     podman push -q --creds 'ci:%2$s' localhost:5000/web:1 && break
                     sleep 0.2
                 done
                 podman rmi localhost:5000/web:1
-                """
-                        .formatted(file, password));
+                """.formatted(file, password));
         return "localhost:5000/web:1";
     }
 
@@ -110,8 +102,7 @@ public final class PodmanSetup {
 
     /** A small system with some of the host's programs, and what they need. */
     private static void copied(LabHost host, String file, String... programs) {
-        host.run(
-                """
+        host.run("""
                 rm -rf /root/copy && mkdir -p /root/copy && cd /root/copy
                 mkdir -p bin usr/bin usr/sbin usr/local/bin etc/ssh root run tmp var/empty opt dev
                 chmod 700 root
@@ -132,18 +123,15 @@ public final class PodmanSetup {
                 printf 'root:x:0:\\nsshd:x:100:\\n' >etc/group
                 echo 'PermitRootLogin prohibit-password' >etc/ssh/sshd_config
                 tar -cf %2$s .
-                """
-                        .replace("$JAVA", System.getProperty("java.home"))
-                        .formatted(String.join(" ", programs), file));
+                """.replace("$JAVA", System.getProperty("java.home")).formatted(String.join(" ", programs), file));
     }
 
     /**
-     * Writes /root/VERSION.tar: the same after {@link #image}, with a site that says which it is
-     * and has a page that takes some of a processor's time.
+     * Writes /root/VERSION.tar: the same after {@link #image}, with a site that says which it is and has a page that
+     * takes some of a processor's time.
      */
     public static void site(LabHost host, String version) {
-        host.run(
-                """
+        host.run("""
                 cd /root/image && mkdir -p www/cgi-bin && echo %1$s >www/version
                 cat >www/cgi-bin/work <<'END'
                 #!/bin/sh
@@ -152,7 +140,6 @@ public final class PodmanSetup {
                 END
                 chmod +x www/cgi-bin/work
                 tar -cf /root/%1$s.tar .
-                """
-                        .formatted(version));
+                """.formatted(version));
     }
 }

@@ -20,13 +20,12 @@ final class PowerCutTest {
 
     @Test
     void nodesSurviveAPowerCutAndAWrongClockExpiresNobodyForGood() {
-        TestMachines.play(
-                machines -> {
-                    Scenario scenario = new Scenario(machines);
-                    scenario.thePowerFailsRightAfterCreateAndJoin();
-                    scenario.aYearAheadAtStartIsHeld();
-                    scenario.aWrongTimeThatWasAcceptedIsSetBack();
-                });
+        TestMachines.play(machines -> {
+            Scenario scenario = new Scenario(machines);
+            scenario.thePowerFailsRightAfterCreateAndJoin();
+            scenario.aYearAheadAtStartIsHeld();
+            scenario.aWrongTimeThatWasAcceptedIsSetBack();
+        });
     }
 
     private static final class Scenario {
@@ -62,7 +61,9 @@ final class PowerCutTest {
         }
 
         private String state(String user) {
-            return TestMachines.asked(master, "users/" + user).at("/status/state").asString("");
+            return TestMachines.asked(master, "users/" + user)
+                    .at("/status/state")
+                    .asString("");
         }
 
         /** Calls the API and verifies the certificate, by the clock of the calling host. */
@@ -81,18 +82,14 @@ final class PowerCutTest {
         void thePowerFailsRightAfterCreateAndJoin() {
             start(master, "create lab --no-worker");
             cutPower(master, Duration.ZERO);
-            start(
-                    worker,
-                    "join --node-name work " + machines.value(master, "join-info --role worker"));
+            start(worker, "join --node-name work " + machines.value(master, "join-info --role worker"));
             cutPower(worker, Duration.ZERO);
             until(
                     "the worker is back",
                     () -> TestMachines.asked(master, "nodes/work").path("live").isObject());
             machines.covey(master, "route create berlin");
             machines.covey(
-                    master,
-                    "inbound create in --node work --masquerade 10.77.0.20:443 --port 443 --route"
-                            + " berlin");
+                    master, "inbound create in --node work --masquerade 10.77.0.20:443 --port 443 --route" + " berlin");
             machines.covey(master, "user create anna --expires 30d");
             until(
                     "anna has a link",
@@ -126,9 +123,7 @@ final class PowerCutTest {
             until("the worker refuses her", () -> !annaDownloads());
 
             cutPower(master, Duration.ZERO);
-            until(
-                    "the warning says so",
-                    () -> machines.tried(master, "status").contains("clock is behind"));
+            until("the warning says so", () -> machines.tried(master, "status").contains("clock is behind"));
             assertThat(machines.exit(master, "doctor")).isNotZero();
             assertThat(machines.covey(master, "time set --yes")).contains("restores 1 user");
             until("anna is active", () -> state("anna").equals("active"));
@@ -136,20 +131,17 @@ final class PowerCutTest {
             assertThat(statusWithToken(worker)).isEqualTo("200");
             until(
                     "all is well",
-                    () ->
-                            machines.exit(master, "doctor") == 0
-                                    && TestMachines.answer(master, "/v1/clusters/self")
-                                            .at("/status/warnings")
-                                            .isEmpty());
+                    () -> machines.exit(master, "doctor") == 0
+                            && TestMachines.answer(master, "/v1/clusters/self")
+                                    .at("/status/warnings")
+                                    .isEmpty());
             System.out.println(machines.covey(master, "events"));
             assertThat(machines.covey(master, "cert list")).doesNotContainIgnoringCase("expired");
             Instant soon = Instant.now().plus(Duration.ofMinutes(1));
             assertThat(TestMachines.asked(master, "events").path("items"))
                     .isNotEmpty()
-                    .allMatch(
-                            event ->
-                                    Instant.parse(event.path("createdAt").asString())
-                                            .isBefore(soon));
+                    .allMatch(event ->
+                            Instant.parse(event.path("createdAt").asString()).isBefore(soon));
         }
     }
 }

@@ -22,10 +22,9 @@ final class PublicCertificateTest {
     @Test
     void mastersShowWhatAnAcmeServiceIssues() {
         String pebble = TestMachines.program("pebble", "COVEY_PEBBLE");
-        TestMachines.play(
-                machines -> {
-                    new Town(machines).tell(pebble);
-                });
+        TestMachines.play(machines -> {
+            new Town(machines).tell(pebble);
+        });
     }
 
     @Test
@@ -48,13 +47,12 @@ final class PublicCertificateTest {
             front = machines.host("front", 3);
             service = machines.host("service", 40);
             for (LabHost host : List.of(one, two, front, service)) {
-                host.run(
-                        "printf '10.77.0.1 one.example.org\\n"
-                                + "10.77.0.2 two.example.org\\n"
-                                + "10.77.0.2 new.example.org\\n"
-                                + "10.77.0.3 shop.example.org\\n"
-                                + "10.77.0.40 pebble\\n"
-                                + "' >>/etc/hosts");
+                host.run("printf '10.77.0.1 one.example.org\\n"
+                        + "10.77.0.2 two.example.org\\n"
+                        + "10.77.0.2 new.example.org\\n"
+                        + "10.77.0.3 shop.example.org\\n"
+                        + "10.77.0.40 pebble\\n"
+                        + "' >>/etc/hosts");
             }
         }
 
@@ -83,18 +81,13 @@ final class PublicCertificateTest {
         void swapKeepsLinkTrusted(String pebble) {
             start(pebble);
             service.run(
-                    "curl -fsk --retry 5 --retry-connrefused -o /root/root.pem"
-                            + " https://127.0.0.1:15000/roots/0");
-            TestMachines.ready(
-                    one,
-                    machines.start(one, "first", "create lab --public-address one.example.org"));
+                    "curl -fsk --retry 5 --retry-connrefused -o /root/root.pem" + " https://127.0.0.1:15000/roots/0");
+            TestMachines.ready(one, machines.start(one, "first", "create lab --public-address one.example.org"));
             machines.covey(one, "cert acme --agree " + SERVICE);
             String string = machines.value(one, "join-info --role worker");
             TestMachines.ready(two, machines.start(two, "join", "join --node-name two " + string));
             machines.covey(one, "user create anna");
-            String fetch =
-                    "curl -fs -m 15 --cacert /root/root.pem "
-                            + machines.value(one, "user link anna");
+            String fetch = "curl -fs -m 15 --cacert /root/root.pem " + machines.value(one, "user link anna");
             until("the master is trusted", () -> service.exitOf(SHORT, fetch) == 0);
 
             machines.swap(one, two);
@@ -104,25 +97,19 @@ final class PublicCertificateTest {
                     .isZero();
             until(
                     "it has replaced the masters' key",
-                    () ->
-                            one.exitOf(
-                                            SHORT,
-                                            "cd /var/lib/covey/pki && test -e acme.pem -a ! -e"
-                                                    + " acme-inherited.pem")
-                                    == 0);
+                    () -> one.exitOf(SHORT, "cd /var/lib/covey/pki && test -e acme.pem -a ! -e" + " acme-inherited.pem")
+                            == 0);
             until("the worker is trusted", () -> service.exitOf(SHORT, fetch) == 0);
         }
 
         /** Nobody runs its instances here: who leads to them answers the service. */
         private void aShopHasOneToo() {
             String string = machines.value(one, "join-info --role worker");
-            TestMachines.ready(
-                    front, machines.start(front, "join", "join --node-name front " + string));
+            TestMachines.ready(front, machines.start(front, "join", "join --node-name front " + string));
             PodmanSetup.image(one, "/root/web.tar");
             machines.covey(one, "image import web /root/web.tar");
             machines.covey(one, "flavor create small --memory 64MiB");
-            machines.covey(
-                    one, "cluster create shop --image web --flavor small --port 80 --no-wait");
+            machines.covey(one, "cluster create shop --image web --flavor small --port 80 --no-wait");
             until(
                     "somebody leads to it",
                     () -> machines.covey(one, "loadbalancer list").contains("front"));
@@ -132,19 +119,17 @@ final class PublicCertificateTest {
             machines.covey(one, add + "shop.example.org --agree " + SERVICE);
             until(
                     "the shop shows its certificate",
-                    () ->
-                            service.tried(
-                                            SHORT,
-                                            "openssl s_client -connect 10.77.0.3:443 -servername"
-                                                    + " shop.example.org </dev/null 2>/dev/null |"
-                                                    + " openssl x509 -noout -issuer -ext"
-                                                    + " subjectAltName")
-                                    .matches("(?s).*Pebble.*shop.example.org.*"));
+                    () -> service.tried(
+                                    SHORT,
+                                    "openssl s_client -connect 10.77.0.3:443 -servername"
+                                            + " shop.example.org </dev/null 2>/dev/null |"
+                                            + " openssl x509 -noout -issuer -ext"
+                                            + " subjectAltName")
+                            .matches("(?s).*Pebble.*shop.example.org.*"));
             until(
                     "it says what is wrong with the other",
-                    () ->
-                            machines.covey(one, "cluster domain list shop")
-                                    .contains("to have an address in DNS, but it has none"));
+                    () -> machines.covey(one, "cluster domain list shop")
+                            .contains("to have an address in DNS, but it has none"));
         }
 
         /** A real name server is told, and told again when it is gone. */
@@ -167,46 +152,34 @@ final class PublicCertificateTest {
         /** Its names are those in its hosts file; it tests them at once, without a pause. */
         private void start(String pebble) {
             Path certificates = Path.of(pebble).resolveSibling("certs");
-            service.run(
-                    """
+            service.run("""
                     cat >/root/pebble.json <<'END'
                     {"pebble": {"listenAddress": "0.0.0.0:14000", "httpPort": 80, "tlsPort": 443,
                       "managementListenAddress": "127.0.0.1:15000",
                       "certificate": "%1$s/cert.pem", "privateKey": "%1$s/key.pem",
                       "profiles": {"default": {"description": "", "validityPeriod": 7776000}}}}
                     END
-                    """
-                            .formatted(certificates));
-            service.start(
-                    "pebble", "env PEBBLE_VA_NOSLEEP=1 " + pebble + " -config /root/pebble.json");
-            until(
-                    "the service listens",
-                    () -> service.exitOf(SHORT, "echo >/dev/tcp/127.0.0.1/14000") == 0);
+                    """.formatted(certificates));
+            service.start("pebble", "env PEBBLE_VA_NOSLEEP=1 " + pebble + " -config /root/pebble.json");
+            until("the service listens", () -> service.exitOf(SHORT, "echo >/dev/tcp/127.0.0.1/14000") == 0);
         }
 
         private void join() {
             String string = machines.value(one, "join-info --role master");
             RunningProcess joined =
-                    machines.start(
-                            two,
-                            "join",
-                            "join --node-name two --public-address two.example.org " + string);
+                    machines.start(two, "join", "join --node-name two --public-address two.example.org " + string);
             TestMachines.ready(two, joined);
         }
 
         /** To who says which host it wants, as browsers do, and to who does not. */
         private void bothShow(String issuer, String... names) {
             for (LabHost master : List.of(one, two)) {
-                until(
-                        master.name() + " shows one by " + issuer,
-                        () -> {
-                            String shown =
-                                    service.run(
-                                            "openssl s_client -connect %s:8443 </dev/null 2>/dev/null | openssl x509 -noout -issuer -ext subjectAltName"
-                                                    .formatted(master.address()));
-                            return shown.contains(issuer)
-                                    && List.of(names).stream().allMatch(shown::contains);
-                        });
+                until(master.name() + " shows one by " + issuer, () -> {
+                    String shown = service.run(
+                            "openssl s_client -connect %s:8443 </dev/null 2>/dev/null | openssl x509 -noout -issuer -ext subjectAltName"
+                                    .formatted(master.address()));
+                    return shown.contains(issuer) && List.of(names).stream().allMatch(shown::contains);
+                });
             }
         }
     }

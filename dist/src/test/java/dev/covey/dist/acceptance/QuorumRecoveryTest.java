@@ -12,10 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/**
- * Two of three masters die, and have something that the third has not; it goes on alone, and they
- * come back.
- */
+/** Two of three masters die, and have something that the third has not; it goes on alone, and they come back. */
 @Tag("acceptance")
 @Tag("long")
 final class QuorumRecoveryTest {
@@ -25,17 +22,16 @@ final class QuorumRecoveryTest {
 
     @Test
     void oneOfThreeMastersGoesOnAloneAndTheLostAreRefusedWithWhatOnlyTheyHave() {
-        TestMachines.play(
-                machines -> {
-                    Tale tale = new Tale(machines);
-                    tale.twoDieWithAWriteOfTheirOwn();
-                    tale.theFounderWaitsForTheOthers();
-                    tale.nothingIsWrittenAndThePlanIsShown();
-                    tale.theSurvivorGoesOnAlone();
-                    tale.theWorkerAndTheSubscriptionGoOn();
-                    tale.theLostAreRefusedAndTellWhatOnlyTheyHave();
-                    tale.theyComeBackAnew();
-                });
+        TestMachines.play(machines -> {
+            Tale tale = new Tale(machines);
+            tale.twoDieWithAWriteOfTheirOwn();
+            tale.theFounderWaitsForTheOthers();
+            tale.nothingIsWrittenAndThePlanIsShown();
+            tale.theSurvivorGoesOnAlone();
+            tale.theWorkerAndTheSubscriptionGoOn();
+            tale.theLostAreRefusedAndTellWhatOnlyTheyHave();
+            tale.theyComeBackAnew();
+        });
     }
 
     /** The steps, in their order. */
@@ -56,8 +52,7 @@ final class QuorumRecoveryTest {
             two = machines.host("two", 2);
             three = machines.host("three", 3);
             worker = machines.host("work", 4);
-            RunningProcess _ =
-                    TestMachines.ready(one, machines.start(one, "first", "create lab --no-worker"));
+            RunningProcess _ = TestMachines.ready(one, machines.start(one, "first", "create lab --no-worker"));
             RunningProcess _ = join(two, "join", "master");
             third = join(three, "join", "master");
             work = join(worker, "join", "worker");
@@ -79,8 +74,7 @@ final class QuorumRecoveryTest {
 
         private RunningProcess joined(LabHost host, String label, String string) {
             return TestMachines.ready(
-                    host,
-                    machines.start(host, label, "join --node-name " + host.name() + " " + string));
+                    host, machines.start(host, label, "join --node-name " + host.name() + " " + string));
         }
 
         private JsonNode masters(LabHost host) {
@@ -109,9 +103,7 @@ final class QuorumRecoveryTest {
             three.unplug();
             one.boot();
             RunningProcess _ = machines.start(one, "alone", "server");
-            until(
-                    "it says what to do",
-                    () -> machines.tried(one, "status").contains("covey quorum recover"));
+            until("it says what to do", () -> machines.tried(one, "status").contains("covey quorum recover"));
             one.powerOff();
             three.plug();
         }
@@ -132,8 +124,7 @@ final class QuorumRecoveryTest {
                             "recover --yes");
             assertThat(machines.exit(three, "quorum recover")).isZero();
             assertThat(epoch()).contains("\"incarnation\":1");
-            assertThat(machines.tried(three, "quorum recover --yes"))
-                    .contains("Stop it and try again");
+            assertThat(machines.tried(three, "quorum recover --yes")).contains("Stop it and try again");
             assertThat(machines.exit(three, "quorum recover --yes")).isEqualTo(4);
             assertThat(machines.exit(worker, "quorum recover --yes")).isEqualTo(4);
         }
@@ -151,8 +142,7 @@ final class QuorumRecoveryTest {
             third = TestMachines.ready(three, machines.start(three, "recovered", "server"));
             until("it is written again", () -> machines.writes(three, "after"));
             System.out.printf(
-                    "written %d ms after the survivor was started%n",
-                    (System.nanoTime() - began) / 1_000_000);
+                    "written %d ms after the survivor was started%n", (System.nanoTime() - began) / 1_000_000);
             assertThat(machines.covey(three, "quorum show"))
                     .contains("Recovered", "root@three, without")
                     .containsPattern("epoch \\w{10} started on three");
@@ -173,8 +163,7 @@ final class QuorumRecoveryTest {
         }
 
         private boolean isHeard() {
-            JsonNode node =
-                    Json.readTree(Json.utf8(machines.covey(three, "node show work -o json")));
+            JsonNode node = Json.readTree(Json.utf8(machines.covey(three, "node show work -o json")));
             return node.at("/status/state").asString("").equals("Ready")
                     && node.path("live").isObject();
         }
@@ -183,8 +172,9 @@ final class QuorumRecoveryTest {
         void theLostAreRefusedAndTellWhatOnlyTheyHave() {
             List<LabHost> lost = List.of(one, two);
             lost.forEach(LabHost::boot);
-            List<RunningProcess> back =
-                    lost.stream().map(host -> machines.start(host, "back", "server")).toList();
+            List<RunningProcess> back = lost.stream()
+                    .map(host -> machines.start(host, "back", "server"))
+                    .toList();
             for (RunningProcess each : back) {
                 assertThat(each.await(BOUND)).isNotZero();
                 assertThat(each.output())
@@ -195,17 +185,10 @@ final class QuorumRecoveryTest {
             for (LabHost host : lost) {
                 String only = machines.covey(host, "quorum diverged");
                 System.out.println(only);
-                assertThat(only)
-                        .contains(
-                                "These changes exist only here",
-                                "created  route",
-                                "theirs",
-                                "root@");
+                assertThat(only).contains("These changes exist only here", "created  route", "theirs", "root@");
                 assertThat(only).doesNotContain("before", "anna");
-                assertThat(machines.tried(host, "quorum recover"))
-                        .containsPattern("in epoch \\w{10} already");
-                assertThat(machines.tried(host, "doctor"))
-                        .contains("recovered without this master");
+                assertThat(machines.tried(host, "quorum recover")).containsPattern("in epoch \\w{10} already");
+                assertThat(machines.tried(host, "doctor")).contains("recovered without this master");
             }
             assertThat(machines.covey(three, "route list")).doesNotContain("theirs");
             assertThat(machines.exit(three, "quorum diverged")).isEqualTo(4);
@@ -214,7 +197,8 @@ final class QuorumRecoveryTest {
         void theyComeBackAnew() {
             for (LabHost host : List.of(one, two)) {
                 assertThat(machines.covey(host, "leave --yes")).contains("has left");
-                assertThat(host.exitOf(SHORT, "test -e /var/lib/covey/node.json")).isNotZero();
+                assertThat(host.exitOf(SHORT, "test -e /var/lib/covey/node.json"))
+                        .isNotZero();
                 joined(host, "again", machines.value(three, "join-info --role master"));
             }
             until("three vote again", () -> masters(three).at("/quorum/reached").asInt() == 3);

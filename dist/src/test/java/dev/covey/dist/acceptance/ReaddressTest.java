@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A machine gets another address while it runs: the one thing that needs corosync.conf edited by
- * hand with Proxmox VE, and a new member with etcd.
+ * A machine gets another address while it runs: the one thing that needs corosync.conf edited by hand with Proxmox VE,
+ * and a new member with etcd.
  */
 @Tag("acceptance")
 @Tag("shared")
@@ -45,12 +45,8 @@ final class ReaddressTest {
         assertThat(cluster.process(three).alive()).isTrue();
         until(
                 "its console's certificate names the address",
-                () ->
-                        one.exitOf(
-                                        SHORT,
-                                        "curl -fs -m 5 --cacert %s https://%s:8443/healthz"
-                                                .formatted(AUTHORITIES, NEW))
-                                == 0);
+                () -> one.exitOf(SHORT, "curl -fs -m 5 --cacert %s https://%s:8443/healthz".formatted(AUTHORITIES, NEW))
+                        == 0);
         String taken = machines.tried(one, "node readdress one --link0 " + NEW);
         assertThat(taken).contains("Expected the address " + NEW + " to be free");
     }

@@ -19,10 +19,9 @@ final class RestoreTest {
 
     @Test
     void anotherMachineTakesThePlaceOfTheLostMaster() {
-        TestMachines.play(
-                machines -> {
-                    tell(machines);
-                });
+        TestMachines.play(machines -> {
+            tell(machines);
+        });
     }
 
     private static void tell(TestMachines machines) {
@@ -31,9 +30,7 @@ final class RestoreTest {
         LabHost work = machines.host("work", 4);
         RunningProcess _ = TestMachines.ready(one, machines.start(one, "first", "create lab"));
         String join = machines.value(one, "join-info --role worker");
-        RunningProcess worker =
-                TestMachines.ready(
-                        work, machines.start(work, "join", "join --node-name work " + join));
+        RunningProcess worker = TestMachines.ready(work, machines.start(work, "join", "join --node-name work " + join));
         machines.covey(one, "route create berlin");
         machines.covey(one, "user create anna --route berlin");
         String link = machines.value(one, "user link anna");
@@ -41,12 +38,11 @@ final class RestoreTest {
 
         assertThat(machines.tried(one, "backup save")).contains("covey backup schedule");
         String schedule = "backup schedule --to /root/backups --every 0h";
-        assertThat(one.tried(BOUND, PASSPHRASE + machines.command(schedule)))
-                .contains("Schedule saved");
-        assertThat(machines.covey(one, "backup save"))
-                .contains("Write the backup", "Store the backup");
+        assertThat(one.tried(BOUND, PASSPHRASE + machines.command(schedule))).contains("Schedule saved");
+        assertThat(machines.covey(one, "backup save")).contains("Write the backup", "Store the backup");
         String list = machines.covey(one, "backup list");
-        String file = list.lines().filter(l -> l.contains(".backup")).findFirst().orElseThrow();
+        String file =
+                list.lines().filter(l -> l.contains(".backup")).findFirst().orElseThrow();
         String name = file.substring(file.indexOf("covey-")).strip();
         String content = one.run("base64 -w 0 /root/backups/" + name);
         String oldKeys = one.run("cat /var/lib/covey/pki/node.key /var/lib/covey/pki/node.crt");
@@ -54,18 +50,12 @@ final class RestoreTest {
 
         two.run("echo '" + content + "' | base64 -d > /root/saved");
         two.run("echo '" + oldKeys + "' > /root/old.pem");
-        String wrong =
-                "COVEY_BACKUP_PASSPHRASE=another " + machines.command("backup restore /root/saved");
+        String wrong = "COVEY_BACKUP_PASSPHRASE=another " + machines.command("backup restore /root/saved");
         assertThat(two.tried(BOUND, wrong)).contains("it does not match");
         assertThat(two.exitOf(SHORT, "test -e /var/lib/covey/node.json")).isNotZero();
         two.run("printf 'an iron, often' > /root/passphrase");
-        RunningProcess restored =
-                TestMachines.ready(
-                        two,
-                        machines.start(
-                                two,
-                                "restored",
-                                "backup restore /root/saved --passphrase-file /root/passphrase"));
+        RunningProcess restored = TestMachines.ready(
+                two, machines.start(two, "restored", "backup restore /root/saved --passphrase-file /root/passphrase"));
         assertThat(two.exitOf(SHORT, "curl -fsk -m 10 https://127.0.0.1:8443" + subscription))
                 .isZero();
         assertThat(machines.covey(two, "status")).contains("lab", "1 master, 2 workers");
@@ -92,9 +82,7 @@ final class RestoreTest {
             TestMachines machines, LabHost one, LabHost two, LabHost work, RunningProcess worker) {
         one.boot();
         RunningProcess _ = TestMachines.ready(one, machines.start(one, "back", "server"));
-        until(
-                "the status says so",
-                () -> machines.tried(two, "status").contains("also runs elsewhere"));
+        until("the status says so", () -> machines.tried(two, "status").contains("also runs elsewhere"));
         System.out.println(machines.tried(two, "status"));
         worker.signal("TERM");
         assertThat(worker.await(BOUND)).isNotNegative();
@@ -109,8 +97,7 @@ final class RestoreTest {
         return TestMachines.asked(master, "masters").at("/recovered/epoch").asString();
     }
 
-    private static void aCopyOfTheDirectoryIsABackup(
-            TestMachines machines, LabHost two, RunningProcess node) {
+    private static void aCopyOfTheDirectoryIsABackup(TestMachines machines, LabHost two, RunningProcess node) {
         String restore = "backup restore --from-dir /root/copy";
         machines.covey(two, "route create after");
         String before = incarnation(two);

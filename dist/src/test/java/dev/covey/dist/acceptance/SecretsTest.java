@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * What nobody may read is in no log, event, error, process list, database or readable file, and
- * leaves the disks with its owner.
+ * What nobody may read is in no log, event, error, process list, database or readable file, and leaves the disks with
+ * its owner.
  */
 @Tag("acceptance")
 final class SecretsTest {
@@ -62,8 +62,7 @@ final class SecretsTest {
             serversLogin();
             List<RunningProcess> watchers = List.of(watch(one), watch(two));
             RunningProcess server = machines.start(one, "server", "create 'EU · production'");
-            VpnTestCluster.until(
-                    "ready", () -> one.exitOf(SHORT, "test -e " + DATA + "/run/ready") == 0);
+            VpnTestCluster.until("ready", () -> one.exitOf(SHORT, "test -e " + DATA + "/run/ready") == 0);
             people();
             inbound();
             connect();
@@ -118,15 +117,12 @@ final class SecretsTest {
             machines.covey(one, inbound + " --route west --force");
             machines.covey(one, "inbound update in1 --no-probes"); // That site does not exist.
             Pattern link = Pattern.compile("vless://([0-9a-f-]{36})@");
-            VpnTestCluster.until(
-                    "a link",
-                    () -> {
-                        Matcher found =
-                                link.matcher(machines.covey(one, "user link anna --direct"));
-                        assertThat(found.find()).isTrue();
-                        secrets.put("user's credential", found.group(1));
-                        return true;
-                    });
+            VpnTestCluster.until("a link", () -> {
+                Matcher found = link.matcher(machines.covey(one, "user link anna --direct"));
+                assertThat(found.find()).isTrue();
+                secrets.put("user's credential", found.group(1));
+                return true;
+            });
             remember(
                     one,
                     "inbound's private key",
@@ -136,11 +132,10 @@ final class SecretsTest {
         /** With a wrong password, with a key that the server does not know, and as it should be. */
         private void connect() {
             machines.startSshd(two, "none");
-            String hostKey =
-                    two.run("ssh-keygen -lf /etc/covey-test/host_key.pub | cut -d' ' -f2").strip();
-            String connect =
-                    "node connect %s --host-key %s --name=%s "
-                            .formatted(two.address(), hostKey, ShellWords.quote(NODE));
+            String hostKey = two.run("ssh-keygen -lf /etc/covey-test/host_key.pub | cut -d' ' -f2")
+                    .strip();
+            String connect = "node connect %s --host-key %s --name=%s "
+                    .formatted(two.address(), hostKey, ShellWords.quote(NODE));
             said("wrong password", connect + "--password-stdin < /root/wrong");
             said("wrong key", connect + "--key /root/key");
             said("right password", connect + "--password-stdin < /root/right");
@@ -158,10 +153,7 @@ final class SecretsTest {
             }
             remember(one, "authority's key", "sed -n 2p " + DATA + "/pki/ca.key");
             remember(one, "sealing key", "sed -n 2p " + DATA + "/pki/seal.key");
-            remember(
-                    one,
-                    "local token",
-                    "grep -oE '[A-Za-z0-9_-]{40,}' " + DATA + "/run/local.json");
+            remember(one, "local token", "grep -oE '[A-Za-z0-9_-]{40,}' " + DATA + "/run/local.json");
         }
 
         private void files() {
@@ -196,9 +188,8 @@ final class SecretsTest {
         }
 
         private void deletedSecretsLeaveTheWorker() {
-            String inbound =
-                    "inbound create '🇩🇪 Frankfurt | 1' --masquerade 10.77.0.9:443 --route west"
-                            + " --force --port 443 --node=";
+            String inbound = "inbound create '🇩🇪 Frankfurt | 1' --masquerade 10.77.0.9:443 --route west"
+                    + " --force --port 443 --node=";
             machines.covey(one, inbound + ShellWords.quote(NODE));
             machines.covey(one, "inbound update '🇩🇪 Frankfurt | 1' --no-probes");
             machines.covey(one, "user create 'bob (phone)'");
@@ -209,9 +200,8 @@ final class SecretsTest {
             machines.covey(one, "user delete 'bob (phone)' --yes");
             awaitErased(deleted);
 
-            String key =
-                    two.run("grep -aoE '[A-Za-z0-9_-]{43}' " + DATA + "/agent/desired | head -n 1")
-                            .strip();
+            String key = two.run("grep -aoE '[A-Za-z0-9_-]{43}' " + DATA + "/agent/desired | head -n 1")
+                    .strip();
             assertThat(key).hasSize(43);
             machines.covey(one, "inbound delete '🇩🇪 Frankfurt | 1' --yes");
             awaitErased(key);
@@ -219,9 +209,8 @@ final class SecretsTest {
         }
 
         private String credentialOnTheWorker(String user) {
-            Matcher link =
-                    Pattern.compile("vless://([0-9a-f-]{36})@")
-                            .matcher(machines.covey(one, "user link --direct " + user));
+            Matcher link = Pattern.compile("vless://([0-9a-f-]{36})@")
+                    .matcher(machines.covey(one, "user link --direct " + user));
             assertThat(link.find()).isTrue();
             VpnTestCluster.until(
                     "the worker has it", () -> !filesWith(two, link.group(1)).isEmpty());
@@ -231,17 +220,14 @@ final class SecretsTest {
         private void awaitErased(String secret) {
             Awaitility.await()
                     .atMost(SHORT)
-                    .untilAsserted(
-                            () ->
-                                    assertThat(filesWith(one, secret) + filesWith(two, secret))
-                                            .isEmpty());
+                    .untilAsserted(() -> assertThat(filesWith(one, secret) + filesWith(two, secret))
+                            .isEmpty());
         }
 
         /** Lists the files in which a node could have left a secret. */
         private static String filesWith(LabHost host, String secret) {
-            return host.run(
-                            "grep -rlaF -D skip --exclude-dir=package -e %s %s /var/log /etc/covey  2>/dev/null || :"
-                                    .formatted(secret, DATA))
+            return host.run("grep -rlaF -D skip --exclude-dir=package -e %s %s /var/log /etc/covey  2>/dev/null || :"
+                            .formatted(secret, DATA))
                     .strip();
         }
 
@@ -259,33 +245,19 @@ final class SecretsTest {
         private void awaitRetired(List<String> erased) {
             Awaitility.await()
                     .atMost(Duration.ofMinutes(1))
-                    .untilAsserted(
-                            () ->
-                                    assertThat(two.run("ps -eo args"))
-                                            .doesNotContain(
-                                                    "supervise.sh", "covey.jar", "xray", "etcd"));
+                    .untilAsserted(() -> assertThat(two.run("ps -eo args"))
+                            .doesNotContain("supervise.sh", "covey.jar", "xray", "etcd"));
             erased.forEach(secret -> assertThat(filesWith(two, secret)).isEmpty());
             assertThat(filesWith(two, "'PRIVATE KEY'")).isEmpty();
-            assertThat(
-                            two.run(
-                                            "cd "
-                                                    + DATA
-                                                    + " && find . -type f ! -path './log/*' ! -name"
-                                                    + " '*.backup'")
-                                    .lines())
-                    .isSubsetOf(
-                            "./removed",
-                            "./format",
-                            "./lock",
-                            "./run/supervise.sh",
-                            "./run/supervisor.pid");
+            assertThat(two.run("cd " + DATA + " && find . -type f ! -path './log/*' ! -name" + " '*.backup'")
+                            .lines())
+                    .isSubsetOf("./removed", "./format", "./lock", "./run/supervise.sh", "./run/supervisor.pid");
         }
 
         private void aMasterThatWasOffErasesItself() {
             joinAgain("master");
             VpnTestCluster.until(
-                    "it has the masters' keys",
-                    () -> two.exitOf(SHORT, "test -s " + DATA + "/pki/seal.key") == 0);
+                    "it has the masters' keys", () -> two.exitOf(SHORT, "test -s " + DATA + "/pki/seal.key") == 0);
             remember(two, "authority's key", "sed -n 2p " + DATA + "/pki/ca.key");
             remember(two, "sealing key", "sed -n 2p " + DATA + "/pki/seal.key");
             two.powerOff();
@@ -293,8 +265,7 @@ final class SecretsTest {
             two.boot();
             two.run("setsid -f " + DATA + "/run/supervise.sh </dev/null >/dev/null 2>&1");
 
-            VpnTestCluster.until(
-                    "it has heard", () -> Files.exists(two.written(DATA + "/removed")));
+            VpnTestCluster.until("it has heard", () -> Files.exists(two.written(DATA + "/removed")));
             awaitRetired(List.of(secret("authority's key of two"), secret("sealing key of two")));
         }
 
@@ -305,10 +276,7 @@ final class SecretsTest {
         }
 
         private void joinAgain(String role) {
-            machines.covey(
-                    two,
-                    "join --service --node-name again "
-                            + machines.value(one, "join-info --role " + role));
+            machines.covey(two, "join --service --node-name again " + machines.value(one, "join-info --role " + role));
         }
 
         private String secret(String what) {
@@ -323,11 +291,9 @@ final class SecretsTest {
 
         private void nowhere(String what, String secret) {
             assertThat(secret).as(what).hasSizeGreaterThan(8);
-            places.forEach(
-                    (where, content) ->
-                            assertThat(content.contains(secret))
-                                    .as("the %s in the %s", what, where)
-                                    .isFalse());
+            places.forEach((where, content) -> assertThat(content.contains(secret))
+                    .as("the %s in the %s", what, where)
+                    .isFalse());
         }
 
         /** What was written on this host; its root is an overlay of the machine's. */
@@ -337,8 +303,7 @@ final class SecretsTest {
 
         private void remember(LabHost host, String what, String command) {
             String output = host.run(command).strip();
-            secrets.put(
-                    what + " of " + host.name(), output.substring(output.lastIndexOf('\n') + 1));
+            secrets.put(what + " of " + host.name(), output.substring(output.lastIndexOf('\n') + 1));
         }
     }
 }

@@ -13,9 +13,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Three voting masters that the tests of one JVM use in turn, because starting them costs more than
- * most tests do. {@code ./dev test} runs all classes with the tag {@code shared} in one JVM. The
- * cluster ends with that JVM. For one thread.
+ * Three voting masters that the tests of one JVM use in turn, because starting them costs more than most tests do.
+ * {@code ./dev test} runs all classes with the tag {@code shared} in one JVM. The cluster ends with that JVM. For one
+ * thread.
  */
 final class SharedCluster {
 
@@ -32,8 +32,8 @@ final class SharedCluster {
     private SharedCluster() {}
 
     /**
-     * Runs a test that leaves three running masters and no other node. It begins with {@link #one}
-     * active. After a failure the next test gets a new cluster.
+     * Runs a test that leaves three running masters and no other node. It begins with {@link #one} active. After a
+     * failure the next test gets a new cluster.
      */
     static void borrow(Consumer<SharedCluster> test) {
         idle = run(test);
@@ -67,15 +67,10 @@ final class SharedCluster {
         until(
                 "three vote",
                 () -> TestMachines.asked(one, "masters").at("/quorum/reached").asInt() == 3);
-        until(
-                "one is active",
-                () -> {
-                    String _ = machines.tried(one, "master transfer one");
-                    return TestMachines.answer(one, "/readyz")
-                            .path("role")
-                            .asString()
-                            .equals("active");
-                });
+        until("one is active", () -> {
+            String _ = machines.tried(one, "master transfer one");
+            return TestMachines.answer(one, "/readyz").path("role").asString().equals("active");
+        });
     }
 
     List<LabHost> masters() {

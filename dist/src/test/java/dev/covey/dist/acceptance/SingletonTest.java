@@ -15,10 +15,9 @@ final class SingletonTest {
     @Test
     void theOldOneIsDeadBeforeTheNewOneStarts() {
         TestMachines.needPodman();
-        TestMachines.play(
-                machines -> {
-                    new Story(machines).tell();
-                });
+        TestMachines.play(machines -> {
+            new Story(machines).tell();
+        });
     }
 
     private static final class Story {
@@ -42,12 +41,7 @@ final class SingletonTest {
             RunningProcess agent = joined(one);
             until(
                     "the worker says what it has",
-                    () ->
-                            machines.exit(
-                                            master,
-                                            "instance create db --class singleton"
-                                                    + HeartbeatInstance.RUN)
-                                    == 0);
+                    () -> machines.exit(master, "instance create db --class singleton" + HeartbeatInstance.RUN) == 0);
             RunningProcess other = joined(two);
             until("it runs", () -> !HeartbeatInstance.of(one).isEmpty());
 
@@ -63,8 +57,7 @@ final class SingletonTest {
 
             agent.signal("KILL");
             moves("agent killed", one, two);
-            assertThat(machines.covey(master, "instance explain db"))
-                    .contains("was on 'one' before");
+            assertThat(machines.covey(master, "instance explain db")).contains("was on 'one' before");
         }
 
         private RunningProcess joined(LabHost host) {
@@ -79,9 +72,7 @@ final class SingletonTest {
             until("it runs elsewhere: " + how, () -> !HeartbeatInstance.of(to).isEmpty());
             double last = HeartbeatInstance.of(from).getLast();
             double first = HeartbeatInstance.of(to).getFirst();
-            System.out.printf(
-                    "%s: ended after %.1f s, served again after %.1f s%n",
-                    how, last - lost, first - lost);
+            System.out.printf("%s: ended after %.1f s, served again after %.1f s%n", how, last - lost, first - lost);
             assertThat(last).as("the last sign of the old one").isLessThan(first);
         }
     }

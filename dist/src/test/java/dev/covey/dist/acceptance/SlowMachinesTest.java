@@ -20,58 +20,47 @@ final class SlowMachinesTest {
 
     @Test
     void slowNodesJoinVoteAndAreNotLostUntilTheyAre() {
-        TestMachines.play(
-                machines -> {
-                    LabHost one = machines.host("one", 1, HostCondition.TENTH_OF_A_CORE);
-                    start(machines, one, "create lab");
-                    awaitReady(one);
-                    List<LabHost> others =
-                            List.of(
-                                    join(machines, one, "two", 2, "master"),
-                                    join(machines, one, "three", 3, "master"),
-                                    join(machines, one, "work", 4, "worker"));
-                    others.forEach(SlowMachinesTest::awaitReady);
-                    await(
-                            "three vote",
-                            () ->
-                                    TestMachines.asked(one, "masters").at("/quorum/reached").asInt()
-                                            == 3);
-                    await(
-                            "the masters are slow",
-                            () ->
-                                    TestMachines.asked(one, "nodes")
-                                                    .path("items")
-                                                    .valueStream()
-                                                    .filter(
-                                                            node ->
-                                                                    node.path("slow")
-                                                                            .asString("")
-                                                                            .contains("CPU limit"))
-                                                    .count()
-                                            >= 3);
+        TestMachines.play(machines -> {
+            LabHost one = machines.host("one", 1, HostCondition.TENTH_OF_A_CORE);
+            start(machines, one, "create lab");
+            awaitReady(one);
+            List<LabHost> others = List.of(
+                    join(machines, one, "two", 2, "master"),
+                    join(machines, one, "three", 3, "master"),
+                    join(machines, one, "work", 4, "worker"));
+            others.forEach(SlowMachinesTest::awaitReady);
+            await(
+                    "three vote",
+                    () -> TestMachines.asked(one, "masters")
+                                    .at("/quorum/reached")
+                                    .asInt()
+                            == 3);
+            await(
+                    "the masters are slow",
+                    () -> TestMachines.asked(one, "nodes")
+                                    .path("items")
+                                    .valueStream()
+                                    .filter(node ->
+                                            node.path("slow").asString("").contains("CPU limit"))
+                                    .count()
+                            >= 3);
 
-                    await("two is active", () -> machines.exit(one, "master transfer two") == 0);
-                    await("a write succeeds", () -> machines.writes(one, "slowly"));
-                    await(
-                            "all agents report to it",
-                            () -> TestMachines.asked(one, "metrics").path("items").size() == 4);
-                    System.out.println(
-                            one.tried(Duration.ofMinutes(2), machines.command("status")));
-                    String events = machines.covey(one, "events --last 200");
-                    System.out.println(events);
-                    assertThat(events)
-                            .contains("Node 'one' is slow. A CPU limit")
-                            .doesNotContain("is lost");
+            await("two is active", () -> machines.exit(one, "master transfer two") == 0);
+            await("a write succeeds", () -> machines.writes(one, "slowly"));
+            await(
+                    "all agents report to it",
+                    () -> TestMachines.asked(one, "metrics").path("items").size() == 4);
+            System.out.println(one.tried(Duration.ofMinutes(2), machines.command("status")));
+            String events = machines.covey(one, "events --last 200");
+            System.out.println(events);
+            assertThat(events).contains("Node 'one' is slow. A CPU limit").doesNotContain("is lost");
 
-                    others.getLast().powerOff();
-                    await(
-                            "the worker is lost",
-                            () -> machines.tried(one, "events").contains("Node 'work' is lost"));
-                });
+            others.getLast().powerOff();
+            await("the worker is lost", () -> machines.tried(one, "events").contains("Node 'work' is lost"));
+        });
     }
 
-    private static LabHost join(
-            TestMachines machines, LabHost master, String name, int number, String role) {
+    private static LabHost join(TestMachines machines, LabHost master, String name, int number, String role) {
         LabHost host = machines.host(name, number, HostCondition.TENTH_OF_A_CORE);
         start(machines, host, "join " + machines.value(master, "join-info --role " + role));
         return host;
@@ -95,6 +84,7 @@ final class SlowMachinesTest {
                 .ignoreExceptions()
                 .until(condition);
         System.out.printf(
-                "%s after %d s%n", what, Duration.ofNanos(System.nanoTime() - start).toSeconds());
+                "%s after %d s%n",
+                what, Duration.ofNanos(System.nanoTime() - start).toSeconds());
     }
 }

@@ -19,9 +19,9 @@ import java.util.concurrent.locks.LockSupport;
 import jdk.net.ExtendedSocketOptions;
 
 /**
- * The traffic of the soak. It uses plain sockets, so no library hides a failure behind a retry. It
- * prints one line for each request, {@code KIND ok} or {@code KIND START_NANOS failed ...}, and
- * runs until the file {@code /root/stop} exists.
+ * The traffic of the soak. It uses plain sockets, so no library hides a failure behind a retry. It prints one line for
+ * each request, {@code KIND ok} or {@code KIND START_NANOS failed ...}, and runs until the file {@code /root/stop}
+ * exists.
  */
 public final class SoakClient {
     /** The addresses of the load balancers that the cluster offers, as DNS would give them. */
@@ -49,24 +49,20 @@ public final class SoakClient {
             repeat("close", 200, client -> client.http("/version", "close"));
             repeat("slow", 100L * i, client -> client.http("/cgi-bin/slow", "close"));
         }
-        Map.of("sing-box", 2080, "xray", 10808)
-                .forEach(
-                        (app, socks) -> {
-                            repeat(app, 1000, client -> client.download(socks, "/100000"));
-                            repeat(app, 0, client -> client.download(socks, "/endless/0"));
-                        });
+        Map.of("sing-box", 2080, "xray", 10808).forEach((app, socks) -> {
+            repeat(app, 1000, client -> client.download(socks, "/100000"));
+            repeat(app, 0, client -> client.download(socks, "/endless/0"));
+        });
     }
 
     private static void repeat(String kind, long pauseMillis, Exchange exchange) {
-        Thread.ofPlatform()
-                .start(
-                        () -> {
-                            SoakClient client = new SoakClient();
-                            while (!Files.exists(Path.of("/root/stop"))) {
-                                client = client.attempt(kind, exchange) ? client : new SoakClient();
-                                LockSupport.parkNanos(Duration.ofMillis(pauseMillis).toNanos());
-                            }
-                        });
+        Thread.ofPlatform().start(() -> {
+            SoakClient client = new SoakClient();
+            while (!Files.exists(Path.of("/root/stop"))) {
+                client = client.attempt(kind, exchange) ? client : new SoakClient();
+                LockSupport.parkNanos(Duration.ofMillis(pauseMillis).toNanos());
+            }
+        });
     }
 
     private boolean attempt(String kind, Exchange exchange) {
@@ -77,14 +73,8 @@ public final class SoakClient {
             System.out.println(kind + " ok");
             return true;
         } catch (IOException e) {
-            System.out.println(
-                    "%s %d failed via <%s> %s: %s"
-                            .formatted(
-                                    kind,
-                                    begun,
-                                    peer,
-                                    e,
-                                    received.toString().replaceAll("\\s+", " ")));
+            System.out.println("%s %d failed via <%s> %s: %s"
+                    .formatted(kind, begun, peer, e, received.toString().replaceAll("\\s+", " ")));
             return false;
         }
     }
@@ -112,11 +102,8 @@ public final class SoakClient {
     }
 
     private void download(int socks, String path) throws IOException {
-        try (Socket tunnel =
-                new Socket(
-                        new Proxy(
-                                Proxy.Type.SOCKS,
-                                new InetSocketAddress(InetAddress.getLoopbackAddress(), socks)))) {
+        try (Socket tunnel = new Socket(
+                new Proxy(Proxy.Type.SOCKS, new InetSocketAddress(InetAddress.getLoopbackAddress(), socks)))) {
             socket = tunnel;
             tunnel.connect(new InetSocketAddress(WEB_SERVER, 80), TIMEOUT_MILLIS);
             request(path, "close");
@@ -134,10 +121,9 @@ public final class SoakClient {
     private void request(String path, String connection) throws IOException {
         socket.setSoTimeout(TIMEOUT_MILLIS);
         socket.getOutputStream()
-                .write(
-                        "GET %s HTTP/1.1\r\nHost: soak\r\nConnection: %s\r\n\r\n"
-                                .formatted(path, connection)
-                                .getBytes(StandardCharsets.US_ASCII));
+                .write("GET %s HTTP/1.1\r\nHost: soak\r\nConnection: %s\r\n\r\n"
+                        .formatted(path, connection)
+                        .getBytes(StandardCharsets.US_ASCII));
         readUntil("\r\n\r\n");
         if (received.indexOf(" 200 ") != "HTTP/1.1".length()) {
             throw new IOException("bad status");

@@ -11,15 +11,14 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A master and three workers that serve a VPN and an elastic cluster called "web". The first worker
- * runs under systemd, the others under Covey's own supervisor.
+ * A master and three workers that serve a VPN and an elastic cluster called "web". The first worker runs under systemd,
+ * the others under Covey's own supervisor.
  */
 final class SoakCluster {
     private static final Duration SHORT = Duration.ofSeconds(20);
 
     /** The slow page names its worker before it waits, so that a failure can be attributed. */
-    private static final String IMAGES =
-            """
+    private static final String IMAGES = """
             cd /root/image && mkdir -p www/cgi-bin
             cat >www/cgi-bin/slow <<'END'
             #!/bin/sh
@@ -42,10 +41,9 @@ final class SoakCluster {
     SoakCluster(TestMachines machines, List<String> workerNames) {
         this.machines = machines;
         master = machines.host("master", 1);
-        workers =
-                workerNames.stream()
-                        .map(name -> machines.host(name, 2 + workerNames.indexOf(name)))
-                        .toList();
+        workers = workerNames.stream()
+                .map(name -> machines.host(name, 2 + workerNames.indexOf(name)))
+                .toList();
         client = machines.host("client", 10);
         internet = machines.host("internet", 20);
     }
@@ -56,8 +54,8 @@ final class SoakCluster {
         TestMachines.ready(master, first);
         workers.getFirst().startSystemd();
         List<RunningProcess> joins = workers.stream().map(this::join).toList();
-        joins.forEach(
-                join -> assertThat(join.await(Duration.ofMinutes(3))).as(join::output).isZero());
+        joins.forEach(join ->
+                assertThat(join.await(Duration.ofMinutes(3))).as(join::output).isZero());
         deploy();
     }
 
@@ -74,14 +72,12 @@ final class SoakCluster {
 
         for (LabHost worker : workers) {
             covey("route create " + worker.name());
-            covey(
-                    "inbound create %1$s --node %1$s --route %1$s --masquerade %2$s"
-                            .formatted(worker.name(), internet.address()));
+            covey("inbound create %1$s --node %1$s --route %1$s --masquerade %2$s"
+                    .formatted(worker.name(), internet.address()));
         }
-        covey(
-                "cluster create web --image blue --flavor small --min 3 --max 3 --port 8000"
-                    + " --instance-port 80 --health-path /version --drain 10 -- httpd -f -p 80 -h"
-                    + " /www");
+        covey("cluster create web --image blue --flavor small --min 3 --max 3 --port 8000"
+                + " --instance-port 80 --health-path /version --drain 10 -- httpd -f -p 80 -h"
+                + " /www");
         covey("cluster update web --min-ready 2 --max-client-connections 100");
         // The latency test of sing-box would add bytes that the web server never sees.
         startApp("sing-box", "COVEY_SING_BOX", "one", "s/urltest/selector/", 2080);
@@ -99,26 +95,22 @@ final class SoakCluster {
                 worker,
                 "join",
                 "join --service --node-name %s %s"
-                        .formatted(
-                                worker.name(), machines.value(master, "join-info --role worker")));
+                        .formatted(worker.name(), machines.value(master, "join-info --role worker")));
     }
 
     private void startApp(String app, String variable, String route, String edit, int socks) {
         covey("user create %s --route %s".formatted(app, route));
-        String fetch =
-                "curl -fsk '%s?format=%s' | sed '%s' | tee /root/%2$s.json"
-                        .formatted(machines.value(master, "user link " + app), app, edit);
+        String fetch = "curl -fsk '%s?format=%s' | sed '%s' | tee /root/%2$s.json"
+                .formatted(machines.value(master, "user link " + app), app, edit);
         until(app + " has a server", () -> client.run(fetch).contains("vless"));
-        client.start(
-                app, "%s run -c /root/%s.json".formatted(TestMachines.program(app, variable), app));
+        client.start(app, "%s run -c /root/%s.json".formatted(TestMachines.program(app, variable), app));
         until(
                 app + " connects",
-                () ->
-                        client.exitOf(
-                                        Duration.ofMinutes(1),
-                                        "curl -fs -o /dev/null --socks5 127.0.0.1:%d http://%s/1"
-                                                .formatted(socks, SoakClient.WEB_SERVER))
-                                == 0);
+                () -> client.exitOf(
+                                Duration.ofMinutes(1),
+                                "curl -fs -o /dev/null --socks5 127.0.0.1:%d http://%s/1"
+                                        .formatted(socks, SoakClient.WEB_SERVER))
+                        == 0);
     }
 
     void covey(String arguments) {
@@ -134,7 +126,9 @@ final class SoakCluster {
         until(
                 worker.name() + " has a new agent",
                 () -> !worker.run("cat /var/lib/covey/run/ready").strip().equals(agent));
-        assertThat(worker.run(daemons).lines()).as("daemons").containsAll(before.lines().toList());
+        assertThat(worker.run(daemons).lines())
+                .as("daemons")
+                .containsAll(before.lines().toList());
     }
 
     void powerOn(LabHost worker) {
@@ -150,12 +144,9 @@ final class SoakCluster {
                 .path("items")
                 .valueStream()
                 .filter(cluster -> cluster.path("name").asString("").equals("web"))
-                .map(
-                        cluster ->
-                                TestMachines.answer(
-                                                master,
-                                                "/v1/clusters/web/" + cluster.path("id").asString())
-                                        .path("elastic"))
+                .map(cluster -> TestMachines.answer(
+                                master, "/v1/clusters/web/" + cluster.path("id").asString())
+                        .path("elastic"))
                 .findFirst()
                 .orElseThrow();
     }
@@ -192,12 +183,8 @@ final class SoakCluster {
     /** Returns what helps to explain a failure. */
     String logs() {
         return workers.stream()
-                        .map(
-                                worker ->
-                                        worker.tried(
-                                                SHORT,
-                                                "tail -n 30 /var/log/units.log"
-                                                        + " /var/lib/covey/log/covey.log"))
+                        .map(worker ->
+                                worker.tried(SHORT, "tail -n 30 /var/log/units.log" + " /var/lib/covey/log/covey.log"))
                         .collect(Collectors.joining("\n"))
                 + machines.tried(master, "cluster show web")
                 + machines.tried(master, "events");

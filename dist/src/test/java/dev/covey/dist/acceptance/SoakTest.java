@@ -29,26 +29,22 @@ final class SoakTest {
 
     private static void soak(int rounds) {
         TestMachines.needPodman();
-        TestMachines.play(
-                machines -> {
-                    SoakCluster cluster = new SoakCluster(machines);
-                    try (TaskRunner tasks = new TaskRunner("soak")) {
-                        cluster.start();
-                        publishBalancers(cluster);
-                        var _ = tasks.every(Duration.ofSeconds(1), () -> publishBalancers(cluster));
-                        new Run(cluster, machines.startClass(cluster.client, SoakClient.class, ""))
-                                .play(rounds);
-                    } catch (RuntimeException | AssertionError e) {
-                        System.out.println(cluster.logs());
-                        throw e;
-                    }
-                });
+        TestMachines.play(machines -> {
+            SoakCluster cluster = new SoakCluster(machines);
+            try (TaskRunner tasks = new TaskRunner("soak")) {
+                cluster.start();
+                publishBalancers(cluster);
+                var _ = tasks.every(Duration.ofSeconds(1), () -> publishBalancers(cluster));
+                new Run(cluster, machines.startClass(cluster.client, SoakClient.class, "")).play(rounds);
+            } catch (RuntimeException | AssertionError e) {
+                System.out.println(cluster.logs());
+                throw e;
+            }
+        });
     }
 
     private static void publishBalancers(SoakCluster cluster) {
-        SecretFile.write(
-                cluster.client.path(SoakClient.BALANCERS),
-                String.join("\n", cluster.offeredBalancers()));
+        SecretFile.write(cluster.client.path(SoakClient.BALANCERS), String.join("\n", cluster.offeredBalancers()));
     }
 
     private static final class Run {
@@ -57,16 +53,8 @@ final class SoakTest {
         private final SoakCluster cluster;
         private final RunningProcess traffic;
         private final LabHost victim;
-        private final StringBuilder table =
-                new StringBuilder(
-                        ROW.formatted(
-                                "step",
-                                "seconds",
-                                "requests",
-                                "failed",
-                                "lost power",
-                                "VPN conns",
-                                "cut"));
+        private final StringBuilder table = new StringBuilder(
+                ROW.formatted("step", "seconds", "requests", "failed", "lost power", "VPN conns", "cut"));
         private final List<String> failures = new ArrayList<>();
         private int reported;
         private long powerBackNanos = Long.MIN_VALUE;
@@ -80,9 +68,8 @@ final class SoakTest {
         void play(int rounds) {
             until(
                     "traffic flows",
-                    () ->
-                            traffic.output().contains("xray ok")
-                                    && traffic.output().contains("sing-box ok"));
+                    () -> traffic.output().contains("xray ok")
+                            && traffic.output().contains("sing-box ok"));
             for (int round = 1; round <= rounds; round++) {
                 round(round % 2 == 1 ? "green" : "blue");
                 if (rounds > 1) {
@@ -93,9 +80,7 @@ final class SoakTest {
             System.out.print(table);
             assertThat(failures).isEmpty();
             until("all bytes are counted", () -> cluster.bytesCounted() >= cluster.bytesServed());
-            System.out.printf(
-                    "bytes served %,d, counted %,d%n",
-                    cluster.bytesServed(), cluster.bytesCounted());
+            System.out.printf("bytes served %,d, counted %,d%n", cluster.bytesServed(), cluster.bytesCounted());
             assertThat(cluster.bytesCounted()).isEqualTo(cluster.bytesServed());
         }
 
@@ -103,14 +88,9 @@ final class SoakTest {
             LabHost systemd = cluster.workers.getFirst();
             step(
                     "kill -9 of two agents",
-                    () ->
-                            cluster.workers.subList(0, 2).parallelStream()
-                                    .forEach(
-                                            worker ->
-                                                    cluster.replaceAgent(worker, "kill -9 AGENT")));
-            step(
-                    "systemctl restart covey",
-                    () -> cluster.replaceAgent(systemd, "systemctl restart covey"));
+                    () -> cluster.workers.subList(0, 2).parallelStream()
+                            .forEach(worker -> cluster.replaceAgent(worker, "kill -9 AGENT")));
+            step("systemctl restart covey", () -> cluster.replaceAgent(systemd, "systemctl restart covey"));
             assertThat(systemd.run("systemctl list-units --type=scope")).contains("covey-xray-");
             step("drain and resume", this::drainAndResume);
             step("grow to 6", () -> resize(6));
@@ -121,17 +101,14 @@ final class SoakTest {
 
         private void drainAndResume() {
             List<String> before = cluster.offeredBalancers();
-            LabHost worker =
-                    cluster.workers.stream()
-                            .filter(each -> before.contains(each.address()))
-                            .findFirst()
-                            .orElseThrow();
+            LabHost worker = cluster.workers.stream()
+                    .filter(each -> before.contains(each.address()))
+                    .findFirst()
+                    .orElseThrow();
             cluster.covey("node drain " + worker.name());
             until(
                     "it is drained",
-                    () ->
-                            worker.exitOf(Duration.ofSeconds(20), "pgrep -x haproxy") == 1
-                                    && !hasInstance(worker));
+                    () -> worker.exitOf(Duration.ofSeconds(20), "pgrep -x haproxy") == 1 && !hasInstance(worker));
             cluster.covey("node resume " + worker.name());
             until("its balancer is back", () -> cluster.offeredBalancers().equals(before));
         }
@@ -151,10 +128,7 @@ final class SoakTest {
         private void powerOn() {
             until(
                     "its balancer is withdrawn",
-                    () ->
-                            !cluster.client
-                                    .run("cat " + SoakClient.BALANCERS)
-                                    .contains(victim.address()));
+                    () -> !cluster.client.run("cat " + SoakClient.BALANCERS).contains(victim.address()));
             powerBackNanos = System.nanoTime();
             cluster.powerOn(victim);
             until("instances are spread again", () -> hasInstance(victim) && hasSize(3));
@@ -183,19 +157,19 @@ final class SoakTest {
             int end = output.lastIndexOf('\n') + 1;
             List<String> lines = output.substring(reported, end).lines().toList();
             reported = end;
-            List<String> failed = lines.stream().filter(line -> !line.endsWith(" ok")).toList();
+            List<String> failed =
+                    lines.stream().filter(line -> !line.endsWith(" ok")).toList();
             List<String> unexcused =
                     failed.stream().filter(line -> !wasOnDeadWorker(line)).toList();
             unexcused.forEach(line -> failures.add(title + ": " + line));
-            table.append(
-                    ROW.formatted(
-                            title,
-                            Duration.ofNanos(System.nanoTime() - begun).toSeconds(),
-                            lines.size() - vpn(lines),
-                            unexcused.size() - vpn(unexcused),
-                            failed.size() - unexcused.size(),
-                            vpn(lines),
-                            vpn(unexcused)));
+            table.append(ROW.formatted(
+                    title,
+                    Duration.ofNanos(System.nanoTime() - begun).toSeconds(),
+                    lines.size() - vpn(lines),
+                    unexcused.size() - vpn(unexcused),
+                    failed.size() - unexcused.size(),
+                    vpn(lines),
+                    vpn(unexcused)));
         }
 
         /** The client's monotonic clock is the same as this one. */

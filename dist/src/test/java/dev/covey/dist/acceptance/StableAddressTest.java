@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Three masters behind a virtual IP, a name in BIND, HAProxy, and a zone of their own. The active
- * one is frozen: whoever came by any of them goes on, also a worker that has no other way.
+ * Three masters behind a virtual IP, a name in BIND, HAProxy, and a zone of their own. The active one is frozen:
+ * whoever came by any of them goes on, also a worker that has no other way.
  */
 @Tag("acceptance")
 @Tag("long")
@@ -34,10 +34,9 @@ final class StableAddressTest {
     @Test
     void whoeverComesByAStableAddressOutlivesTheActiveMaster() throws IOException {
         String balancing = documented("frontend covey");
-        TestMachines.play(
-                machines -> {
-                    new Village(machines).tell(balancing);
-                });
+        TestMachines.play(machines -> {
+            new Village(machines).tell(balancing);
+        });
     }
 
     /** A block of the document, with the addresses that hosts of a test have. */
@@ -81,11 +80,11 @@ final class StableAddressTest {
                             .formatted(VIRTUAL_IP, BALANCER, BindServer.NAME));
             until("one holds the address", () -> holders(List.of()).size() == 1);
             dns.serves(client);
-            List<String> all = masters.keySet().stream().map(LabHost::address).sorted().toList();
+            List<String> all =
+                    masters.keySet().stream().map(LabHost::address).sorted().toList();
             until("the name leads to all", () -> BindServer.addresses(client).equals(all));
             machines.covey(one, "address set --dns-zone " + ZONE);
-            balancer.run(
-                    "printf 'nameserver 10.77.0.2\\nnameserver 10.77.0.3\\n' >/etc/resolv.conf");
+            balancer.run("printf 'nameserver 10.77.0.2\\nnameserver 10.77.0.3\\n' >/etc/resolv.conf");
             aWorkerKnowsNoOtherWay();
             aClientKnowsNoOtherWay();
 
@@ -95,10 +94,8 @@ final class StableAddressTest {
             reachedAtAll("another is active");
             until(
                     "the worker follows",
-                    () ->
-                            comesByTheVirtualIp()
-                                    && machines.covey(client, "node show worker")
-                                            .contains("Ready"));
+                    () -> comesByTheVirtualIp()
+                            && machines.covey(client, "node show worker").contains("Ready"));
             until(
                     "the name leads to the others",
                     () -> !BindServer.addresses(client).contains(old.address()));
@@ -124,35 +121,36 @@ final class StableAddressTest {
             }
             until(
                     "three vote",
-                    () -> TestMachines.asked(one, "masters").at("/quorum/voters").asInt() == 3);
+                    () -> TestMachines.asked(one, "masters")
+                                    .at("/quorum/voters")
+                                    .asInt()
+                            == 3);
         }
 
         private void refusesWhatIsTaken() {
             String taken = machines.tried(one, "address set --virtual-ip " + client.address());
             assertThat(taken).contains("Expected 10.77.0.9 to be free");
-            assertThat(machines.tried(one, "address set --virtual-ip 10.77.0.255")).contains("first or last");
+            assertThat(machines.tried(one, "address set --virtual-ip 10.77.0.255"))
+                    .contains("first or last");
             String away = machines.tried(one, "address set --virtual-ip 192.0.2.1");
             assertThat(away).contains("in a network that the active master is in");
             one.run("tsig-keygen covey >/root/wrong.key");
-            String wrong =
-                    machines.tried(
-                            one,
-                            "address set --dns-name %s --dns-server 10.77.0.53 --tsig-key-file /root/wrong.key"
-                                    .formatted(BindServer.NAME));
+            String wrong = machines.tried(
+                    one,
+                    "address set --dns-name %s --dns-server 10.77.0.53 --tsig-key-file /root/wrong.key"
+                            .formatted(BindServer.NAME));
             assertThat(wrong).contains("it refuses the key (BADSIG)");
         }
 
         /** It joins as ever; then the masters' own addresses are closed to it. */
         private void aWorkerKnowsNoOtherWay() {
             String string = machines.value(one, "join-info");
-            RunningProcess joined =
-                    machines.start(worker, "join", "join --node-name worker " + string);
+            RunningProcess joined = machines.start(worker, "join", "join --node-name worker " + string);
             TestMachines.ready(worker, joined);
             worker.run("nft add table inet t");
             worker.run("nft add chain inet t out '{ type filter hook output priority 0; }'");
             for (LabHost master : masters.keySet()) {
-                worker.run(
-                        "nft add rule inet t out ip daddr %s reject".formatted(master.address()));
+                worker.run("nft add rule inet t out ip daddr %s reject".formatted(master.address()));
             }
             until("it goes by the virtual IP", () -> comesByTheVirtualIp());
         }
@@ -168,23 +166,19 @@ final class StableAddressTest {
             String token = machines.value(one, "token create client --role admin");
             client.run("printf %s '" + token + "' >/root/token");
             machines.covey(
-                    client,
-                    "login --server https://%s:8443 --token %s --ca /root/ca.crt"
-                            .formatted(VIRTUAL_IP, token));
+                    client, "login --server https://%s:8443 --token %s --ca /root/ca.crt".formatted(VIRTUAL_IP, token));
             reachedAtAll("at first");
         }
 
         /** By curl, which checks the certificate's names, and by the command line. */
         private void reachedAtAll(String when) {
             for (String at : List.of(VIRTUAL_IP, BALANCER, BindServer.NAME)) {
-                until(
-                        when + ": " + at,
-                        () -> {
-                            String get =
-                                    "curl -fs -m 5 --cacert /root/ca.crt -H \"Authorization: Bearer $(cat /root/token)\" https://%s:8443/v1/clusters/self/nodes"
-                                            .formatted(at);
-                            return client.exitOf(SHORT, get) == 0;
-                        });
+                until(when + ": " + at, () -> {
+                    String get =
+                            "curl -fs -m 5 --cacert /root/ca.crt -H \"Authorization: Bearer $(cat /root/token)\" https://%s:8443/v1/clusters/self/nodes"
+                                    .formatted(at);
+                    return client.exitOf(SHORT, get) == 0;
+                });
             }
             assertThat(machines.covey(client, "nodes")).contains("worker");
         }
@@ -192,29 +186,25 @@ final class StableAddressTest {
         /** It must have lost the address before another takes it, and no code of it runs. */
         private void frozen(LabHost old) {
             process(old).signal("STOP");
-            until(
-                    "another holds the address",
-                    () -> {
-                        List<LabHost> now = holders(List.of(old));
-                        assertThat(now).hasSizeLessThan(2);
-                        return now.size() == 1 && !now.getFirst().equals(old);
-                    });
+            until("another holds the address", () -> {
+                List<LabHost> now = holders(List.of(old));
+                assertThat(now).hasSizeLessThan(2);
+                return now.size() == 1 && !now.getFirst().equals(old);
+            });
         }
 
         private void thawed(LabHost old) {
             process(old).signal("CONT");
-            until(
-                    "the old one stands by",
-                    () -> {
-                        assertThat(holders(List.of(old))).hasSizeLessThan(2);
-                        return old.tried(SHORT, "curl -sk -m 5 https://127.0.0.1:8443/readyz")
-                                .contains("\"role\":\"standby\"");
-                    });
+            until("the old one stands by", () -> {
+                assertThat(holders(List.of(old))).hasSizeLessThan(2);
+                return old.tried(SHORT, "curl -sk -m 5 https://127.0.0.1:8443/readyz")
+                        .contains("\"role\":\"standby\"");
+            });
         }
 
         /**
-         * Who has the address. Those in {@code last} are asked last: if they have it then, and
-         * another had it before, both have had it at once.
+         * Who has the address. Those in {@code last} are asked last: if they have it then, and another had it before,
+         * both have had it at once.
          */
         private List<LabHost> holders(List<LabHost> last) {
             List<LabHost> asked = new ArrayList<>(masters.keySet());

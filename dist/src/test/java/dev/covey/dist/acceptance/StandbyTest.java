@@ -20,15 +20,14 @@ final class StandbyTest {
 
     @Test
     void anObserverGoesOnWithTheClusterAndGivesItBack() {
-        TestMachines.play(
-                machines -> {
-                    Tale tale = new Tale(machines);
-                    tale.itFollowsAndNeverVotes();
-                    tale.itCatchesUpAfterACut();
-                    tale.itGoesOnWhenTheMasterIsLost();
-                    tale.theOldMasterIsRefusedAndFollows();
-                    tale.itGetsItsPlaceBack();
-                });
+        TestMachines.play(machines -> {
+            Tale tale = new Tale(machines);
+            tale.itFollowsAndNeverVotes();
+            tale.itCatchesUpAfterACut();
+            tale.itGoesOnWhenTheMasterIsLost();
+            tale.theOldMasterIsRefusedAndFollows();
+            tale.itGetsItsPlaceBack();
+        });
     }
 
     private static final class Tale {
@@ -43,8 +42,7 @@ final class StandbyTest {
             one = machines.host("one", 1);
             far = machines.host("far", 2);
             LabHost worker = machines.host("work", 3);
-            RunningProcess _ =
-                    TestMachines.ready(one, machines.start(one, "first", "create lab --no-worker"));
+            RunningProcess _ = TestMachines.ready(one, machines.start(one, "first", "create lab --no-worker"));
             assertThat(machines.tried(far, "standby follow " + line(one, "worker")))
                     .contains("--role observer");
             observer = join(far, "standby follow", line(one, "observer"));
@@ -99,8 +97,7 @@ final class StandbyTest {
             assertThat(machines.tried(far, "standby promote")).contains("goes on alone", "--yes");
             observer.signal("TERM");
             assertThat(observer.await(BOUND)).isNotNegative();
-            assertThat(machines.covey(far, "standby promote --yes"))
-                    .contains("a new epoch has begun");
+            assertThat(machines.covey(far, "standby promote --yes")).contains("a new epoch has begun");
             observer = TestMachines.ready(far, machines.start(far, "alone", "server"));
             until("it is written there", () -> machines.writes(far, "there"));
             until("the worker is there", () -> machines.covey(far, "nodes").contains("work"));

@@ -68,10 +68,9 @@ final class TestMachines {
 
     /** A program that tests need; without it they are skipped with the reason. */
     static String program(String name, String variable) {
-        Optional<String> found =
-                Optional.ofNullable(System.getenv(variable))
-                        .filter(p -> Files.isExecutable(Path.of(p)))
-                        .or(() -> onPath(name));
+        Optional<String> found = Optional.ofNullable(System.getenv(variable))
+                .filter(p -> Files.isExecutable(Path.of(p)))
+                .or(() -> onPath(name));
         if (found.isEmpty()) {
             Assumptions.abort("needs the program " + name + " (" + variable + " or PATH)");
         }
@@ -99,8 +98,8 @@ final class TestMachines {
     }
 
     /**
-     * Runs a command of Covey that must succeed; returns both of its streams. It is repeated, as a
-     * person would, while it says that nothing was done because no master is active now.
+     * Runs a command of Covey that must succeed; returns both of its streams. It is repeated, as a person would, while
+     * it says that nothing was done because no master is active now.
      */
     String covey(LabHost host, String arguments) {
         return Awaitility.await("covey " + arguments)
@@ -136,24 +135,20 @@ final class TestMachines {
     }
 
     /**
-     * Tries to create a route, for tests that wait until a cluster accepts writes. An earlier try
-     * whose outcome was unknown may have created it.
+     * Tries to create a route, for tests that wait until a cluster accepts writes. An earlier try whose outcome was
+     * unknown may have created it.
      */
     boolean writes(LabHost host, String route) {
         return exit(host, "route create " + route) == 0 || exit(host, "route show " + route) == 0;
     }
 
-    /**
-     * Moves the management from the active master to a worker, and waits until the old master is a
-     * worker.
-     */
+    /** Moves the management from the active master to a worker, and waits until the old master is a worker. */
     void swap(LabHost from, LabHost to) {
         String started = value(from, "master swap %s -o json".formatted(to.name()));
         String id = Json.readTree(Json.utf8(started)).path("id").asString();
         Function<LabHost, String> state =
                 host -> asked(host, "operations/" + id).at("/status/state").asString();
-        VpnTestCluster.until(
-                "the swap awaits its code", () -> state.apply(from).equals("AwaitingCode"));
+        VpnTestCluster.until("the swap awaits its code", () -> state.apply(from).equals("AwaitingCode"));
         String code = value(from, "operation show %s --code".formatted(id));
         covey(from, "operation confirm --no-wait %s %s".formatted(id, code));
         VpnTestCluster.until("the swap succeeds", () -> state.apply(to).equals("Succeeded"));
@@ -182,11 +177,7 @@ final class TestMachines {
         return begin(
                 host,
                 label,
-                "env "
-                        + command(
-                                BuiltProgram.nodeEnvironment()
-                                        .replace("-XX:TieredStopAtLevel=1", ""),
-                                arguments));
+                "env " + command(BuiltProgram.nodeEnvironment().replace("-XX:TieredStopAtLevel=1", ""), arguments));
     }
 
     private RunningProcess begin(LabHost host, String label, String command) {
@@ -198,13 +189,11 @@ final class TestMachines {
     /** What everything that was started has said last; for the report of a failure. */
     String outputs() {
         StringBuilder all = new StringBuilder();
-        started.forEach(
-                (label, running) -> {
-                    String output = running.output();
-                    all.append("==== ").append(label).append(running.alive() ? "" : " (ended)");
-                    all.append('\n')
-                            .append(output, Math.max(0, output.length() - TAIL), output.length());
-                });
+        started.forEach((label, running) -> {
+            String output = running.output();
+            all.append("==== ").append(label).append(running.alive() ? "" : " (ended)");
+            all.append('\n').append(output, Math.max(0, output.length() - TAIL), output.length());
+        });
         return all.toString();
     }
 
@@ -212,10 +201,7 @@ final class TestMachines {
     static RunningProcess ready(LabHost host, RunningProcess node) {
         VpnTestCluster.until(
                 host.name() + " is ready",
-                () ->
-                        !node.alive()
-                                || host.exitOf(SHORT, "kill -0 $(cat /var/lib/covey/run/ready)")
-                                        == 0);
+                () -> !node.alive() || host.exitOf(SHORT, "kill -0 $(cat /var/lib/covey/run/ready)") == 0);
         assertThat(node.alive()).as(node::output).isTrue();
         return node;
     }
@@ -236,10 +222,9 @@ final class TestMachines {
 
     /** The same behind a command prefix. */
     RunningProcess startClass(LabHost host, String wrapper, Class<?> type, String arguments) {
-        String classes =
-                Path.of(System.getProperty("covey.bench.classes", "target/test-classes"))
-                        .toAbsolutePath()
-                        .toString();
+        String classes = Path.of(System.getProperty("covey.bench.classes", "target/test-classes"))
+                .toAbsolutePath()
+                .toString();
         return begin(
                 host,
                 type.getSimpleName() + "-" + started.size(),
@@ -251,15 +236,12 @@ final class TestMachines {
     /** Starts a TLS 1.3 site that inbounds can wear the face of. */
     RunningProcess startSite(LabHost host, int port) {
         String keys = "/root/site-" + port;
-        host.run(
-                "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30"
-                        + " -subj /CN=site.test -addext subjectAltName=DNS:site.test"
-                        + " -keyout %1$s.key -out %1$s.crt 2>/dev/null".formatted(keys));
-        host.run(
-                "openssl pkcs12 -export -inkey %1$s.key -in %1$s.crt -out %1$s.p12 -passout pass:%2$s"
-                        .formatted(keys, MasqueradeSite.PASSWORD));
-        return saying(
-                "serving", startClass(host, MasqueradeSite.class, port + " " + keys + ".p12"));
+        host.run("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30"
+                + " -subj /CN=site.test -addext subjectAltName=DNS:site.test"
+                + " -keyout %1$s.key -out %1$s.crt 2>/dev/null".formatted(keys));
+        host.run("openssl pkcs12 -export -inkey %1$s.key -in %1$s.crt -out %1$s.p12 -passout pass:%2$s"
+                .formatted(keys, MasqueradeSite.PASSWORD));
+        return saying("serving", startClass(host, MasqueradeSite.class, port + " " + keys + ".p12"));
     }
 
     /** Starts the web server. */
@@ -272,23 +254,18 @@ final class TestMachines {
         return program;
     }
 
-    /**
-     * Starts a real sshd that takes the given public key for root; returns nothing but readiness.
-     */
+    /** Starts a real sshd that takes the given public key for root; returns nothing but readiness. */
     RunningProcess startSshd(LabHost host, String publicKey) {
-        host.run(
-                "mkdir -p /root/.ssh /etc/covey-test && chmod 700 /root/.ssh && ssh-keygen -q -t"
-                        + " ed25519 -N '' -f /etc/covey-test/host_key && echo '"
-                        + publicKey
-                        + "' > /root/.ssh/authorized_keys && chmod 600 /root/.ssh/authorized_keys");
-        RunningProcess sshd =
-                begin(
-                        host,
-                        "sshd",
-                        "/usr/sbin/sshd -D -e -o UsePAM=no -o StrictModes=no -o PermitRootLogin=yes"
-                                + " -h /etc/covey-test/host_key -p 22 -o PidFile=/run/sshd-test.pid"
-                                + " -o 'SetEnv=COVEY_JAVA_OPTS=\"%s\"'"
-                                        .formatted(BuiltProgram.flags()));
+        host.run("mkdir -p /root/.ssh /etc/covey-test && chmod 700 /root/.ssh && ssh-keygen -q -t"
+                + " ed25519 -N '' -f /etc/covey-test/host_key && echo '"
+                + publicKey
+                + "' > /root/.ssh/authorized_keys && chmod 600 /root/.ssh/authorized_keys");
+        RunningProcess sshd = begin(
+                host,
+                "sshd",
+                "/usr/sbin/sshd -D -e -o UsePAM=no -o StrictModes=no -o PermitRootLogin=yes"
+                        + " -h /etc/covey-test/host_key -p 22 -o PidFile=/run/sshd-test.pid"
+                        + " -o 'SetEnv=COVEY_JAVA_OPTS=\"%s\"'".formatted(BuiltProgram.flags()));
         return saying("listening", sshd);
     }
 }

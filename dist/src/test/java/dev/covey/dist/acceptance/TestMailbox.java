@@ -32,8 +32,7 @@ final class TestMailbox {
             return Optional.empty();
         }
         // It asks who its clients are before it greets them, and here nobody would answer.
-        host.run(
-                """
+        host.run("""
                 printf 'lookup file\\nnameserver 127.0.0.1\\n' >/etc/resolv.conf
                 mkdir -p /srv/mail && chown mail /srv/mail
                 cat >/root/smtpd.conf <<'END'
@@ -49,12 +48,9 @@ final class TestMailbox {
 
     /** Serves all letters as one text to the lab's other hosts, and returns its URL. */
     String serve() {
-        String script =
-                "http.createServer((_, out) => child_process.exec(`cat /srv/mail/new/*`,"
-                        + " (_, letters) => out.end(letters))).listen(8025)";
-        host.start(
-                "letters",
-                "%s -e '%s'".formatted(TestMachines.program("node", "COVEY_NODE"), script));
+        String script = "http.createServer((_, out) => child_process.exec(`cat /srv/mail/new/*`,"
+                + " (_, letters) => out.end(letters))).listen(8025)";
+        host.start("letters", "%s -e '%s'".formatted(TestMachines.program("node", "COVEY_NODE"), script));
         return "http://" + host.address() + ":8025";
     }
 

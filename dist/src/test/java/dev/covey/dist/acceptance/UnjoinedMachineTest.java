@@ -62,7 +62,8 @@ final class UnjoinedMachineTest {
     }
 
     private static String code(RunningProcess server) {
-        VpnTestCluster.until("the page is up", () -> CODE.matcher(server.output()).find());
+        VpnTestCluster.until(
+                "the page is up", () -> CODE.matcher(server.output()).find());
         Matcher matcher = CODE.matcher(server.output());
         assertThat(matcher.find()).isTrue();
         return matcher.group(1);
@@ -99,12 +100,12 @@ final class UnjoinedMachineTest {
             assertThat(machines.covey(one, "node approve two")).contains(key.group());
         }
         VpnTestCluster.until(
-                "the page says where the console is",
-                () -> state(code).contains("https://10.77.0.1:8443/"));
+                "the page says where the console is", () -> state(code).contains("https://10.77.0.1:8443/"));
         TestMachines.ready(two, server);
-        VpnTestCluster.until(
-                "two is ready", () -> nodes().matches("(?s).*\\btwo\\b[^\\n]*Ready.*"));
-        assertThat(two.exitOf(SOON, "test -e /run/covey")).as("the code is gone").isNotZero();
+        VpnTestCluster.until("two is ready", () -> nodes().matches("(?s).*\\btwo\\b[^\\n]*Ready.*"));
+        assertThat(two.exitOf(SOON, "test -e /run/covey"))
+                .as("the code is gone")
+                .isNotZero();
         System.out.printf("joined as %s on its page%n", role);
         if (role.equals("worker")) {
             assertThat(machines.covey(one, "node remove two --yes")).contains("removed");

@@ -14,9 +14,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 
-/**
- * Signed releases of the built program, and the commands that install and upgrade them on hosts.
- */
+/** Signed releases of the built program, and the commands that install and upgrade them on hosts. */
 final class UpgradeLab {
     static final Duration BOUND = Duration.ofMinutes(12);
 
@@ -33,14 +31,13 @@ final class UpgradeLab {
     }
 
     /**
-     * Publishes the built program under a version number. To save time, the package links to Java
-     * and the libraries, and cannot pack itself for new servers.
+     * Publishes the built program under a version number. To save time, the package links to Java and the libraries,
+     * and cannot pack itself for new servers.
      *
      * @param edit a shell command that changes the installation in the current directory
      */
     Path release(String version, String edit) {
-        signer.run(
-                """
+        signer.run("""
                 app='%s' java='%s' version=%s
                 mkdir -p covey/lib covey-$version; cd covey
                 cp -a $app/bin $app/share .; rm bin/covey-bundle
@@ -51,29 +48,19 @@ final class UpgradeLab {
                 %s
                 cd ..; tar -czf covey-$version/covey-linux-$(machine).tar.gz covey; rm -r covey
                 index_release covey-$version $version
-                """
-                        .formatted(
-                                BuiltProgram.home(),
-                                System.getProperty("java.home"),
-                                version,
-                                edit));
+                """.formatted(BuiltProgram.home(), System.getProperty("java.home"), version, edit));
         return signer.folder()
-                .resolve(
-                        "covey-%s/covey-linux-%s.tar.gz"
-                                .formatted(version, PackageBuilder.architecture()));
+                .resolve("covey-%s/covey-linux-%s.tar.gz".formatted(version, PackageBuilder.architecture()));
     }
 
     /** Installs a package in the layout of the install script. */
     void install(LabHost host, Path tarball) {
-        host.run(
-                BOUND,
-                """
+        host.run(BOUND, """
                 set -e; mkdir -p /opt/covey-first; cd /opt/covey-first
                 tar --strip-components 1 -xzf %s; touch .complete
                 touch cache # in place of the folder, so that no master spends time on packing
                 ln -s $PWD /opt/covey; ln -s /opt/covey/bin/covey /usr/local/bin/covey
-                """
-                        .formatted(tarball));
+                """.formatted(tarball));
     }
 
     /** Copies the releases to {@code /srv} and trusts their key. */
@@ -98,18 +85,22 @@ final class UpgradeLab {
     void awaitThreeVotes() {
         VpnTestCluster.until(
                 "three masters vote",
-                () ->
-                        TestMachines.asked(hosts.getFirst(), "masters")
-                                        .at("/quorum/reached")
-                                        .asInt()
-                                == 3);
+                () -> TestMachines.asked(hosts.getFirst(), "masters")
+                                .at("/quorum/reached")
+                                .asInt()
+                        == 3);
     }
 
     LabHost active() {
-        String leader = TestMachines.asked(hosts.getFirst(), "masters").path("leader").asString();
-        String name =
-                TestMachines.asked(hosts.getFirst(), "nodes/" + leader).path("name").asString();
-        return hosts.stream().filter(host -> host.name().equals(name)).findFirst().orElseThrow();
+        String leader =
+                TestMachines.asked(hosts.getFirst(), "masters").path("leader").asString();
+        String name = TestMachines.asked(hosts.getFirst(), "nodes/" + leader)
+                .path("name")
+                .asString();
+        return hosts.stream()
+                .filter(host -> host.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Waits until the nodes, in the order in which they joined, run these versions. */
@@ -117,11 +108,7 @@ final class UpgradeLab {
         Awaitility.await()
                 .atMost(Duration.ofMinutes(2))
                 .ignoreExceptions()
-                .untilAsserted(
-                        () ->
-                                assertThat(hosts)
-                                        .extracting(this::version)
-                                        .containsExactly(versions));
+                .untilAsserted(() -> assertThat(hosts).extracting(this::version).containsExactly(versions));
     }
 
     private String version(LabHost host) {
@@ -133,7 +120,9 @@ final class UpgradeLab {
 
     String run(LabHost host, String command) {
         ShellRunner.Result result = attempt(host, command);
-        assertThat(result.exit()).as(() -> command + "\n" + result.output() + logs()).isZero();
+        assertThat(result.exit())
+                .as(() -> command + "\n" + result.output() + logs())
+                .isZero();
         return result.output();
     }
 
@@ -146,8 +135,7 @@ final class UpgradeLab {
 
     private static ShellRunner.Result attempt(LabHost host, String command) {
         ShellRunner.Result result =
-                host.result(
-                        BOUND, "unset COVEY_XRAY; PATH=/usr/local/bin:$PATH; cd /srv; " + command);
+                host.result(BOUND, "unset COVEY_XRAY; PATH=/usr/local/bin:$PATH; cd /srv; " + command);
         if (command.contains("upgrade")) {
             System.out.printf("%s$ %s%n%s", host.name(), command, result.output());
         }
@@ -156,29 +144,19 @@ final class UpgradeLab {
 
     /** Runs the first block of docs/upgrading.md that has the text, and checks what it shows. */
     void runDocumented(LabHost host, String text) {
-        FencedCodeBlock block =
-                FencedCodeBlock.of(Path.of("../docs/upgrading.md")).stream()
-                        .filter(each -> String.join("\n", each.body()).contains(text))
-                        .findFirst()
-                        .orElseThrow();
+        FencedCodeBlock block = FencedCodeBlock.of(Path.of("../docs/upgrading.md")).stream()
+                .filter(each -> String.join("\n", each.body()).contains(text))
+                .findFirst()
+                .orElseThrow();
         for (FencedCodeBlock.Shown shown : block.shown()) {
             String output = run(host, shown.command());
-            shown.answer()
-                    .forEach(
-                            line ->
-                                    assertThat(output)
-                                            .containsPattern(FencedCodeBlock.shape(line)));
+            shown.answer().forEach(line -> assertThat(output).containsPattern(FencedCodeBlock.shape(line)));
         }
     }
 
     private String logs() {
         return hosts.stream()
-                .map(
-                        host ->
-                                host.tried(
-                                        BOUND,
-                                        "hostname; tail -n 20 /var/log/units.log"
-                                                + " /var/lib/covey/log/*"))
+                .map(host -> host.tried(BOUND, "hostname; tail -n 20 /var/log/units.log" + " /var/lib/covey/log/*"))
                 .collect(Collectors.joining("\n"));
     }
 }

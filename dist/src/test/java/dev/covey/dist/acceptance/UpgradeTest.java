@@ -12,8 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A cluster upgrades itself to copies of the built program that have other version numbers. */
 @Tag("acceptance")
 final class UpgradeTest {
-    private static final String BREAK_SERVER =
-            "sed -i '2i [ \"$1\" != server ] || { echo broken; exit 1; }' bin/covey";
+    private static final String BREAK_SERVER = "sed -i '2i [ \"$1\" != server ] || { echo broken; exit 1; }' bin/covey";
 
     @Test
     void aBrokenReleaseRollsBackAndAGoodOneSurvivesTheHandover(@TempDir Path folder) {
@@ -70,8 +69,7 @@ final class UpgradeTest {
         lab.release("1.1.0", UpgradeLab.COPY_LIBRARIES);
         lab.release("1.1.1", UpgradeLab.COPY_LIBRARIES + BREAK_SERVER);
         lab.release("1.2.0", UpgradeLab.COPY_LIBRARIES);
-        lab.signer.run(
-                """
+        lab.signer.run("""
                 for v in 1.1.0 1.1.1 1.2.0; do make_deb covey-$v $(machine) $v; done
                 mkdir -p apt/pool; mv covey-*/*.deb apt/pool
                 """);
@@ -79,24 +77,17 @@ final class UpgradeTest {
         LabHost host = machines.host("single", 1);
         host.startSystemd();
         lab.offerReleases(host);
-        lab.run(
-                host,
-                "cp -r %s/apt . && dpkg --unpack apt/pool/covey_1.1.0_*"
-                        .formatted(lab.signer.folder()));
+        lab.run(host, "cp -r %s/apt . && dpkg --unpack apt/pool/covey_1.1.0_*".formatted(lab.signer.folder()));
         lab.create(host);
 
-        assertThat(
-                        lab.refused(
-                                host,
-                                "covey upgrade --from 'deb /srv/apt stable main' --to 1.1.1"
-                                        + " --node-timeout 10s"))
+        assertThat(lab.refused(
+                        host, "covey upgrade --from 'deb /srv/apt stable main' --to 1.1.1" + " --node-timeout 10s"))
                 .contains("so the node returned to 1.1.0");
         // The new version gets class caches if the running one has any.
         lab.run(host, "mkdir -p /opt/covey/cache && touch /opt/covey/cache/server.aot");
         lab.run(host, "covey upgrade && rm /opt/covey.previous/cache/server.aot");
         lab.awaitVersions("1.2.0");
-        assertThat(lab.run(host, "covey --version; ls /opt/covey/cache"))
-                .contains("1.2.0", "server.aot");
+        assertThat(lab.run(host, "covey --version; ls /opt/covey/cache")).contains("1.2.0", "server.aot");
 
         lab.run(host, "cd /opt/covey && " + BREAK_SERVER + " && systemctl restart covey");
         assertThat(lab.refused(host, "covey upgrade local --back")).contains("--force");

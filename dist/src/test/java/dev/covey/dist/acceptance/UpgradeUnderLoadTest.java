@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three masters and two workers go from the last release to this checkout and back, and then to a
- * later version and back, while clients write, download through the VPN and send HTTP requests.
+ * Three masters and two workers go from the last release to this checkout and back, and then to a later version and
+ * back, while clients write, download through the VPN and send HTTP requests.
  */
 @Tag("acceptance")
 @Tag("long")
@@ -44,45 +44,35 @@ final class UpgradeUnderLoadTest {
         Run(TestMachines machines, Path folder) {
             this.machines = machines;
             lab = new UpgradeLab(machines, folder);
-            lab.signer.run(
-                    """
+            lab.signer.run("""
                     mkdir covey-1.1.0; cp %s covey-1.1.0/covey-linux-$(machine).tar.gz
                     index_release covey-1.1.0 1.1.0
-                    """
-                            .formatted(
-                                    new PackageBuilder(BuiltProgram.home(), folder)
-                                            .tarball()
-                                            .file()));
+                    """.formatted(
+                    new PackageBuilder(BuiltProgram.home(), folder).tarball().file()));
             // Copies of the daemons make this a package of many chunks.
             lab.release(
                     "1.2.0",
-                    UpgradeLab.COPY_LIBRARIES
-                            + "for p in xray covey-etcd; do cp -L bin/$p $p; mv $p bin; done");
+                    UpgradeLab.COPY_LIBRARIES + "for p in xray covey-etcd; do cp -L bin/$p $p; mv $p bin; done");
             cluster = new SoakCluster(machines, List.of("one", "two"));
-            masters =
-                    List.of(cluster.master, machines.host("second", 5), machines.host("third", 6));
+            masters = List.of(cluster.master, machines.host("second", 5), machines.host("third", 6));
             nodes = Stream.concat(masters.stream(), cluster.workers.stream()).toList();
         }
 
         void play(Path previous) {
             start(previous);
             CountingWriter writer =
-                    new CountingWriter(
-                            masters,
-                            machines.value(cluster.master, "token create writer --role admin"));
+                    new CountingWriter(masters, machines.value(cluster.master, "token create writer --role admin"));
             RunningProcess traffic = machines.startClass(cluster.client, SoakClient.class, "");
             until(
                     "traffic flows",
-                    () ->
-                            traffic.output().contains("xray ok")
-                                    && traffic.output().contains("sing-box ok"));
+                    () -> traffic.output().contains("xray ok")
+                            && traffic.output().contains("sing-box ok"));
             List<String> daemons = daemons();
             try (TaskRunner tasks = new TaskRunner("writer")) {
                 var _ = tasks.every(Duration.ofMillis(200), writer::step);
                 step("1.0.0", writer, () -> {});
                 step("1.1.0", writer, () -> eachNode("upgrade local --from"));
-                assertThat(lab.refused(cluster.master, "covey upgrade --back"))
-                        .contains("covey upgrade local");
+                assertThat(lab.refused(cluster.master, "covey upgrade --back")).contains("covey upgrade local");
                 assertThat(lab.refused(nodes.getLast(), "touch /etc/covey/cluster/early"))
                         .contains("Read-only");
                 step("1.0.0", writer, () -> eachNode("upgrade local --back"));
@@ -97,12 +87,8 @@ final class UpgradeUnderLoadTest {
             assertThat(daemons()).as("the daemons' process ids").isEqualTo(daemons);
             verify(traffic);
             lab.install(cluster.client, previous);
-            assertThat(
-                            lab.refused(
-                                    cluster.client,
-                                    "covey join "
-                                            + machines.value(
-                                                    cluster.master, "join-info --role worker")))
+            assertThat(lab.refused(
+                            cluster.client, "covey join " + machines.value(cluster.master, "join-info --role worker")))
                     .contains("feature level 2");
         }
 
@@ -120,9 +106,7 @@ final class UpgradeUnderLoadTest {
             cluster.deploy();
             // Clients keep using every load balancer, also while its agent is away.
             until("both load balancers serve", () -> cluster.offeredBalancers().size() == 2);
-            SecretFile.write(
-                    cluster.client.path(SoakClient.BALANCERS),
-                    String.join("\n", cluster.offeredBalancers()));
+            SecretFile.write(cluster.client.path(SoakClient.BALANCERS), String.join("\n", cluster.offeredBalancers()));
         }
 
         private void eachNode(String command) {
@@ -141,9 +125,7 @@ final class UpgradeUnderLoadTest {
             masters.forEach(writer::verify);
             System.out.printf(
                     "at %s after %d s, %d writes so far%n",
-                    version,
-                    Duration.ofNanos(System.nanoTime() - begun).toSeconds(),
-                    writer.acknowledged());
+                    version, Duration.ofNanos(System.nanoTime() - begun).toSeconds(), writer.acknowledged());
         }
 
         private List<String> daemons() {
@@ -159,13 +141,9 @@ final class UpgradeUnderLoadTest {
                     .as(cluster::logs)
                     .isEmpty();
             System.out.println(
-                    traffic.output()
-                            .lines()
-                            .collect(Collectors.groupingBy(line -> line, Collectors.counting())));
+                    traffic.output().lines().collect(Collectors.groupingBy(line -> line, Collectors.counting())));
             until("all bytes are counted", () -> cluster.bytesCounted() >= cluster.bytesServed());
-            System.out.printf(
-                    "bytes served %,d, counted %,d%n",
-                    cluster.bytesServed(), cluster.bytesCounted());
+            System.out.printf("bytes served %,d, counted %,d%n", cluster.bytesServed(), cluster.bytesCounted());
             assertThat(cluster.bytesCounted()).isEqualTo(cluster.bytesServed());
         }
     }

@@ -20,15 +20,14 @@ final class VpnScenario {
     private static final long DOWNLOAD = 100 * MB;
 
     /**
-     * A counter holds what passed the core for its user, both ways, without the protocol around it;
-     * the web server counts the same at its end. The app adds a little that the web server never
-     * sees: its own tests of speed.
+     * A counter holds what passed the core for its user, both ways, without the protocol around it; the web server
+     * counts the same at its end. The app adds a little that the web server never sees: its own tests of speed.
      */
     private static final long FRAMING = 64 * 1024;
 
     /**
-     * Counters are read once a second, a little later where the machine is busy: so much of a slow
-     * download may be missing after the power failed.
+     * Counters are read once a second, a little later where the machine is busy: so much of a slow download may be
+     * missing after the power failed.
      */
     private static final long INTERVAL = 2 * ByteServer.SLOW;
 
@@ -77,9 +76,7 @@ final class VpnScenario {
             assertThat(n).as("users, all on one worker").isLessThan(20);
             String name = "a+b@example.org (東京) user>>>" + n;
             cluster.covey("user create " + ShellWords.quote(name));
-            VpnSubscriber other =
-                    new VpnSubscriber(
-                            elsewhere, cluster.value("user link " + ShellWords.quote(name)));
+            VpnSubscriber other = new VpnSubscriber(elsewhere, cluster.value("user link " + ShellWords.quote(name)));
             if (!other.worker().equals(first.worker())) {
                 users.put(name, other);
             }
@@ -157,22 +154,19 @@ final class VpnScenario {
                 .pollInterval(Duration.ofSeconds(1))
                 .during(Duration.ofSeconds(11))
                 .ignoreExceptions()
-                .until(
-                        () -> {
-                            Map<String, Long> now = cluster.counted();
-                            return now.equals(counted.getAndSet(now))
-                                    && users.keySet().stream()
-                                            .allMatch(u -> of(now, u) >= of(least, u));
-                        });
-        users.forEach(
-                (name, user) -> {
-                    long bytes = of(sent, user.worker());
-                    long found = of(counted.get(), name);
-                    System.out.printf(
-                            "%s: the web server exchanged %,d bytes, counted are %,d (%+,d)%n",
-                            name, bytes, found, found - bytes);
-                    assertThat(found).as(name).isBetween(of(least, name), bytes + FRAMING);
+                .until(() -> {
+                    Map<String, Long> now = cluster.counted();
+                    return now.equals(counted.getAndSet(now))
+                            && users.keySet().stream().allMatch(u -> of(now, u) >= of(least, u));
                 });
+        users.forEach((name, user) -> {
+            long bytes = of(sent, user.worker());
+            long found = of(counted.get(), name);
+            System.out.printf(
+                    "%s: the web server exchanged %,d bytes, counted are %,d (%+,d)%n",
+                    name, bytes, found, found - bytes);
+            assertThat(found).as(name).isBetween(of(least, name), bytes + FRAMING);
+        });
         assertThat(sent).as("who reached the web server").hasSize(users.size());
     }
 
@@ -190,9 +184,7 @@ final class VpnScenario {
         cluster.worker(first().worker()).reboot();
         cut.giveUp();
         until("the rebooted worker serves", () -> first().downloads(MB));
-        System.out.printf(
-                "power cut -> traffic through the worker again, without masters: %.1f s%n",
-                seconds(begun));
+        System.out.printf("power cut -> traffic through the worker again, without masters: %.1f s%n", seconds(begun));
         assertThat(other.ends()).as("the other worker's download").isTrue();
     }
 

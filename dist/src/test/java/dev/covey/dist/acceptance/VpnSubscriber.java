@@ -17,8 +17,7 @@ import tools.jackson.databind.JsonNode;
 final class VpnSubscriber {
 
     private static final String GET =
-            "curl -fs --connect-timeout 5 -m %d --socks5-hostname 127.0.0.1:2080 -o %s"
-                    + " http://%s/%s";
+            "curl -fs --connect-timeout 5 -m %d --socks5-hostname 127.0.0.1:2080 -o %s" + " http://%s/%s";
 
     private final LabHost host;
     private final AtomicInteger files = new AtomicInteger();
@@ -37,13 +36,12 @@ final class VpnSubscriber {
         // The cluster's own authority is unknown to a user's machine.
         host.run("curl -fsk -A sing-box '%s' > /root/config.json".formatted(link));
         JsonNode config = Json.readTree(Json.utf8(host.run("cat /root/config.json")));
-        this.worker =
-                config.path("outbounds")
-                        .valueStream()
-                        .filter(outbound -> outbound.path("type").asString("").equals("vless"))
-                        .map(outbound -> outbound.path("server").asString())
-                        .findFirst()
-                        .orElseThrow();
+        this.worker = config.path("outbounds")
+                .valueStream()
+                .filter(outbound -> outbound.path("type").asString("").equals("vless"))
+                .map(outbound -> outbound.path("server").asString())
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Starts the app with what came, and nothing else. */
@@ -59,10 +57,7 @@ final class VpnSubscriber {
     /** Downloads through the VPN; says whether all of it came, byte by byte what was expected. */
     boolean downloads(long bytes) {
         String file = newFile();
-        int exit =
-                host.exitOf(
-                        Duration.ofMinutes(1),
-                        GET.formatted(30, file, webServer, String.valueOf(bytes)));
+        int exit = host.exitOf(Duration.ofMinutes(1), GET.formatted(30, file, webServer, String.valueOf(bytes)));
         boolean whole = exit == 0 && intact(file, bytes);
         host.run("rm -f " + file);
         return whole;

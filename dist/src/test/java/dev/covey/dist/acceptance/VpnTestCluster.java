@@ -25,13 +25,9 @@ final class VpnTestCluster {
     private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
 
     /** Ever more seldom: a look costs as much as a node that runs for a second. */
-    private static final PollInterval LOOKS =
-            iterative(
-                    pause ->
-                            pause.compareTo(MAX_PAUSE) < 0
-                                    ? pause.multipliedBy(5).dividedBy(4)
-                                    : pause,
-                    Duration.ofMillis(100));
+    private static final PollInterval LOOKS = iterative(
+            pause -> pause.compareTo(MAX_PAUSE) < 0 ? pause.multipliedBy(5).dividedBy(4) : pause,
+            Duration.ofMillis(100));
 
     private static final String SITE = "10.77.0.20:443";
 
@@ -77,8 +73,7 @@ final class VpnTestCluster {
         StringBuilder all = new StringBuilder(machines.outputs());
         for (LabHost worker : workers) {
             all.append("==== ").append(worker.name()).append('\n');
-            all.append(
-                    worker.tried(Duration.ofSeconds(5), "tail -n 50 /var/lib/covey/log/covey.log"));
+            all.append(worker.tried(Duration.ofSeconds(5), "tail -n 50 /var/lib/covey/log/covey.log"));
         }
         return all.toString();
     }
@@ -86,7 +81,11 @@ final class VpnTestCluster {
     /** Waits for something that will be so, and says how long that took. */
     static void until(String what, Callable<Boolean> condition) {
         long began = System.nanoTime();
-        Awaitility.await(what).atMost(SOON).pollInterval(LOOKS).ignoreExceptions().until(condition);
+        Awaitility.await(what)
+                .atMost(SOON)
+                .pollInterval(LOOKS)
+                .ignoreExceptions()
+                .until(condition);
         System.out.printf("%s: %d ms%n", what, (System.nanoTime() - began) / 1_000_000);
     }
 
@@ -94,12 +93,10 @@ final class VpnTestCluster {
     void up() {
         RunningProcess up = machines.start(one, "up", "up --masquerade " + SITE);
         masters.put(one, up);
-        until(
-                "the cluster is up",
-                () -> {
-                    assertThat(up.alive()).as(up::output).isTrue();
-                    return up.output().contains("Ports to open");
-                });
+        until("the cluster is up", () -> {
+            assertThat(up.alive()).as(up::output).isTrue();
+            return up.output().contains("Ports to open");
+        });
         assertThat(up.output()).contains("vless://").contains("covey1-");
         assertThat(status().at("/cluster/status/state").asString()).isEqualTo("Active");
     }
@@ -110,12 +107,10 @@ final class VpnTestCluster {
         String string = machines.value(one, "join-info --role master");
         RunningProcess joined = machines.start(host, "join", "join " + string);
         masters.put(host, joined);
-        until(
-                name + " is ready",
-                () -> {
-                    assertThat(joined.alive()).as(joined::output).isTrue();
-                    return joined.output().contains("ready");
-                });
+        until(name + " is ready", () -> {
+            assertThat(joined.alive()).as(joined::output).isTrue();
+            return joined.output().contains("ready");
+        });
         assertThat(machines.exit(site, "join " + string)).as("used twice").isEqualTo(5);
     }
 
@@ -135,9 +130,8 @@ final class VpnTestCluster {
         String key = one.run("cat /root/key.pub").strip();
         workers.forEach(worker -> connect(worker, key));
         for (LabHost worker : workers) {
-            covey(
-                    "inbound create %s --node %s --masquerade %s --port 443 --route default"
-                            .formatted(inbound(worker), worker.name(), SITE));
+            covey("inbound create %s --node %s --masquerade %s --port 443 --route default"
+                    .formatted(inbound(worker), worker.name(), SITE));
         }
         covey("inbound delete inbound-1 --yes");
         until(
@@ -154,8 +148,8 @@ final class VpnTestCluster {
         machines.startSshd(host, key);
         String connect = "node connect %s --key /root/key".formatted(host.address());
         assertThat(machines.tried(one, connect)).contains("SHA256:");
-        String hostKey =
-                host.run("ssh-keygen -lf /etc/covey-test/host_key.pub | cut -d' ' -f2").strip();
+        String hostKey = host.run("ssh-keygen -lf /etc/covey-test/host_key.pub | cut -d' ' -f2")
+                .strip();
         assertThat(covey(connect + " --host-key " + hostKey + " --name " + host.name()))
                 .contains("Connect", "Check", "Upload", "Install", "Join", "Verify");
     }
@@ -174,13 +168,9 @@ final class VpnTestCluster {
     Optional<LabHost> active() {
         return masters.keySet().stream()
                 .filter(host -> process(host).alive())
-                .filter(
-                        host ->
-                                host.exitOf(
-                                                Duration.ofSeconds(5),
-                                                "curl -fsk -m 4"
-                                                    + " https://127.0.0.1:8443/readyz?active=true")
-                                        == 0)
+                .filter(host -> host.exitOf(
+                                Duration.ofSeconds(5), "curl -fsk -m 4" + " https://127.0.0.1:8443/readyz?active=true")
+                        == 0)
                 .findFirst();
     }
 
@@ -232,7 +222,10 @@ final class VpnTestCluster {
     }
 
     LabHost worker(String address) {
-        return workers.stream().filter(w -> w.address().equals(address)).findFirst().orElseThrow();
+        return workers.stream()
+                .filter(w -> w.address().equals(address))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** What is counted for each user, bytes. */
@@ -240,11 +233,8 @@ final class VpnTestCluster {
         Map<String, Long> counted = new LinkedHashMap<>();
         Json.readTree(Json.utf8(covey("user list -o json")))
                 .path("items")
-                .forEach(
-                        user ->
-                                counted.put(
-                                        user.path("name").asString(),
-                                        user.path("usedBytes").asLong()));
+                .forEach(user -> counted.put(
+                        user.path("name").asString(), user.path("usedBytes").asLong()));
         return counted;
     }
 

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two masters and a witness survive the loss of any one, also when the master that is left had been
- * away: with Proxmox VE's QDevice it would go on without what was written meanwhile.
+ * Two masters and a witness survive the loss of any one, also when the master that is left had been away: with Proxmox
+ * VE's QDevice it would go on without what was written meanwhile.
  */
 @Tag("acceptance")
 @Tag("long")
@@ -22,10 +22,9 @@ final class WitnessTest {
 
     @Test
     void twoMastersAndAWitnessSurviveTheLossOfOne() {
-        TestMachines.play(
-                machines -> {
-                    new Told(machines).tell();
-                });
+        TestMachines.play(machines -> {
+            new Told(machines).tell();
+        });
     }
 
     /** What happens to three machines. */
@@ -43,8 +42,7 @@ final class WitnessTest {
         }
 
         void tell() {
-            RunningProcess first =
-                    TestMachines.ready(one, machines.start(one, "first", "create lab"));
+            RunningProcess first = TestMachines.ready(one, machines.start(one, "first", "create lab"));
             joined(third, "witness");
             until("it waits for a second master", () -> status().contains("add a second master"));
             RunningProcess second = joined(two, "master");
@@ -71,11 +69,9 @@ final class WitnessTest {
         /** One process, a group for each. */
         private void itVotesInAnotherCluster() {
             LabHost four = machines.host("four", 4);
-            RunningProcess other =
-                    TestMachines.ready(four, machines.start(four, "other", "create office"));
+            RunningProcess other = TestMachines.ready(four, machines.start(four, "other", "create office"));
             String own = machines.value(one, "join-info --role witness");
-            assertThat(machines.tried(third, "join " + own))
-                    .contains("Expected no node on this machine");
+            assertThat(machines.tried(third, "join " + own)).contains("Expected no node on this machine");
             String string = machines.value(four, "join-info --role witness");
             machines.covey(third, "join --node-name third " + string);
             assertThat(machines.covey(four, "masters")).containsPattern("third +learner");

@@ -17,8 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A home whose packer only says that it ran. */
 final class PackageBuilderTest {
-    @TempDir Path home;
-    @TempDir Path folder;
+    @TempDir
+    Path home;
+
+    @TempDir
+    Path folder;
 
     @BeforeEach
     void install() throws IOException {
@@ -81,13 +84,13 @@ final class PackageBuilderTest {
         PackageBuilder builder = new PackageBuilder(home, folder);
         try (TaskRunner tasks = new TaskRunner("test")) {
             CompletableFuture<Void> ended = new CompletableFuture<>();
-            tasks.execute(
-                    () -> {
-                        builder.prepare();
-                        ended.complete(null);
-                    });
+            tasks.execute(() -> {
+                builder.prepare();
+                ended.complete(null);
+            });
             await().atMost(Duration.ofMinutes(1))
-                    .until(() -> Files.exists(running) && !Files.readString(running).isBlank());
+                    .until(() ->
+                            Files.exists(running) && !Files.readString(running).isBlank());
             builder.stop();
             await().atMost(Duration.ofMinutes(1)).until(ended::isDone);
             await().atMost(Duration.ofMinutes(1)).until(() -> !isAlive(running));
@@ -133,10 +136,7 @@ final class PackageBuilderTest {
 
     @Test
     void aUrlThatWouldBreakOutOfTheScriptIsRefused() {
-        assertThatThrownBy(
-                        () ->
-                                new PackageBuilder(home, folder)
-                                        .installScript("https://x/'; rm -rf /;'"))
+        assertThatThrownBy(() -> new PackageBuilder(home, folder).installScript("https://x/'; rm -rf /;'"))
                 .isInstanceOf(ProblemException.class)
                 .hasMessageContaining("folderUrl");
     }

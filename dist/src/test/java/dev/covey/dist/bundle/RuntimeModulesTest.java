@@ -59,8 +59,7 @@ final class RuntimeModulesTest {
         ToolProvider jdeps = ToolProvider.findFirst("jdeps").orElseThrow();
         jdeps.run(printer, printer, arguments.toArray(String[]::new));
         Set<String> modules = new TreeSet<>();
-        Matcher target =
-                Pattern.compile("(?m)-> (java\\.\\S+|jdk\\.\\S+)$").matcher(out.toString());
+        Matcher target = Pattern.compile("(?m)-> (java\\.\\S+|jdk\\.\\S+)$").matcher(out.toString());
         while (target.find()) {
             modules.add(target.group(1));
         }
@@ -71,9 +70,7 @@ final class RuntimeModulesTest {
 
     /** A module finds another one among the arguments only if that describes itself. */
     private static String named(List<String> shipped) {
-        return shipped.stream()
-                .filter(jar -> jar.contains("jose4j"))
-                .collect(Collectors.joining(":"));
+        return shipped.stream().filter(jar -> jar.contains("jose4j")).collect(Collectors.joining(":"));
     }
 
     private static void addWithRequired(String module, Set<String> to) {

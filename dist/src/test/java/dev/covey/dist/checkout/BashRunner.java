@@ -24,15 +24,13 @@ final class BashRunner {
      * @param environment added to this process's
      */
     static Result withTools(Path root, Map<String, String> environment, String script) {
-        String source =
-                """
+        String source = """
                 root='%s'
                 for part in versions lib jdk maven node xray etcd build \\
                     test/{jobs,summary,selection}; do
                     . '%s'/tools/$part.sh
                 done
-                """
-                        .formatted(root, ROOT);
+                """.formatted(root, ROOT);
         return run(environment, "bash", "-c", source + script);
     }
 
@@ -51,10 +49,7 @@ final class BashRunner {
                 throw new AssertionError("Expected the script to end within 60 s.");
             }
             Result result =
-                    new Result(
-                            process.exitValue(),
-                            Files.readString(out.toPath()),
-                            Files.readString(err.toPath()));
+                    new Result(process.exitValue(), Files.readString(out.toPath()), Files.readString(err.toPath()));
             Files.delete(out.toPath());
             Files.delete(err.toPath());
             return result;

@@ -15,8 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** When ./covey builds and when it does not, on a checkout of one source file. */
 final class BuildStateTest {
     /** A build that takes no time and says that it ran. */
-    private static final String BUILD =
-            """
+    private static final String BUILD = """
             build_all() {
                 echo built
                 app=$root/build/app jdk=$root/jdk
@@ -26,7 +25,8 @@ final class BuildStateTest {
             ensure_built
             """;
 
-    @TempDir Path root;
+    @TempDir
+    Path root;
 
     private Path source;
 

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class FetchTest {
     private static final String CORE = "#!/bin/sh\necho 'Xray 26.3.27 (a core for a test)'\n";
 
-    @TempDir Path cache;
+    @TempDir
+    Path cache;
 
     private FileServer server;
 
@@ -83,10 +84,10 @@ final class FetchTest {
     void longDigestsAreSha512() throws Exception {
         byte[] file = "a".getBytes(StandardCharsets.UTF_8);
         server.put("/a", file);
-        String sha512 = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-512").digest(file));
+        String sha512 =
+                HexFormat.of().formatHex(MessageDigest.getInstance("SHA-512").digest(file));
 
-        BashRunner.Result result =
-                tools("fetch '%s' %s '%s'".formatted(server.url("/a"), sha512, cache.resolve("a")));
+        BashRunner.Result result = tools("fetch '%s' %s '%s'".formatted(server.url("/a"), sha512, cache.resolve("a")));
 
         assertThat(result.exit()).isZero();
         assertThat(cache.resolve("a")).hasContent("a");
@@ -96,33 +97,23 @@ final class FetchTest {
     void whatCannotBeHadIsSaidOnceAndNotTriedAgainAtOnce() {
         String blocked = "xray_by_go() { return 1; }; find_xray() { return 1; }; ";
 
-        BashRunner.Result first =
-                tools(blocked + "COVEY_XRAY_URL='" + server.url("/none") + "' get_xray");
+        BashRunner.Result first = tools(blocked + "COVEY_XRAY_URL='" + server.url("/none") + "' get_xray");
         BashRunner.Result second = tools(blocked + "xray_by_zip() { echo tried; }; get_xray");
 
         assertThat(first.exit()).isEqualTo(1);
-        assertThat(first.err())
-                .contains("workers carry no VPN traffic", "Put an 'xray' on the PATH");
+        assertThat(first.err()).contains("workers carry no VPN traffic", "Put an 'xray' on the PATH");
         assertThat(second.out()).isEmpty();
         assertThat(second.err().lines()).hasSize(1);
     }
 
     private BashRunner.Result byZip(String digest) {
-        return tools(
-                "find_xray() { [ -x \"$(xray_home)/xray\" ] && echo \"$(xray_home)/xray\"; }\n"
-                        + "COVEY_XRAY_SHA256=%s COVEY_XRAY_URL='%s' xray_by_zip"
-                                .formatted(digest, server.url("/xray.zip")));
+        return tools("find_xray() { [ -x \"$(xray_home)/xray\" ] && echo \"$(xray_home)/xray\"; }\n"
+                + "COVEY_XRAY_SHA256=%s COVEY_XRAY_URL='%s' xray_by_zip".formatted(digest, server.url("/xray.zip")));
     }
 
     private BashRunner.Result tools(String script) {
         return BashRunner.withTools(
-                cache,
-                Map.of(
-                        "COVEY_CACHE",
-                        cache.toString(),
-                        "JAVA_HOME",
-                        System.getProperty("java.home")),
-                script);
+                cache, Map.of("COVEY_CACHE", cache.toString(), "JAVA_HOME", System.getProperty("java.home")), script);
     }
 
     private static byte[] zip(String name, String content) throws IOException {

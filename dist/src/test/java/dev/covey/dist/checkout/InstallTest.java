@@ -15,11 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The script that a master hands to a bare machine, with a program that only says its name. */
 final class InstallTest {
-    @TempDir Path work;
+    @TempDir
+    Path work;
 
-    private static final String PACKAGE =
-            "/package/covey-linux-%s64.tar.gz"
-                    .formatted(System.getProperty("os.arch").equals("aarch64") ? "arm" : "amd");
+    private static final String PACKAGE = "/package/covey-linux-%s64.tar.gz"
+            .formatted(System.getProperty("os.arch").equals("aarch64") ? "arm" : "amd");
 
     private final Map<String, String> places = new HashMap<>();
     private FileServer server;
@@ -45,7 +45,8 @@ final class InstallTest {
         assertThat(result.err()).startsWith("covey: getting the program (http://127.0.0.1");
         assertThat(result.exit()).isZero();
         assertThat(result.out()).isEqualTo("one: join covey1-abc\n");
-        assertThat(BashRunner.run(Map.of(), bin.resolve("covey").toString(), "status").out())
+        assertThat(BashRunner.run(Map.of(), bin.resolve("covey").toString(), "status")
+                        .out())
                 .isEqualTo("one: status\n");
     }
 
@@ -56,8 +57,7 @@ final class InstallTest {
         places.put("covey", script("one", "cat"));
         String line = "echo covey1-abc | sh -c \"$covey\" install.sh join - --service";
 
-        assertThat(BashRunner.run(places, "sh", "-c", line).out())
-                .isEqualTo("one: join - --service\ncovey1-abc\n");
+        assertThat(BashRunner.run(places, "sh", "-c", line).out()).isEqualTo("one: join - --service\ncovey1-abc\n");
     }
 
     @Test
@@ -123,8 +123,7 @@ final class InstallTest {
         Path data = Files.createDirectory(work.resolve("data"));
         String script = script("one", "echo refused >&2; exit 5");
 
-        BashRunner.Result result =
-                install(script, "join", "covey1-abc", "--data-dir", data.toString());
+        BashRunner.Result result = install(script, "join", "covey1-abc", "--data-dir", data.toString());
 
         assertThat(result.exit()).isEqualTo(5);
         assertThat(result.err()).contains("refused", "the program is removed again");
@@ -162,16 +161,12 @@ final class InstallTest {
 
     private String script(String name, String then) throws IOException {
         Path home = work.resolve("home-" + name);
-        BashRunner.program(
-                home.resolve("covey/bin/covey"),
-                "#!/bin/sh\necho " + name + ": \"$@\"\n" + then + "\n");
-        BashRunner.program(
-                home.resolve("covey/bin/covey-warm"), "#!/bin/sh\ntouch \"${0%/*}/../warm\"\n");
+        BashRunner.program(home.resolve("covey/bin/covey"), "#!/bin/sh\necho " + name + ": \"$@\"\n" + then + "\n");
+        BashRunner.program(home.resolve("covey/bin/covey-warm"), "#!/bin/sh\ntouch \"${0%/*}/../warm\"\n");
         BashRunner.program(home.resolve("covey/runtime/bin/java"), "#!/bin/sh\n");
         Files.createDirectories(home.resolve("lib"));
         BashRunner.program(
-                home.resolve("bin/covey-bundle"),
-                "#!/bin/sh\nexec tar -C '%s' -czf \"$1\" covey\n".formatted(home));
+                home.resolve("bin/covey-bundle"), "#!/bin/sh\nexec tar -C '%s' -czf \"$1\" covey\n".formatted(home));
         PackageBuilder builder = new PackageBuilder(home, work.resolve("bundle-" + name));
         server.put(PACKAGE, Files.readAllBytes(builder.tarball().file()));
         return builder.installScript(server.url("/package"));

@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher with a Java that only says how it was called. */
 final class LauncherTest {
-    @TempDir Path home;
+    @TempDir
+    Path home;
 
     private Path launcher;
 
@@ -24,43 +25,30 @@ final class LauncherTest {
         Files.createDirectories(home.resolve("bin"));
         Files.copy(BashRunner.ROOT.resolve("dist/src/main/package/bin/covey"), launcher);
         assertThat(launcher.toFile().setExecutable(true)).isTrue();
-        BashRunner.program(
-                home.resolve("runtime/bin/java"), "#!/bin/sh\necho $$ \"$@\" core=$COVEY_XRAY\n");
+        BashRunner.program(home.resolve("runtime/bin/java"), "#!/bin/sh\necho $$ \"$@\" core=$COVEY_XRAY\n");
     }
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "up",
-                "server",
-                "--data-dir /d join s",
-                "-o json create n",
-                "--no-wait up",
-                "standby follow s"
-            })
+            strings = {"up", "server", "--data-dir /d join s", "-o json create n", "--no-wait up", "standby follow s"})
     void aNodeGetsTheFlagsOfAServer(String line) {
-        assertThat(start(line))
-                .contains("-XX:+ExitOnOutOfMemoryError")
-                .doesNotContain("TieredStop");
+        assertThat(start(line)).contains("-XX:+ExitOnOutOfMemoryError").doesNotContain("TieredStop");
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"status", "user create up", "--data-dir up status", "", "-o server nodes"})
+    @ValueSource(strings = {"status", "user create up", "--data-dir up status", "", "-o server nodes"})
     void aCommandGetsTheFlagsOfAShortRun(String line) {
         assertThat(start(line)).contains("-XX:TieredStopAtLevel=1").doesNotContain("ExitOnOut");
     }
 
     @Test
     void theHeapFollowsTheMachinesMemory() {
-        assertThat(start("server"))
-                .containsPattern("-Xmx(19[2-9]|[2-9]\\d\\d|1\\d{3}|20[0-4]\\d)m");
+        assertThat(start("server")).containsPattern("-Xmx(19[2-9]|[2-9]\\d\\d|1\\d{3}|20[0-4]\\d)m");
     }
 
     @Test
     void theProgramHasTheLaunchersProcessId() {
-        BashRunner.Result result =
-                BashRunner.run(Map.of(), "bash", "-c", "echo $$; exec '" + launcher + "' status");
+        BashRunner.Result result = BashRunner.run(Map.of(), "bash", "-c", "echo $$; exec '" + launcher + "' status");
 
         String[] lines = result.out().split("\n");
         assertThat(lines[1]).startsWith(lines[0] + " ");
@@ -68,11 +56,10 @@ final class LauncherTest {
 
     @Test
     void wordsWithSpacesStayWhole() throws IOException {
-        BashRunner.program(
-                home.resolve("runtime/bin/java"), "#!/bin/sh\nfor a; do echo \"[$a]\"; done\n");
+        BashRunner.program(home.resolve("runtime/bin/java"), "#!/bin/sh\nfor a; do echo \"[$a]\"; done\n");
 
-        String out =
-                BashRunner.run(Map.of(), launcher.toString(), "user", "create", "a  b", "*").out();
+        String out = BashRunner.run(Map.of(), launcher.toString(), "user", "create", "a  b", "*")
+                .out();
 
         assertThat(out).endsWith("[user]\n[create]\n[a  b]\n[*]\n");
     }
@@ -117,12 +104,8 @@ final class LauncherTest {
         Path core = BashRunner.program(home.resolve("bin/xray"), "#!/bin/sh\n");
 
         assertThat(start("server")).endsWith("core=" + core.toRealPath());
-        assertThat(
-                        BashRunner.run(
-                                        Map.of("COVEY_XRAY", "/opt/x"),
-                                        launcher.toString(),
-                                        "server")
-                                .out())
+        assertThat(BashRunner.run(Map.of("COVEY_XRAY", "/opt/x"), launcher.toString(), "server")
+                        .out())
                 .endsWith("core=/opt/x\n");
     }
 
@@ -130,8 +113,7 @@ final class LauncherTest {
     void aCacheIsUsedOnceItIsMade() throws IOException {
         assertThat(start("status")).doesNotContain("AOTCache");
 
-        BashRunner.Result training =
-                BashRunner.run(Map.of("COVEY_TRAIN", "1"), launcher.toString(), "status");
+        BashRunner.Result training = BashRunner.run(Map.of("COVEY_TRAIN", "1"), launcher.toString(), "status");
         assertThat(training.out()).contains("-XX:AOTCacheOutput=", "cli.aot");
 
         Files.createFile(home.resolve("cache/cli.aot"));
@@ -157,8 +139,7 @@ final class LauncherTest {
     }
 
     private String start(String line) {
-        BashRunner.Result result =
-                BashRunner.run(Map.of(), "bash", "-c", "exec '" + launcher + "' " + line);
+        BashRunner.Result result = BashRunner.run(Map.of(), "bash", "-c", "exec '" + launcher + "' " + line);
         assertThat(result.err()).isEmpty();
         return result.out().strip();
     }

@@ -15,7 +15,8 @@ final class LiftTest {
     private static final String JAVA =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
-    @TempDir Path work;
+    @TempDir
+    Path work;
 
     @Test
     void aLiftedLibraryPassesTheVerifierOfTheNewFormat() throws IOException {
@@ -28,14 +29,7 @@ final class LiftTest {
 
         assertThat(Files.readAllBytes(jar)).isEqualTo(once);
         BashRunner.Result run =
-                BashRunner.run(
-                        Map.of(),
-                        JAVA,
-                        "-Xverify:all",
-                        "-cp",
-                        jar.toString(),
-                        "picocli.AutoComplete",
-                        "--help");
+                BashRunner.run(Map.of(), JAVA, "-Xverify:all", "-cp", jar.toString(), "picocli.AutoComplete", "--help");
         assertThat(run.out()).startsWith("Usage: picocli.AutoComplete");
     }
 

@@ -18,22 +18,20 @@ final class TestJobsTest {
     private static final String GREEN = "run_tests unit/a . cp green.xml $results/unit/a\n";
 
     /** Fails the first time only. */
-    private static final String FLAKY =
-            """
+    private static final String FLAKY = """
             run_tests unit/a . sh -c '[ -e tried ] && exec cp green.xml $0
                 touch tried; cp red.xml $0; exit 1' $results/unit/a
             """;
 
-    @TempDir Path root;
+    @TempDir
+    Path root;
 
     @BeforeEach
     void writeReports() throws IOException {
         Files.writeString(
                 root.resolve("green.xml"),
                 "<testsuite>\n  <testcase classname=\"a.test.ts\" name=\"x\" time=\"30\"/>\n");
-        Files.writeString(
-                root.resolve("red.xml"),
-                """
+        Files.writeString(root.resolve("red.xml"), """
                 <testsuite name="JUnit Jupiter">
                 <testcase name="passes" classname="a.B" time="1,200.5">
                 <system-out><![CDATA[
@@ -58,18 +56,14 @@ final class TestJobsTest {
 
     @Test
     void theSummaryNamesSlowClassesLayersAndEachTestThatDidNotPass() {
-        BashRunner.Result result =
-                run(
-                        """
+        BashRunner.Result result = run("""
                         mkdir -p $results/{unit/a,unit/b,console/c} && cd $results
                         cp $root/red.xml unit/a && cp $root/green.xml console/c
                         echo 1 5 >unit/a/result; echo 0 6 >unit/b/result; echo 0 7 >console/c/result
                         summary 61
                         """);
 
-        assertThat(result.out())
-                .isEqualTo(
-                        """
+        assertThat(result.out()).isEqualTo("""
                         Slowest classes, in seconds:
                            1201  a.B
                              30  a.test.ts
@@ -98,9 +92,7 @@ final class TestJobsTest {
     void aJobThatCrashesHangsOrReportsNothingTurnsTheRunRed(String job) {
         BashRunner.Result result = run(GREEN + job + "; summary 1");
 
-        assertThat(result.out())
-                .contains("failed: unit/b")
-                .endsWith("1 passed, 1 failed, 0 skipped\n");
+        assertThat(result.out()).contains("failed: unit/b").endsWith("1 passed, 1 failed, 0 skipped\n");
         assertThat(result.exit()).isEqualTo(1);
     }
 
@@ -145,9 +137,7 @@ final class TestJobsTest {
 
     @Test
     void stoppingARunStopsItsJobs() throws IOException {
-        BashRunner.Result result =
-                run(
-                        """
+        BashRunner.Result result = run("""
                         mkfifo $root/started
                         in_background run_job a/b . sh -c 'echo $$ >started; exec sleep 600'
                         cat $root/started >$root/pid
@@ -166,10 +156,9 @@ final class TestJobsTest {
     @Test
     void theScriptsThatDevSourcesDoNotReplaceEachOthersFunctions() {
         String names = "grep -rhoE --include='*.sh' '^[a-z_0-9]+[(][)]' \"$0\"/tools";
-        assertThat(
-                        BashRunner.run(Map.of(), "bash", "-c", names, BashRunner.ROOT.toString())
-                                .out()
-                                .lines())
+        assertThat(BashRunner.run(Map.of(), "bash", "-c", names, BashRunner.ROOT.toString())
+                        .out()
+                        .lines())
                 .contains("dev_test()")
                 .doesNotHaveDuplicates();
     }

@@ -14,14 +14,11 @@ import org.junit.jupiter.api.io.TempDir;
 final class TestSelectionTest {
 
     /** StorageGuestTest starts these classes. */
-    private static final String RUN_IN_A_GUEST =
-            "dev.covey.agent.volume.(LvmThin|Zfs|Nfs)Conformance";
+    private static final String RUN_IN_A_GUEST = "dev.covey.agent.volume.(LvmThin|Zfs|Nfs)Conformance";
 
     @Test
     void everyConcreteClassWithTestsIsInExactlyOneJob() {
-        List<String> withTests =
-                lines(
-                        """
+        List<String> withTests = lines("""
                         grep -rlE '^ *@(Parameterized|Repeated)?Test|extends [A-Za-z]*Conform' \\
                             [a-z]*/src/test/java | xargs grep -L '^[a-z ]*abstract class' |
                             sed 's:.*/java/::; s/.java$//' | tr / .
@@ -29,22 +26,20 @@ final class TestSelectionTest {
 
         assertThat(lines("test_classes none | as_jobs | cut -d' ' -f3- | tr ' ' '\\n'"))
                 .hasSizeGreaterThan(100)
-                .containsExactlyInAnyOrderElementsOf(
-                        withTests.stream().filter(name -> !name.matches(RUN_IN_A_GUEST)).toList());
+                .containsExactlyInAnyOrderElementsOf(withTests.stream()
+                        .filter(name -> !name.matches(RUN_IN_A_GUEST))
+                        .toList());
     }
 
     @Test
     void aClassIsLeftOutOnlyIfAllOfItIsLong() {
         assertThat(lines("test_classes long | only DockerTest RandomStoryTest"))
-                .containsExactly(
-                        "scenarios/simulation simulation"
-                                + " dev.covey.simulation.chance.RandomStoryTest");
+                .containsExactly("scenarios/simulation simulation" + " dev.covey.simulation.chance.RandomStoryTest");
     }
 
     @Test
     void theGuideListsEveryClassWithALongTest() throws IOException {
-        List<String> tagged =
-                lines("grep -rl '^ *@Tag(\"long' [a-z]*/src/test | xargs basename -s .java");
+        List<String> tagged = lines("grep -rl '^ *@Tag(\"long' [a-z]*/src/test | xargs basename -s .java");
 
         assertThat(Files.readString(BashRunner.ROOT.resolve("docs/testing.md"))).contains(tagged);
     }
@@ -59,11 +54,9 @@ final class TestSelectionTest {
 
     @Test
     void aChangedClassSelectsTheTestsThatReachIt() {
-        assertThat(
-                        lines(
-                                "$JAVA_HOME/bin/java -XX:TieredStopAtLevel=1"
-                                        + " tools/test/Affected.java ."
-                                        + " cli/src/main/java/dev/covey/cli/output/TextTable.java"))
+        assertThat(lines("$JAVA_HOME/bin/java -XX:TieredStopAtLevel=1"
+                        + " tools/test/Affected.java ."
+                        + " cli/src/main/java/dev/covey/cli/output/TextTable.java"))
                 .contains("dev.covey.cli.output.TextTableTest", "dev.covey.cli.AnswersTest")
                 .noneMatch(test -> test.startsWith("dev.covey.master."));
     }
@@ -79,8 +72,7 @@ final class TestSelectionTest {
 
     private static List<String> lines(String script) {
         Map<String, String> java = Map.of("JAVA_HOME", System.getProperty("java.home"));
-        BashRunner.Result result =
-                BashRunner.withTools(BashRunner.ROOT, java, "cd \"$root\"\n" + script);
+        BashRunner.Result result = BashRunner.withTools(BashRunner.ROOT, java, "cd \"$root\"\n" + script);
         assertThat(result.err()).isEmpty();
         return result.out().lines().toList();
     }

@@ -25,12 +25,14 @@ class NodeOptionsTest {
 
     @Command(name = "test")
     private static final class Options {
-        @Mixin NodeOptions node = new NodeOptions();
+        @Mixin
+        NodeOptions node = new NodeOptions();
     }
 
     private static final Optional<String> NONE = Optional.empty();
 
-    @TempDir Path temp;
+    @TempDir
+    Path temp;
 
     private static NodeOptions options(String... arguments) {
         Options options = new Options();
@@ -71,10 +73,9 @@ class NodeOptionsTest {
 
         NodeFile node = directory.node().orElseThrow();
         assertThat(node)
-                .isEqualTo(
-                        node(Set.of(NodeRole.MASTER, NodeRole.WORKER))
-                                .with("beta", "b", "vpn.test")
-                                .with("127.0.0.1", NONE, NONE));
+                .isEqualTo(node(Set.of(NodeRole.MASTER, NodeRole.WORKER))
+                        .with("beta", "b", "vpn.test")
+                        .with("127.0.0.1", NONE, NONE));
     }
 
     @Test
@@ -143,10 +144,7 @@ class NodeOptionsTest {
 
     @Test
     void aMachineWhoseClockWasNeverSetIsRefused() {
-        assertThat(
-                        options("--listen", "127.0.0.1")
-                                .plan()
-                                .faults(temp, Set.of(NodeRole.WORKER), Instant.EPOCH))
+        assertThat(options("--listen", "127.0.0.1").plan().faults(temp, Set.of(NodeRole.WORKER), Instant.EPOCH))
                 .singleElement()
                 .asString()
                 .contains("clock says 1970");

@@ -13,10 +13,6 @@ final class TopLevelHelpTest {
         NodeCommandLine.addTo(commands);
         String help = CliFactory.commandLine("0", commands).getUsageMessage();
         assertThat(help).contains("VPN:", "This machine:").doesNotContain("Commands:", "%n");
-        commands.keySet()
-                .forEach(
-                        name ->
-                                assertThat(help)
-                                        .containsPattern("(?m)^  " + name + " +[A-Z].{1,62}\\.$"));
+        commands.keySet().forEach(name -> assertThat(help).containsPattern("(?m)^  " + name + " +[A-Z].{1,62}\\.$"));
     }
 }

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class DataDirectoryTest {
 
-    @TempDir Path temp;
+    @TempDir
+    Path temp;
 
     private static NodeFile node() {
         return new NodeFile(
@@ -57,9 +58,7 @@ final class DataDirectoryTest {
         directory.prepare();
         directory.write(node());
         Files.writeString(temp.resolve("format"), "99\n");
-        assertThatThrownBy(directory::node)
-                .isInstanceOf(ProblemException.class)
-                .hasMessageContaining("format '99'");
+        assertThatThrownBy(directory::node).isInstanceOf(ProblemException.class).hasMessageContaining("format '99'");
         assertThat(temp.resolve("node.json")).exists();
     }
 

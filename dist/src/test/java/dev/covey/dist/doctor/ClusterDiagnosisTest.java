@@ -41,17 +41,13 @@ final class ClusterDiagnosisTest {
             masters.putObject("quorum").put("ok", !leader.isEmpty()).put("reached", 2);
             for (String each : MASTERS) {
                 masters.withArray("items").addObject().put("node", each).put("voter", true);
-                ObjectNode node =
-                        status.withArray("/nodes/items")
-                                .addObject()
-                                .put("id", each)
-                                .put("name", each);
+                ObjectNode node = status.withArray("/nodes/items")
+                        .addObject()
+                        .put("id", each)
+                        .put("name", each);
                 node.putObject("ports").put("raft", 8445);
                 for (int link : links) {
-                    node.withArray("links")
-                            .addObject()
-                            .put("number", link)
-                            .put("address", host(each, link));
+                    node.withArray("links").addObject().put("number", link).put("address", host(each, link));
                 }
                 node.putObject("status").put("state", "Ready");
             }
@@ -65,10 +61,7 @@ final class ClusterDiagnosisTest {
 
     private Stream<PortProbe> probes(String from, String to) {
         return (links.isEmpty() ? Stream.of(0) : links.stream())
-                .flatMap(
-                        link ->
-                                Stream.of(8443, 8444, 8445)
-                                        .map(port -> new HostPort(host(to, link), port)))
+                .flatMap(link -> Stream.of(8443, 8444, 8445).map(port -> new HostPort(host(to, link), port)))
                 .map(address -> new PortProbe(to, address, result(from + ">" + address)));
     }
 
@@ -83,8 +76,7 @@ final class ClusterDiagnosisTest {
     private StatusReport report() {
         Map<String, List<PortProbe>> probes = new TreeMap<>();
         for (String from : MASTERS) {
-            if (replies.computeIfAbsent(from, _ -> new MasterReply.Unreachable())
-                    instanceof MasterReply.Answered) {
+            if (replies.computeIfAbsent(from, _ -> new MasterReply.Unreachable()) instanceof MasterReply.Answered) {
                 probes.put(
                         from,
                         MASTERS.stream()
@@ -93,30 +85,22 @@ final class ClusterDiagnosisTest {
                                 .toList());
             }
         }
-        NodeFile file =
-                new NodeFile(
-                        "c-1",
-                        "lab",
-                        "a",
-                        "a",
-                        Set.of(NodeRole.MASTER),
-                        "",
-                        List.of(new NodeLink(0, "a", 5), new NodeLink(1, "10.1.0.1", 0)),
-                        "a",
-                        NodePorts.at(8440),
-                        "0.0.0.0",
-                        Optional.empty(),
-                        Optional.empty(),
-                        true);
-        LocalNodeState self =
-                new LocalNodeState(
-                        file,
-                        true,
-                        false,
-                        Optional.empty(),
-                        new DiskSpace(1L << 40, 1L << 40),
-                        "10.0.0.9",
-                        lacks);
+        NodeFile file = new NodeFile(
+                "c-1",
+                "lab",
+                "a",
+                "a",
+                Set.of(NodeRole.MASTER),
+                "",
+                List.of(new NodeLink(0, "a", 5), new NodeLink(1, "10.1.0.1", 0)),
+                "a",
+                NodePorts.at(8440),
+                "0.0.0.0",
+                Optional.empty(),
+                Optional.empty(),
+                true);
+        LocalNodeState self = new LocalNodeState(
+                file, true, false, Optional.empty(), new DiskSpace(1L << 40, 1L << 40), "10.0.0.9", lacks);
         return new ClusterDiagnosis(new ClusterObservation(self, replies, probes)).report();
     }
 
@@ -125,8 +109,7 @@ final class ClusterDiagnosisTest {
         boolean quorum = state.equals("Active");
         assertThat(report.cluster().at("/status/state").asString()).isEqualTo(state);
         assertThat(report.masters().at("/quorum/ok").asBoolean()).isEqualTo(quorum);
-        assertThat(report.nodes().at("/items/1/status/state").asString())
-                .isEqualTo(quorum ? "Ready" : "Unknown");
+        assertThat(report.nodes().at("/items/1/status/state").asString()).isEqualTo(quorum ? "Ready" : "Unknown");
         assertThat(String.join("\n", report.problems())).contains(problems);
     }
 
@@ -139,8 +122,7 @@ final class ClusterDiagnosisTest {
     @Test
     void mastersThatRunWithoutALeaderAreStuck() {
         answer("", "a", "b", "c");
-        assertReport(
-                "Unavailable", "3 of 3 voters run, but have no leader", "covey quorum recover");
+        assertReport("Unavailable", "3 of 3 voters run, but have no leader", "covey quorum recover");
     }
 
     @Test
@@ -205,10 +187,7 @@ final class ClusterDiagnosisTest {
         links = List.of(0, 1);
         answer("b", "a", "b", "c");
         closed.put(".>.:.*", Result.SILENT);
-        assertThat(report().problems())
-                .singleElement()
-                .asString()
-                .contains("link0 is down, link1 is in use");
+        assertThat(report().problems()).singleElement().asString().contains("link0 is down, link1 is in use");
 
         closed.clear();
         closed.put(".>b:8445", Result.SILENT);

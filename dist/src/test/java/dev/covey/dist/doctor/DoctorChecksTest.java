@@ -27,7 +27,8 @@ final class DoctorChecksTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    @TempDir Path place;
+    @TempDir
+    Path place;
 
     private static Set<String> bad(List<CheckResult> findings) {
         return findings.stream()
@@ -42,16 +43,15 @@ final class DoctorChecksTest {
             base = Math.min(free.getLocalPort(), 65_000);
         }
         DataDirectory directory = new DataDirectory(place.resolve("data"));
-        NodePlan plan =
-                new NodePlan(
-                        "n1",
-                        "",
-                        List.of(new NodeLink(0, "127.0.0.1", 0)),
-                        "127.0.0.1",
-                        NodePorts.at(base),
-                        "127.0.0.1",
-                        Optional.empty(),
-                        Optional.empty());
+        NodePlan plan = new NodePlan(
+                "n1",
+                "",
+                List.of(new NodeLink(0, "127.0.0.1", 0)),
+                "127.0.0.1",
+                NodePorts.at(base),
+                "127.0.0.1",
+                Optional.empty(),
+                Optional.empty());
         Clock clock = Clock.system();
         new ClusterBootstrap(clock, IdGenerator.secure())
                 .bootstrap(directory, "c1", plan, Set.of(NodeRole.MASTER), "a long first password");
@@ -60,8 +60,7 @@ final class DoctorChecksTest {
 
     @Test
     void withoutANodeItSaysHowToMakeOne() {
-        List<CheckResult> findings =
-                new DoctorChecks(new DataDirectory(place), Clock.system(), TIMEOUT).examine();
+        List<CheckResult> findings = new DoctorChecks(new DataDirectory(place), Clock.system(), TIMEOUT).examine();
         assertThat(bad(findings)).containsExactly("node");
         assertThat(findings.getFirst().remedy()).contains("covey up");
     }
@@ -80,8 +79,7 @@ final class DoctorChecksTest {
     void aCertificateOutOfItsDatesIsNamed() throws Exception {
         DataDirectory directory = founded();
         Clock later = new FakeClock(Instant.now().plus(Duration.ofDays(40)));
-        assertThat(bad(new DoctorChecks(directory, later, TIMEOUT).examine()))
-                .contains("certificate");
+        assertThat(bad(new DoctorChecks(directory, later, TIMEOUT).examine())).contains("certificate");
         Clock soon = new FakeClock(Instant.now().plus(Duration.ofHours(23)));
         assertThat(new DoctorChecks(directory, soon, TIMEOUT).examine())
                 .filteredOn(f -> f.check().equals("certificate"))

@@ -25,9 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
-/**
- * A machine with a certificate: that of a worker which joined in earnest, or of another cluster.
- */
+/** A machine with a certificate: that of a worker which joined in earnest, or of another cluster. */
 record CertifiedPeer(TlsCredentials shown, TrustBundle authorities) {
 
     private static final int OTHER_PORTS = FreePorts.block();
@@ -35,23 +33,20 @@ record CertifiedPeer(TlsCredentials shown, TrustBundle authorities) {
     /** Joins as a worker of which nothing runs. */
     static CertifiedPeer joined(Path directory, String joinString) {
         DataDirectory data = new DataDirectory(directory);
-        var _ =
-                new NodeJoiner(
-                                Clock.system(),
-                                FeatureLevel.latest().minVersion().toString(),
-                                _ -> {})
-                        .join(
-                                JoinString.parse(joinString),
-                                data,
-                                new NodePlan(
-                                        "mallory",
-                                        "",
-                                        List.of(new NodeLink(0, "127.0.0.1", 0)),
-                                        "127.0.0.1",
-                                        NodePorts.at(OTHER_PORTS),
-                                        "127.0.0.1",
-                                        Optional.empty(),
-                                        Optional.empty()));
+        var _ = new NodeJoiner(
+                        Clock.system(), FeatureLevel.latest().minVersion().toString(), _ -> {})
+                .join(
+                        JoinString.parse(joinString),
+                        data,
+                        new NodePlan(
+                                "mallory",
+                                "",
+                                List.of(new NodeLink(0, "127.0.0.1", 0)),
+                                "127.0.0.1",
+                                NodePorts.at(OTHER_PORTS),
+                                "127.0.0.1",
+                                Optional.empty(),
+                                Optional.empty()));
         var identity = new IdentityDirectory(data.pki()).load().orElseThrow();
         return new CertifiedPeer(identity.credentials(), identity.authorities());
     }

@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /**
- * Passes connections on to a port of this machine, and cuts one of them once something has
- * happened: what comes back on it is held up for so long that its answer cannot have come.
+ * Passes connections on to a port of this machine, and cuts one of them once something has happened: what comes back on
+ * it is held up for so long that its answer cannot have come.
  */
 final class ConnectionCuttingProxy implements AutoCloseable {
 

@@ -25,8 +25,8 @@ import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 
 /**
- * Attacks all ports of a node at once, from many loopback addresses. The attacks are paced, so that
- * they cost the node memory and places but cost the machine little processor time.
+ * Attacks all ports of a node at once, from many loopback addresses. The attacks are paced, so that they cost the node
+ * memory and places but cost the machine little processor time.
  */
 final class FloodAttack implements AutoCloseable {
 
@@ -44,8 +44,7 @@ final class FloodAttack implements AutoCloseable {
     private static final String GET = "\202\207\204\1\1a";
 
     private static final String POST = "\203\207\4\13/v1/session\1\1a";
-    private static final String PREFACE =
-            "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + frame(SETTINGS, 0, 0, "");
+    private static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + frame(SETTINGS, 0, 0, "");
 
     /** The first TLS record of a ClientHello of 32,000 bytes. */
     private static final String HALF_HANDSHAKE = "\26\3\1\100\0\1\0\175\0" + "\3".repeat(16_380);
@@ -97,18 +96,13 @@ final class FloodAttack implements AutoCloseable {
         endless("", frame(PING, 0, 0, "12345678"));
         endless("", frame(SETTINGS, 0, 0, ""));
         endless("", frame(WINDOW_UPDATE, 0, 0, "\0\0\0\1"));
-        String resets =
-                streams(
-                        500,
-                        id ->
-                                frame(HEADERS, END_STREAM | END_HEADERS, id, GET)
-                                        + frame(RST_STREAM, 0, id, "\0\0\0\10"));
+        String resets = streams(
+                500, id -> frame(HEADERS, END_STREAM | END_HEADERS, id, GET) + frame(RST_STREAM, 0, id, "\0\0\0\10"));
         repeat(2000, 1, from -> hold(secure(from, "h2"), PREFACE + resets));
         // With a window of 0 the refusal of a bad path is never sent, and nobody reads the body.
-        String unread =
-                frame(SETTINGS, 0, 0, "\0\4\0\0\0\0")
-                        + frame(HEADERS, END_HEADERS, 1, "\203\207\4\4/%zz\1\1a")
-                        + frame(DATA, 0, 1, " ").repeat(60_000);
+        String unread = frame(SETTINGS, 0, 0, "\0\4\0\0\0\0")
+                + frame(HEADERS, END_HEADERS, 1, "\203\207\4\4/%zz\1\1a")
+                + frame(DATA, 0, 1, " ").repeat(60_000);
         repeat(700, 50, from -> hold(secure(from, "h2"), PREFACE + unread));
         String withoutBodies = streams(64, id -> frame(HEADERS, END_HEADERS, id, POST));
         repeat(500, 20, from -> hold(secure(from, "h2"), PREFACE + withoutBodies));
@@ -117,16 +111,13 @@ final class FloodAttack implements AutoCloseable {
     /** Sends one frame again and again, as fast as the node takes it. */
     private void endless(String first, String frame) {
         byte[] frames = RawConnections.bytes(frame.repeat(1000));
-        repeat(
-                2000,
-                1,
-                from -> {
-                    Socket socket = secure(from, "h2");
-                    hold(socket, PREFACE + first);
-                    while (stop.getCount() > 0) {
-                        socket.getOutputStream().write(frames);
-                    }
-                });
+        repeat(2000, 1, from -> {
+            Socket socket = secure(from, "h2");
+            hold(socket, PREFACE + first);
+            while (stop.getCount() > 0) {
+                socket.getOutputStream().write(frames);
+            }
+        });
     }
 
     static String post(String path, String json) {
@@ -135,10 +126,7 @@ final class FloodAttack implements AutoCloseable {
     }
 
     private static String streams(int count, IntFunction<String> frames) {
-        return IntStream.range(0, count)
-                .map(i -> 2 * i + 1)
-                .mapToObj(frames)
-                .collect(Collectors.joining());
+        return IntStream.range(0, count).map(i -> 2 * i + 1).mapToObj(frames).collect(Collectors.joining());
     }
 
     private static String frame(int type, int flags, int stream, String payload) {
@@ -176,29 +164,24 @@ final class FloodAttack implements AutoCloseable {
 
     /** Sends text, and keeps the connection until the node closes it. */
     private static void hold(Socket socket, String text) throws IOException {
-        Thread.startVirtualThread(
-                () -> {
-                    try (socket) {
-                        socket.getInputStream().transferTo(OutputStream.nullOutputStream());
-                    } catch (IOException e) {
-                        // The node has reset the connection.
-                    }
-                });
+        Thread.startVirtualThread(() -> {
+            try (socket) {
+                socket.getInputStream().transferTo(OutputStream.nullOutputStream());
+            } catch (IOException e) {
+                // The node has reset the connection.
+            }
+        });
         socket.getOutputStream().write(RawConnections.bytes(text));
     }
 
     /** Repeats an attack from some addresses that no other attack uses. */
     private void repeat(int pauseMillis, int addresses, Attack attack) {
         String prefix = "127.1." + threads.size() + ".";
-        threads.add(
-                Thread.startVirtualThread(
-                        () -> {
-                            for (int i = 0; !stoppedWithin(pauseMillis); i++) {
-                                attempt(
-                                        attack,
-                                        InetAddress.ofLiteral(prefix + (1 + i % addresses)));
-                            }
-                        }));
+        threads.add(Thread.startVirtualThread(() -> {
+            for (int i = 0; !stoppedWithin(pauseMillis); i++) {
+                attempt(attack, InetAddress.ofLiteral(prefix + (1 + i % addresses)));
+            }
+        }));
     }
 
     private static void attempt(Attack attack, InetAddress from) {
@@ -226,8 +209,7 @@ final class FloodAttack implements AutoCloseable {
     public void close() throws IOException {
         stop.countDown();
         threads.forEach(Thread::interrupt);
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> threads.stream().noneMatch(Thread::isAlive));
+        await().atMost(Duration.ofMinutes(1)).until(() -> threads.stream().noneMatch(Thread::isAlive));
         for (Socket socket : sockets) {
             socket.close();
         }

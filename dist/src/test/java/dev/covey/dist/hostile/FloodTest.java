@@ -23,7 +23,8 @@ final class FloodTest {
     private static final int DNS_PORT_OFFSET = 7;
     private static final long MORE_MEMORY_KB = 250_000;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private String login = "";
     private String subscription = "";
@@ -41,26 +42,17 @@ final class FloodTest {
             int connections = workDuringFlood(master, api);
 
             System.out.printf(
-                    "%d hostile connections; %d rounds of work, slowest %d ms; %d -> %d MB at"
-                            + " most%n",
+                    "%d hostile connections; %d rounds of work, slowest %d ms; %d -> %d MB at" + " most%n",
                     connections, rounds, slowestMillis, memory >> 10, master.figure("VmHWM") >> 10);
             assertThat(master.figure("VmHWM")).isLessThan(memory + MORE_MEMORY_KB);
-            await("connections are given back")
-                    .atMost(PATIENCE)
-                    .until(() -> master.descriptors() < descriptors + 60);
+            await("connections are given back").atMost(PATIENCE).until(() -> master.descriptors() < descriptors + 60);
             assertThat(master.log()).doesNotContain("\tat ").hasSizeLessThan(50_000);
         }
     }
 
     private void prepare(LoopbackNode master, RootApiClient api) {
-        String zone =
-                "{\"name\":\"flood.test\",\"port\":%d}".formatted(master.port(DNS_PORT_OFFSET));
-        assertThat(
-                        api.send(
-                                "PUT",
-                                CLUSTER + "/address/dns-zone",
-                                "Content-Type: application/json\r\n",
-                                zone))
+        String zone = "{\"name\":\"flood.test\",\"port\":%d}".formatted(master.port(DNS_PORT_OFFSET));
+        assertThat(api.send("PUT", CLUSTER + "/address/dns-zone", "Content-Type: application/json\r\n", zone))
                 .startsWith("HTTP/1.1 2");
         String admin = api.post("/v1/admins", "{\"name\":\"olga\",\"role\":\"admin\"}");
         login = "{\"name\":\"olga\",%s}".formatted(find("\"password\":\"[^\"]+\"", admin));
@@ -72,23 +64,17 @@ final class FloodTest {
     private int workDuringFlood(LoopbackNode master, RootApiClient api) throws IOException {
         long end = System.nanoTime() + FLOOD.toNanos();
         try (FloodAttack flood = new FloodAttack(master, master.port(DNS_PORT_OFFSET))) {
-            await("the listeners are full")
-                    .atMost(PATIENCE)
-                    .until(() -> flood.connections() > 3500);
+            await("the listeners are full").atMost(PATIENCE).until(() -> flood.connections() > 3500);
             String joinString = api.joinString(600);
             Path home = Files.createDirectory(directory.resolve("worker"));
-            try (LoopbackNode worker =
-                    new LoopbackNode(home, "join", joinString, "--node-name", "worker")) {
+            try (LoopbackNode worker = new LoopbackNode(home, "join", joinString, "--node-name", "worker")) {
                 assertThat(worker.commandLine()).contains("covey.jar").doesNotContain(joinString);
                 await().atMost(PATIENCE).until(() -> readyNodes(api) == 2);
                 // A failed assertion inside until() ends the test; it is not tried again.
-                await().atMost(PATIENCE)
-                        .pollInterval(Duration.ofSeconds(1))
-                        .until(
-                                () -> {
-                                    work(master, api);
-                                    return rounds >= 5 && System.nanoTime() - end > 0;
-                                });
+                await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).until(() -> {
+                    work(master, api);
+                    return rounds >= 5 && System.nanoTime() - end > 0;
+                });
             }
             return flood.connections();
         }
@@ -118,15 +104,9 @@ final class FloodTest {
 
     private static boolean answersDns(LoopbackNode master) throws IOException {
         // The second length is invalid, so the server closes after its answer.
-        String framed =
-                "\0"
-                        + (char) FloodAttack.DNS_QUESTION.length()
-                        + FloodAttack.DNS_QUESTION
-                        + "\177\177";
+        String framed = "\0" + (char) FloodAttack.DNS_QUESTION.length() + FloodAttack.DNS_QUESTION + "\177\177";
         return RawConnections.talk(
-                        RawConnections.open(master.port(DNS_PORT_OFFSET)),
-                        RawConnections.bytes(framed),
-                        20_000)
+                        RawConnections.open(master.port(DNS_PORT_OFFSET)), RawConnections.bytes(framed), 20_000)
                 .contains("flood");
     }
 

@@ -19,7 +19,8 @@ final class HostileInputTest {
     private static final long MORE_DESCRIPTORS = 60;
     private static final int LARGEST_LOG = 1 << 20;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void nothingThatComesInDoesHarm() throws Exception {
@@ -33,10 +34,7 @@ final class HostileInputTest {
             String tale = siege(node, api);
             Awaitility.await("connections are given back")
                     .atMost(SETTLED)
-                    .untilAsserted(
-                            () ->
-                                    assertThat(node.descriptors())
-                                            .isLessThan(descriptors + MORE_DESCRIPTORS));
+                    .untilAsserted(() -> assertThat(node.descriptors()).isLessThan(descriptors + MORE_DESCRIPTORS));
             System.out.printf(
                     "%s; memory %d -> %d MB, threads %d -> %d, descriptors %d -> %d, log %d kB%n",
                     tale,

@@ -60,26 +60,24 @@ final class HostileJoins {
     }
 
     private void mutilated(String good) throws Exception {
-        for (String bad :
-                List.of(
-                        good.substring(0, good.length() - 4),
-                        good + "AAAA",
-                        good.replace("covey1-", "covey9-"),
-                        good.substring(0, 40) + "AAAA" + good.substring(44),
-                        "covey1-",
-                        "covey1-" + "A".repeat(20_000))) {
+        for (String bad : List.of(
+                good.substring(0, good.length() - 4),
+                good + "AAAA",
+                good.replace("covey1-", "covey9-"),
+                good.substring(0, 40) + "AAAA" + good.substring(44),
+                "covey1-",
+                "covey1-" + "A".repeat(20_000))) {
             assertThatThrownBy(() -> CertifiedPeer.joined(directory.resolve("no"), bad))
                     .isInstanceOf(ProblemException.class);
         }
         LoopbackNode.Ended ended = node.covey("join", good.substring(0, 60), "--data-dir", "no");
         assertThat(ended.exit()).as(ended.output()).isEqualTo(2);
         assertThat(ended.output()).doesNotContain("Exception", "\tat ");
-        for (String body :
-                List.of(
-                        "{}",
-                        "{\"secretId\":\"x\",\"secret\":\"y\"}",
-                        "{\"secretId\":\"%s\",\"secret\":\"%s\",\"roles\":[\"master\"]}"
-                                .formatted(UUID.randomUUID(), "A".repeat(43)))) {
+        for (String body : List.of(
+                "{}",
+                "{\"secretId\":\"x\",\"secret\":\"y\"}",
+                "{\"secretId\":\"%s\",\"secret\":\"%s\",\"roles\":[\"master\"]}"
+                        .formatted(UUID.randomUUID(), "A".repeat(43)))) {
             assertThat(api.post("/v1/join", body)).matches("(?s)HTTP/1.1 4.*");
         }
     }
@@ -95,12 +93,10 @@ final class HostileJoins {
         CertificateAuthority authority =
                 CertificateAuthority.create("another", Instant.now(), IdGenerator.secure()::secret);
         P256Key key = P256Key.generate();
-        CertificateTemplate order =
-                CertificateTemplate.node("another", "n1", key.publicKey(), Set.of(), Set.of());
+        CertificateTemplate order = CertificateTemplate.node("another", "n1", key.publicKey(), Set.of(), Set.of());
         return new CertifiedPeer(
                 new TlsCredentials(
-                        key.privateKey(),
-                        authority.issue(order, Instant.now(), IdGenerator.secure()::secret)),
+                        key.privateKey(), authority.issue(order, Instant.now(), IdGenerator.secure()::secret)),
                 new TrustBundle(List.of(authority.certificate())));
     }
 
@@ -130,16 +126,18 @@ final class HostileJoins {
     private void frames(CertifiedPeer peer) throws Exception {
         Heartbeat early = Heartbeat.newBuilder().setSeq(-1).build();
         ByteString huge = ByteString.copyFrom(new byte[3 << 20]);
-        Register register = Register.newBuilder().setVersion("x".repeat(100_000)).build();
-        for (FromAgent message :
-                List.of(
-                        FromAgent.getDefaultInstance(),
-                        FromAgent.newBuilder().setHeartbeat(early).build(),
-                        FromAgent.newBuilder().setRegister(register).build(),
-                        FromAgent.newBuilder().setUsage(UsageBatch.newBuilder().setSeq(-5)).build(),
-                        FromAgent.newBuilder()
-                                .setRenewal(Renewal.newBuilder().setSigningRequest(huge))
-                                .build())) {
+        Register register =
+                Register.newBuilder().setVersion("x".repeat(100_000)).build();
+        for (FromAgent message : List.of(
+                FromAgent.getDefaultInstance(),
+                FromAgent.newBuilder().setHeartbeat(early).build(),
+                FromAgent.newBuilder().setRegister(register).build(),
+                FromAgent.newBuilder()
+                        .setUsage(UsageBatch.newBuilder().setSeq(-5))
+                        .build(),
+                FromAgent.newBuilder()
+                        .setRenewal(Renewal.newBuilder().setSigningRequest(huge))
+                        .build())) {
             session(peer, message, 3);
         }
         session(peer, FromAgent.newBuilder().setHeartbeat(early).build(), FLOOD);

@@ -26,21 +26,18 @@ final class LegitimateClient implements AutoCloseable {
 
     private void ask() {
         byte[] request =
-                RawConnections.bytes(
-                        "GET /v1/clusters/self/routes HTTP/1.1\r\nHost: covey\r\nConnection: close"
-                                + "\r\nAuthorization: Bearer "
-                                + node.token()
-                                + "\r\n\r\n");
+                RawConnections.bytes("GET /v1/clusters/self/routes HTTP/1.1\r\nHost: covey\r\nConnection: close"
+                        + "\r\nAuthorization: Bearer "
+                        + node.token()
+                        + "\r\n\r\n");
         while (end.getCount() > 0) {
             long began = System.nanoTime();
             String answer;
             try {
-                answer =
-                        RawConnections.talk(
-                                RawConnections.tls(
-                                        RawConnections.credulous(), node.port(3), "http/1.1"),
-                                request,
-                                PATIENCE_MILLIS);
+                answer = RawConnections.talk(
+                        RawConnections.tls(RawConnections.credulous(), node.port(3), "http/1.1"),
+                        request,
+                        PATIENCE_MILLIS);
             } catch (IOException e) {
                 answer = e.toString();
             }

@@ -61,7 +61,9 @@ final class LoopbackNode implements AutoCloseable {
         // A small heap: whatever is kept of what strangers send ends the process.
         builder.environment().put("COVEY_JAVA_OPTS", "-Xmx192m " + BuiltProgram.flags());
         builder.environment().put("HOME", directory.resolve("..").normalize().toString());
-        Process started = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        Process started = builder.redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
         started.getOutputStream().close();
         return started;
     }

@@ -26,7 +26,8 @@ final class LostAnswerTest {
 
     private static final int OTHER_PORTS = FreePorts.block();
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void aMachineWhoseAnswerIsLostAsksAgainAndIsLetInOnce() throws Exception {
@@ -36,22 +37,17 @@ final class LostAnswerTest {
             List<String> notes = new ArrayList<>();
             // The first handshake is dropped, as by a slow master, and repeated. The third
             // connection has the checks made, and the fourth joins.
-            try (ConnectionCuttingProxy slow =
-                            new ConnectionCuttingProxy(node.port(3), 1, () -> true);
-                    ConnectionCuttingProxy proxy =
-                            new ConnectionCuttingProxy(slow.port(), 4, () -> lettingIn(api))) {
-                JoinString through =
-                        new JoinString(
-                                List.of(new HostPort("127.0.0.1", proxy.port())),
-                                string.authorityDigest(),
-                                string.secretId(),
-                                string.secret(),
-                                string.roles(),
-                                string.expiresAt());
+            try (ConnectionCuttingProxy slow = new ConnectionCuttingProxy(node.port(3), 1, () -> true);
+                    ConnectionCuttingProxy proxy = new ConnectionCuttingProxy(slow.port(), 4, () -> lettingIn(api))) {
+                JoinString through = new JoinString(
+                        List.of(new HostPort("127.0.0.1", proxy.port())),
+                        string.authorityDigest(),
+                        string.secretId(),
+                        string.secret(),
+                        string.roles(),
+                        string.expiresAt());
                 DataDirectory data = new DataDirectory(directory.resolve("joiner"));
-                NodeFile joined =
-                        new NodeJoiner(Clock.system(), "development", notes::add)
-                                .join(through, data, plan());
+                NodeFile joined = new NodeJoiner(Clock.system(), "development", notes::add).join(through, data, plan());
                 assertThat(slow.cut()).isTrue();
                 assertThat(proxy.cut()).isTrue();
                 assertThat(notes).anyMatch(note -> note.startsWith("No response yet"));

@@ -48,8 +48,7 @@ final class RawConnections {
     /** A plain connection. */
     static Socket open(int port) throws IOException {
         Socket socket = new Socket();
-        socket.connect(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_MILLIS);
+        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_MILLIS);
         return socket;
     }
 
@@ -62,8 +61,7 @@ final class RawConnections {
     static SSLSocket tls(SSLContext context, Socket plain, String... protocols) throws IOException {
         int port = plain.getPort();
         plain.setSoTimeout(CONNECT_MILLIS);
-        SSLSocket socket =
-                (SSLSocket) context.getSocketFactory().createSocket(plain, "localhost", port, true);
+        SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(plain, "localhost", port, true);
         var parameters = socket.getSSLParameters();
         parameters.setApplicationProtocols(protocols);
         socket.setSSLParameters(parameters);
@@ -79,9 +77,7 @@ final class RawConnections {
             socket.getOutputStream().write(bytes);
             socket.getOutputStream().flush();
             byte[] chunk = new byte[8192];
-            for (int n = read(socket, chunk);
-                    n >= 0 && answer.size() < ENOUGH;
-                    n = read(socket, chunk)) {
+            for (int n = read(socket, chunk); n >= 0 && answer.size() < ENOUGH; n = read(socket, chunk)) {
                 answer.write(chunk, 0, n);
             }
         } catch (IOException e) {

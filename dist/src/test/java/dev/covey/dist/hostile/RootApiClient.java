@@ -14,11 +14,9 @@ final class RootApiClient {
     private static final int PATIENCE_MILLIS = 20_000;
     private static final int WARM = 60;
     private static final Pattern TRACE =
-            Pattern.compile(
-                    "Exception|\tat |at dev\\.covey|at java\\.|tools\\.jackson|eclipse\\.jetty");
+            Pattern.compile("Exception|\tat |at dev\\.covey|at java\\.|tools\\.jackson|eclipse\\.jetty");
     private static final Pattern VOLATILE =
-            Pattern.compile(
-                    "\"(revision|generation)\":\\d+|\"status\":\\{[^}]*}|\"continue\":\"\"");
+            Pattern.compile("\"(revision|generation)\":\\d+|\"status\":\\{[^}]*}|\"continue\":\"\"");
 
     private final LoopbackNode node;
 
@@ -28,11 +26,9 @@ final class RootApiClient {
 
     /** Sends a request and returns the whole answer, which must hold no stack trace. */
     String send(String method, String path, String headers, String body) {
-        String head =
-                "%s %s HTTP/1.1\r\nHost: covey\r\nConnection: close\r\nAuthorization: Bearer %s\r\n"
-                        .formatted(method, path, node.token());
-        String length =
-                headers.contains("ength:") || headers.contains("ncoding:") ? "" : length(body);
+        String head = "%s %s HTTP/1.1\r\nHost: covey\r\nConnection: close\r\nAuthorization: Bearer %s\r\n"
+                .formatted(method, path, node.token());
+        String length = headers.contains("ength:") || headers.contains("ncoding:") ? "" : length(body);
         return raw(head + length + headers + "\r\n" + body);
     }
 
@@ -43,12 +39,10 @@ final class RootApiClient {
     /** Sends any bytes over TLS. */
     String raw(String bytes) {
         try {
-            String answer =
-                    RawConnections.talk(
-                            RawConnections.tls(
-                                    RawConnections.credulous(), node.port(3), "http/1.1"),
-                            RawConnections.bytes(bytes),
-                            PATIENCE_MILLIS);
+            String answer = RawConnections.talk(
+                    RawConnections.tls(RawConnections.credulous(), node.port(3), "http/1.1"),
+                    RawConnections.bytes(bytes),
+                    PATIENCE_MILLIS);
             assertThat(TRACE.matcher(answer).find()).as(answer).isFalse();
             return answer;
         } catch (IOException e) {
@@ -94,10 +88,7 @@ final class RootApiClient {
 
     /** A join string for one worker. */
     String joinString(int seconds) {
-        String answer =
-                post(
-                        "/v1/clusters/self/join-strings",
-                        "{\"role\":\"worker\",\"ttlSeconds\":" + seconds + "}");
+        String answer = post("/v1/clusters/self/join-strings", "{\"role\":\"worker\",\"ttlSeconds\":" + seconds + "}");
         Matcher found = Pattern.compile("covey1-[A-Za-z0-9_-]+").matcher(answer);
         assertThat(found.find()).as(answer).isTrue();
         return found.group();

@@ -36,17 +36,14 @@ final class SlowClients implements AutoCloseable {
 
     /** Header after header, or a body byte by byte. */
     private void dribble(boolean body) {
-        String begin =
-                body
-                        ? "POST /v1/session HTTP/1.1\r\nHost: a\r\nContent-Length: 9000\r\n"
-                                + "Content-Type: application/json\r\n\r\n{"
-                        : "GET /healthz HTTP/1.1\r\nHost: a\r\n";
-        try (Socket socket =
-                RawConnections.tls(RawConnections.credulous(), node.port(3), "http/1.1")) {
+        String begin = body
+                ? "POST /v1/session HTTP/1.1\r\nHost: a\r\nContent-Length: 9000\r\n"
+                        + "Content-Type: application/json\r\n\r\n{"
+                : "GET /healthz HTTP/1.1\r\nHost: a\r\n";
+        try (Socket socket = RawConnections.tls(RawConnections.credulous(), node.port(3), "http/1.1")) {
             socket.getOutputStream().write(RawConnections.bytes(begin));
             for (int i = 0; !end.await(1, TimeUnit.SECONDS); i++) {
-                socket.getOutputStream()
-                        .write(RawConnections.bytes(body ? " " : "X-" + i + ": y\r\n"));
+                socket.getOutputStream().write(RawConnections.bytes(body ? " " : "X-" + i + ": y\r\n"));
                 if (i % 3 == 0 && ended(socket)) {
                     return;
                 }
@@ -74,12 +71,10 @@ final class SlowClients implements AutoCloseable {
         Socket socket = RawConnections.tls(RawConnections.credulous(), node.port(3), "http/1.1");
         socket.setReceiveBufferSize(1024);
         socket.getOutputStream()
-                .write(
-                        RawConnections.bytes(
-                                "GET /v1/clusters/self/watch?kinds=users,routes,nodes HTTP/1.1\r\n"
-                                        + "Host: a\r\nAuthorization: Bearer "
-                                        + node.token()
-                                        + "\r\n\r\n"));
+                .write(RawConnections.bytes("GET /v1/clusters/self/watch?kinds=users,routes,nodes HTTP/1.1\r\n"
+                        + "Host: a\r\nAuthorization: Bearer "
+                        + node.token()
+                        + "\r\n\r\n"));
         deaf.add(socket);
     }
 

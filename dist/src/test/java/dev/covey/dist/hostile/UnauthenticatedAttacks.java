@@ -73,8 +73,7 @@ final class UnauthenticatedAttacks {
         for (byte[] frames : all) {
             byte[] bytes = join(preface, join(frame(0, 4, 0, 0), frames));
             Socket socket = RawConnections.tls(RawConnections.credulous(), node.port(3), "h2");
-            assertThat(RawConnections.talk(socket, bytes, SHORT))
-                    .doesNotContain("Exception", "\tat ");
+            assertThat(RawConnections.talk(socket, bytes, SHORT)).doesNotContain("Exception", "\tat ");
         }
         Socket silent = RawConnections.tls(RawConnections.credulous(), node.port(3), "h2");
         assertThat(RawConnections.talk(silent, new byte[0], SHORT)).hasSizeLessThan(SHORT);
@@ -119,8 +118,7 @@ final class UnauthenticatedAttacks {
                 try {
                     // The bystander has an address of its own, as it would have in earnest.
                     socket.bind(new InetSocketAddress("127.1.0." + (1 + i % 50), 0));
-                    socket.connect(
-                            new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 2000);
+                    socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 2000);
                 } catch (IOException e) {
                     refused++;
                 }

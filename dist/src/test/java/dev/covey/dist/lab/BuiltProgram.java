@@ -27,10 +27,7 @@ public final class BuiltProgram {
         return HOME;
     }
 
-    /**
-     * JVM options for nodes that live for a minute on a busy machine. They leave out the work that
-     * pays off later.
-     */
+    /** JVM options for nodes that live for a minute on a busy machine. They leave out the work that pays off later. */
     public static String flags() {
         return "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
                 + " -XX:-AOTRecordTraining -XX:-AOTReplayTraining";
@@ -47,8 +44,7 @@ public final class BuiltProgram {
     }
 
     private static String environment(String flags) {
-        return "JAVA_HOME=%s COVEY_JAVA_OPTS='%s'"
-                .formatted(System.getProperty("java.home"), flags);
+        return "JAVA_HOME=%s COVEY_JAVA_OPTS='%s'".formatted(System.getProperty("java.home"), flags);
     }
 
     private static Path made() {
@@ -56,8 +52,8 @@ public final class BuiltProgram {
     }
 
     /**
-     * Gives it, once a build, what an installation has: jars that fit into Java's caches of
-     * classes, and those caches. Tests start hundreds of commands and nodes.
+     * Gives it, once a build, what an installation has: jars that fit into Java's caches of classes, and those caches.
+     * Tests start hundreds of commands and nodes.
      */
     private static Path quick(Path home) {
         // Other processes run tests of the same build.
@@ -75,14 +71,12 @@ public final class BuiltProgram {
         File cache = home.resolve("cache/server.aot").toFile();
         if (cache.lastModified() < newest(home.resolve("lib").toFile())) {
             // The launcher takes a joining node for a worker, but here most of them are masters.
-            String script =
-                    """
+            String script = """
                     export %s && cd '%s' && rm -f cache/*.aot &&
                     $JAVA_HOME/bin/java -XX:TieredStopAtLevel=1 '%s/tools/Lift.java' \
                         lib/picocli-*.jar lib/bc*-jdk18on-*.jar &&
                     bin/covey-warm server && ln -s server.aot cache/worker.aot
-                    """
-                            .formatted(environment(), home, System.getProperty("covey.root"));
+                    """.formatted(environment(), home, System.getProperty("covey.root"));
             List<String> command = List.of("sh", "-c", script);
             ShellRunner.run(BOUND, command).orThrow(command);
         }

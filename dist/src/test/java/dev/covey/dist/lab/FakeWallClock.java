@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * Shifts the time of day of programs that use the C library, with libfaketime. The monotonic clock
- * is left alone, as it is on a machine whose wall clock is wrong.
+ * Shifts the time of day of programs that use the C library, with libfaketime. The monotonic clock is left alone, as it
+ * is on a machine whose wall clock is wrong.
  */
 final class FakeWallClock {
 
@@ -20,13 +20,12 @@ final class FakeWallClock {
         if (offset.isZero()) {
             return List.of();
         }
-        Path library =
-                Stream.of("x86_64", "aarch64")
-                        .map(cpu -> Path.of("/usr/lib", cpu + "-linux-gnu", "faketime"))
-                        .map(directory -> directory.resolve("libfaketime.so.1"))
-                        .filter(Files::exists)
-                        .findFirst()
-                        .orElseGet(() -> Assumptions.abort("needs the package faketime"));
+        Path library = Stream.of("x86_64", "aarch64")
+                .map(cpu -> Path.of("/usr/lib", cpu + "-linux-gnu", "faketime"))
+                .map(directory -> directory.resolve("libfaketime.so.1"))
+                .filter(Files::exists)
+                .findFirst()
+                .orElseGet(() -> Assumptions.abort("needs the package faketime"));
         return List.of(
                 "LD_PRELOAD=" + library,
                 "FAKETIME=%+d".formatted(offset.toSeconds()),

@@ -34,10 +34,7 @@ public final class FreePorts {
         }
     }
 
-    /**
-     * The first of ten ports in a row, which a node needs. No other test gets them before this
-     * process has ended.
-     */
+    /** The first of ten ports in a row, which a node needs. No other test gets them before this process has ended. */
     public static int block() {
         for (int first = FIRST; first < END; first += BLOCK) {
             if (take(first) && areFree(first)) {
@@ -80,7 +77,8 @@ public final class FreePorts {
             for (int i = 0; i < count; i++) {
                 sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
             }
-            List<Integer> ports = sockets.stream().map(ServerSocket::getLocalPort).toList();
+            List<Integer> ports =
+                    sockets.stream().map(ServerSocket::getLocalPort).toList();
             for (ServerSocket socket : sockets) {
                 socket.close();
             }

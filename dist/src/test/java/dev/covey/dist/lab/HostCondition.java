@@ -3,9 +3,8 @@ package dev.covey.dist.lab;
 /** A way in which a real server differs from an ideal one. Any test host can have any of them. */
 public enum HostCondition {
     /**
-     * The host is behind 1:1 NAT, as in most clouds. Its interface has 192.168.77.N, and a router
-     * maps that to 10.77.0.N. All such hosts share the private network, from which the router's
-     * public addresses cannot be reached.
+     * The host is behind 1:1 NAT, as in most clouds. Its interface has 192.168.77.N, and a router maps that to
+     * 10.77.0.N. All such hosts share the private network, from which the router's public addresses cannot be reached.
      */
     NAT,
 
@@ -25,8 +24,8 @@ public enum HostCondition {
     WRONG_CLOCK,
 
     /**
-     * The host's files are on an ext4 disk of its own, which can be frozen. A power cut drops all
-     * data that was not synced, including files that the test wrote.
+     * The host's files are on an ext4 disk of its own, which can be frozen. A power cut drops all data that was not
+     * synced, including files that the test wrote.
      */
     VOLATILE_DISK,
 

@@ -34,21 +34,15 @@ public final class LabHost {
     private long init;
     private long systemd;
 
-    LabHost(
-            String name,
-            VirtualLink link,
-            Set<HostCondition> conditions,
-            Path lab,
-            List<String> hidden) {
+    LabHost(String name, VirtualLink link, Set<HostCondition> conditions, Path lab, List<String> hidden) {
         this.name = name;
         this.link = link;
         this.conditions = conditions;
         this.lab = lab;
         this.hidden = hidden;
-        this.disk =
-                conditions.contains(HostCondition.VOLATILE_DISK)
-                        ? Optional.of(new VolatileDisk(lab.resolve(name)))
-                        : Optional.empty();
+        this.disk = conditions.contains(HostCondition.VOLATILE_DISK)
+                ? Optional.of(new VolatileDisk(lab.resolve(name)))
+                : Optional.empty();
         if (conditions.contains(HostCondition.TENTH_OF_A_CORE)) {
             limitProcessor(0.1);
         }
@@ -86,8 +80,8 @@ public final class LabHost {
     }
 
     /**
-     * Sets how far its clock is ahead, or behind if negative, for the commands that the test starts
-     * from now on. Go programs, such as etcd and Xray, still see the right time.
+     * Sets how far its clock is ahead, or behind if negative, for the commands that the test starts from now on. Go
+     * programs, such as etcd and Xray, still see the right time.
      */
     public void setClock(Duration offset) {
         clock = FakeWallClock.environment(offset);
@@ -98,18 +92,7 @@ public final class LabHost {
     private void separateSharedMemory() {
         if (holder != null && !clock.isEmpty()) {
             String process = String.valueOf(firstProcess());
-            ShellRunner.must(
-                    "nsenter",
-                    "-t",
-                    process,
-                    "-m",
-                    "-p",
-                    "-r",
-                    "mount",
-                    "-t",
-                    "tmpfs",
-                    "shm",
-                    "/dev/shm");
+            ShellRunner.must("nsenter", "-t", process, "-m", "-p", "-r", "mount", "-t", "tmpfs", "shm", "/dev/shm");
         }
     }
 
@@ -162,14 +145,11 @@ public final class LabHost {
         command.addAll(hidden);
         try {
             Path log = lab.resolve(name + ".boot.log");
-            Process process =
-                    new ProcessBuilder(command)
-                            .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                            .start();
+            Process process = new ProcessBuilder(command)
+                    .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                    .start();
             BufferedReader reader =
-                    new BufferedReader(
-                            new java.io.InputStreamReader(
-                                    process.getInputStream(), StandardCharsets.UTF_8));
+                    new BufferedReader(new java.io.InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
             if (!"ready".equals(reader.readLine())) {
                 throw new IllegalStateException(name + ": " + Files.readString(log));
             }
@@ -181,35 +161,24 @@ public final class LabHost {
         }
     }
 
-    /**
-     * Makes systemd the first process of the host until its power fails. Call it right after boot.
-     */
+    /** Makes systemd the first process of the host until its power fails. Call it right after boot. */
     public void startSystemd() {
         Assumptions.assumeTrue(
-                Files.exists(Path.of("/lib/systemd/systemd"))
-                        && Files.isDirectory(Path.of("/sys/fs/cgroup/systemd")),
+                Files.exists(Path.of("/lib/systemd/systemd")) && Files.isDirectory(Path.of("/sys/fs/cgroup/systemd")),
                 "needs systemd and control groups of the first version");
-        RunningProcess started =
-                start(
-                        "systemd",
-                        "bash %s %s"
-                                .formatted(
-                                        Objects.requireNonNull(
-                                                        LabHost.class.getResource("systemd.sh"))
-                                                .getPath(),
-                                        link.net()));
-        Awaitility.await("systemd runs")
-                .atMost(Duration.ofMinutes(1))
-                .untilAsserted(
-                        () -> {
-                            systemd =
-                                    started.descendant("/systemd")
-                                            .map(ProcessHandle::pid)
-                                            .orElse(0L);
-                            assertThat(tried(Duration.ofSeconds(10), "systemctl is-system-running"))
-                                    .as(started::output)
-                                    .startsWith("running");
-                        });
+        RunningProcess started = start(
+                "systemd",
+                "bash %s %s"
+                        .formatted(
+                                Objects.requireNonNull(LabHost.class.getResource("systemd.sh"))
+                                        .getPath(),
+                                link.net()));
+        Awaitility.await("systemd runs").atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            systemd = started.descendant("/systemd").map(ProcessHandle::pid).orElse(0L);
+            assertThat(tried(Duration.ofSeconds(10), "systemctl is-system-running"))
+                    .as(started::output)
+                    .startsWith("running");
+        });
     }
 
     private long firstProcess() {
@@ -228,13 +197,7 @@ public final class LabHost {
         if (systemd != 0) {
             systemd = 0;
             ShellRunner.may(
-                    "find",
-                    "/sys/fs/cgroup",
-                    "-type",
-                    "d",
-                    "-regex",
-                    ".*/" + link.net() + "\\(/.*\\)?",
-                    "-delete");
+                    "find", "/sys/fs/cgroup", "-type", "d", "-regex", ".*/" + link.net() + "\\(/.*\\)?", "-delete");
         }
         holder = null;
         link.remove();
@@ -297,11 +260,10 @@ public final class LabHost {
     public RunningProcess start(String label, String command) {
         try {
             Path log = lab.resolve(name + "." + label + ".log");
-            Process process =
-                    new ProcessBuilder(entering("exec " + command))
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                            .start();
+            Process process = new ProcessBuilder(entering("exec " + command))
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                    .start();
             process.getOutputStream().close();
             return new RunningProcess(process, log);
         } catch (IOException e) {

@@ -15,8 +15,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A long cable: what enters one network device leaves another a while later, both ways. Kernels
- * have a queueing discipline for it (tc-netem(8)), but not each is built with it.
+ * A long cable: what enters one network device leaves another a while later, both ways. Kernels have a queueing
+ * discipline for it (tc-netem(8)), but not each is built with it.
  */
 @SuppressWarnings("restricted") // only the kernel's own functions attach to a device
 public final class LinkDelay {
@@ -35,12 +35,7 @@ public final class LinkDelay {
     private static final MethodHandle OPEN =
             function("open", ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT);
     private static final MethodHandle IOCTL =
-            function(
-                    "ioctl",
-                    ValueLayout.JAVA_INT,
-                    ValueLayout.JAVA_INT,
-                    ValueLayout.JAVA_LONG,
-                    ValueLayout.ADDRESS);
+            function("ioctl", ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_LONG, ValueLayout.ADDRESS);
     private static final MethodHandle READ = transfer("read");
     private static final MethodHandle WRITE = transfer("write");
 
@@ -50,9 +45,8 @@ public final class LinkDelay {
 
     /** Joins two devices of kind tap, so many microseconds apart, until it is killed. */
     public static void main(String[] arguments) throws IOException {
-        long nanos =
-                Duration.of(Long.parseLong(arguments[2]), java.time.temporal.ChronoUnit.MICROS)
-                        .toNanos();
+        long nanos = Duration.of(Long.parseLong(arguments[2]), java.time.temporal.ChronoUnit.MICROS)
+                .toNanos();
         int near = attach(arguments[0]);
         int far = attach(arguments[1]);
         carry(near, far, nanos);
@@ -97,9 +91,7 @@ public final class LinkDelay {
         try {
             while (true) {
                 Late next = underWay.take();
-                for (long wait = next.due - System.nanoTime();
-                        wait > 0;
-                        wait = next.due - System.nanoTime()) {
+                for (long wait = next.due - System.nanoTime(); wait > 0; wait = next.due - System.nanoTime()) {
                     LockSupport.parkNanos(wait);
                 }
                 buffer.copyFrom(MemorySegment.ofBuffer(next.frame));
@@ -122,19 +114,12 @@ public final class LinkDelay {
     }
 
     private static MethodHandle transfer(String name) {
-        return function(
-                name,
-                ValueLayout.JAVA_LONG,
-                ValueLayout.JAVA_INT,
-                ValueLayout.ADDRESS,
-                ValueLayout.JAVA_LONG);
+        return function(name, ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_LONG);
     }
 
-    private static MethodHandle function(
-            String name, ValueLayout result, ValueLayout... arguments) {
+    private static MethodHandle function(String name, ValueLayout result, ValueLayout... arguments) {
         Linker linker = Linker.nativeLinker();
         return linker.downcallHandle(
-                linker.defaultLookup().find(name).orElseThrow(),
-                FunctionDescriptor.of(result, arguments));
+                linker.defaultLookup().find(name).orElseThrow(), FunctionDescriptor.of(result, arguments));
     }
 }

@@ -25,15 +25,13 @@ public final class LocalTestNode implements AutoCloseable {
     public void start(String arguments) {
         int base = FreePorts.block();
         String options =
-                " --port-base %d --listen 127.0.0.1 --link0 127.0.0.1 --public-address 127.0.0.1"
-                        .formatted(base);
+                " --port-base %d --listen 127.0.0.1 --link0 127.0.0.1 --public-address 127.0.0.1".formatted(base);
         Path log = folder.resolve("node.log");
         try {
-            Process process =
-                    new ProcessBuilder(command(arguments + options))
-                            .redirectErrorStream(true)
-                            .redirectOutput(log.toFile())
-                            .start();
+            Process process = new ProcessBuilder(command(arguments + options))
+                    .redirectErrorStream(true)
+                    .redirectOutput(log.toFile())
+                    .start();
             process.getOutputStream().close();
             RunningProcess started = new RunningProcess(process, log);
             node = started;
@@ -50,11 +48,7 @@ public final class LocalTestNode implements AutoCloseable {
                 "bash",
                 "-c",
                 "exec env %s COVEY_DATA_DIR=%s/data %s/bin/covey %s"
-                        .formatted(
-                                BuiltProgram.environment(),
-                                folder,
-                                BuiltProgram.home(),
-                                arguments));
+                        .formatted(BuiltProgram.environment(), folder, BuiltProgram.home(), arguments));
     }
 
     /** Runs a command that must succeed; returns what it prints. */

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * Some hosts on one switch, each with the address 10.77.0.N. Closing it, or the end of this
- * process, takes everything down.
+ * Some hosts on one switch, each with the address 10.77.0.N. Closing it, or the end of this process, takes everything
+ * down.
  */
 public final class NamespaceLab implements AutoCloseable {
 
@@ -39,8 +39,7 @@ public final class NamespaceLab implements AutoCloseable {
         try {
             long pid = ProcessHandle.current().pid();
             Path directory = Files.createTempDirectory("covey-lab-" + pid + "-");
-            NamespaceLab lab =
-                    new NamespaceLab(PREFIX + pid + "." + OPENED.incrementAndGet(), directory);
+            NamespaceLab lab = new NamespaceLab(PREFIX + pid + "." + OPENED.incrementAndGet(), directory);
             Runtime.getRuntime().addShutdownHook(lab.hook);
             lab.build();
             return lab;
@@ -54,23 +53,21 @@ public final class NamespaceLab implements AutoCloseable {
             return Optional.of("this user is not root");
         }
         for (String program : List.of("ip", "unshare", "nsenter", "nft", "sshd")) {
-            if (ShellRunner.run(java.time.Duration.ofSeconds(5), List.of("which", program)).exit()
+            if (ShellRunner.run(java.time.Duration.ofSeconds(5), List.of("which", program))
+                            .exit()
                     != 0) {
                 return Optional.of("the program " + program + " is not installed");
             }
         }
-        ShellRunner.Result probe =
-                ShellRunner.run(
-                        java.time.Duration.ofSeconds(5),
-                        List.of("unshare", "-n", "-m", "-u", "-p", "-f", "true"));
+        ShellRunner.Result probe = ShellRunner.run(
+                java.time.Duration.ofSeconds(5), List.of("unshare", "-n", "-m", "-u", "-p", "-f", "true"));
         return probe.exit() == 0
                 ? Optional.empty()
                 : Optional.of("namespaces cannot be made: " + probe.output().strip());
     }
 
     private void build() throws IOException {
-        ShellRunner.must(
-                "mount", "-t", "tmpfs", "-o", "size=8g", "covey-lab", directory.toString());
+        ShellRunner.must("mount", "-t", "tmpfs", "-o", "size=8g", "covey-lab", directory.toString());
         try (var script = NamespaceLab.class.getResourceAsStream("init.sh")) {
             Files.copy(java.util.Objects.requireNonNull(script), directory.resolve("init.sh"));
         }

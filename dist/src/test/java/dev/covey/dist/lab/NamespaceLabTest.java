@@ -33,7 +33,8 @@ final class NamespaceLabTest {
             assertThat(one.run("ps -e | wc -l").strip()).matches("[0-9]{1,2}");
 
             two.unplug();
-            assertThat(one.exitOf(Duration.ofSeconds(5), "ping -c 1 -W 1 10.77.0.2")).isNotZero();
+            assertThat(one.exitOf(Duration.ofSeconds(5), "ping -c 1 -W 1 10.77.0.2"))
+                    .isNotZero();
             two.plug();
             one.run("ping -c 1 -W 5 10.77.0.2");
 
@@ -61,16 +62,14 @@ final class NamespaceLabTest {
             assertThat(reaches(neighbour, inside.address())).isFalse();
             assertThat(reaches(inside, "-s 1400 -M do " + outside.address())).isFalse();
             assertThat(reaches(modern, outside.address())).isFalse();
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> reaches(modern, inside.ipv6Address()));
+            await().atMost(Duration.ofMinutes(1)).until(() -> reaches(modern, inside.ipv6Address()));
         }
     }
 
     @Test
     void aPowerCutDropsUnsyncedDataAndCanLeaveTheClockWrong() {
         try (NamespaceLab lab = NamespaceLab.open()) {
-            LabHost host =
-                    lab.host("cheap", 1, Set.of(VOLATILE_DISK, WRONG_CLOCK, UNLISTED_HOST_NAME));
+            LabHost host = lab.host("cheap", 1, Set.of(VOLATILE_DISK, WRONG_CLOCK, UNLISTED_HOST_NAME));
             assertThat(host.run("cat /etc/hosts")).doesNotContain("cheap");
             host.freezeDisk();
             RunningProcess writer = host.start("writer", "touch /root/file");

@@ -5,13 +5,12 @@ import static dev.covey.dist.lab.VirtualLink.ip;
 import java.util.stream.Stream;
 
 /**
- * The router between a lab's switch and the private network of its hosts with {@link
- * HostCondition#NAT}. It translates IPv4 addresses one to one, and routes IPv6 unchanged.
+ * The router between a lab's switch and the private network of its hosts with {@link HostCondition#NAT}. It translates
+ * IPv4 addresses one to one, and routes IPv6 unchanged.
  */
 final class NatRouter {
 
-    private static final String RULES =
-            """
+    private static final String RULES = """
             table ip nat {
                 chain in { type nat hook prerouting priority dstnat; }
                 chain out { type nat hook postrouting priority srcnat; }
@@ -44,12 +43,8 @@ final class NatRouter {
     /** Maps a public address to a private one, in both directions. */
     void map(String outside, String inside) {
         ip(net, "addr add " + outside + "/32 dev eth0");
-        run(
-                "nft",
-                "add rule nat in iifname eth0 ip daddr %s dnat to %s".formatted(outside, inside));
-        run(
-                "nft",
-                "add rule nat out oifname eth0 ip saddr %s snat to %s".formatted(inside, outside));
+        run("nft", "add rule nat in iifname eth0 ip daddr %s dnat to %s".formatted(outside, inside));
+        run("nft", "add rule nat out oifname eth0 ip saddr %s snat to %s".formatted(inside, outside));
     }
 
     void remove() {
@@ -57,8 +52,7 @@ final class NatRouter {
     }
 
     private void run(String... command) {
-        ShellRunner.must(
-                Stream.concat(Stream.of("ip", "netns", "exec", net), Stream.of(command))
-                        .toArray(String[]::new));
+        ShellRunner.must(Stream.concat(Stream.of("ip", "netns", "exec", net), Stream.of(command))
+                .toArray(String[]::new));
     }
 }

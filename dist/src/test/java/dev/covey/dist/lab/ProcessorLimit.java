@@ -27,9 +27,7 @@ final class ProcessorLimit {
     void set(double cores) {
         long quota = Math.round(cores * PERIOD_MICROS);
         try {
-            Files.writeString(
-                    group.resolve(version1 ? "cpu.cfs_quota_us" : "cpu.max"),
-                    String.valueOf(quota));
+            Files.writeString(group.resolve(version1 ? "cpu.cfs_quota_us" : "cpu.max"), String.valueOf(quota));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

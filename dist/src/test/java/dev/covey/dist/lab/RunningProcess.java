@@ -55,8 +55,7 @@ public final class RunningProcess implements AutoCloseable {
 
     /** Sends a signal, such as {@code KILL}, to the program itself. */
     public void signal(String signal) {
-        process.descendants()
-                .forEach(p -> ShellRunner.may("kill", "-" + signal, String.valueOf(p.pid())));
+        process.descendants().forEach(p -> ShellRunner.may("kill", "-" + signal, String.valueOf(p.pid())));
         // What entered the host for it (nsenter of util-linux) stops with it and, when it goes on,
         // has it go on, too; stopped, it would not notice its end.
         if (!signal.equals("STOP")) {

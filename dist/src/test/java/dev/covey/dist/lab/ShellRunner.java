@@ -19,8 +19,7 @@ public final class ShellRunner {
         /** The output of a command that must have succeeded. */
         public String orThrow(List<String> command) {
             if (exit != 0) {
-                throw new IllegalStateException(
-                        "exit " + exit + " from " + String.join(" ", command) + "\n" + output);
+                throw new IllegalStateException("exit " + exit + " from " + String.join(" ", command) + "\n" + output);
             }
             return output;
         }
@@ -31,23 +30,20 @@ public final class ShellRunner {
     /** Runs a command; one that takes longer than the bound is killed. */
     public static Result run(Duration bound, List<String> command) {
         try {
-            Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+            Process process =
+                    new ProcessBuilder(command).redirectErrorStream(true).start();
             process.getOutputStream().close();
-            Thread killer =
-                    Thread.startVirtualThread(
-                            () -> {
-                                try {
-                                    if (!process.waitFor(bound.toMillis(), TimeUnit.MILLISECONDS)) {
-                                        process.descendants()
-                                                .forEach(ProcessHandle::destroyForcibly);
-                                        process.destroyForcibly();
-                                    }
-                                } catch (InterruptedException e) {
-                                    Thread.currentThread().interrupt();
-                                }
-                            });
-            String output =
-                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            Thread killer = Thread.startVirtualThread(() -> {
+                try {
+                    if (!process.waitFor(bound.toMillis(), TimeUnit.MILLISECONDS)) {
+                        process.descendants().forEach(ProcessHandle::destroyForcibly);
+                        process.destroyForcibly();
+                    }
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                }
+            });
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             int exit = process.waitFor();
             killer.interrupt();
             return new Result(exit, output);

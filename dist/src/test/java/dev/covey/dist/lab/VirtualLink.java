@@ -111,11 +111,7 @@ final class VirtualLink {
         List<String> command = new ArrayList<>(List.of("ip", "netns", "exec", sw));
         command.addAll(List.of(System.getProperty("java.home") + "/bin/java", "-Xmx64m"));
         command.addAll(
-                List.of(
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "--enable-native-access=ALL-UNNAMED",
-                        "-cp"));
+                List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED", "-cp"));
         command.addAll(List.of(System.getProperty("java.class.path"), LinkDelay.class.getName()));
         command.addAll(ends);
         command.add(String.valueOf(oneWay.toNanos() / 1_000));
@@ -128,14 +124,13 @@ final class VirtualLink {
 
     /** The opposite of {@link #lengthen}. */
     void shorten() {
-        line.ifPresent(
-                process -> {
-                    process.destroyForcibly();
-                    ip(sw, "link set p" + number + " master " + bridge);
-                    for (String device : List.of("h", "s", "b")) {
-                        ip(sw, "link del " + device + number);
-                    }
-                });
+        line.ifPresent(process -> {
+            process.destroyForcibly();
+            ip(sw, "link set p" + number + " master " + bridge);
+            for (String device : List.of("h", "s", "b")) {
+                ip(sw, "link del " + device + number);
+            }
+        });
         line = Optional.empty();
     }
 

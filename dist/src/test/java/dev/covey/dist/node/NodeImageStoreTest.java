@@ -14,7 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class NodeImageStoreTest {
 
-    @TempDir Path root;
+    @TempDir
+    Path root;
 
     @Test
     void aMasterDeletesNothingBeforeItKnowsWhatImagesThereAre() throws IOException {

@@ -66,21 +66,15 @@ final class ResumableRequestsTest {
     private final AtomicBoolean proceed = new AtomicBoolean();
     private final AtomicBoolean cancelled = new AtomicBoolean();
     private final EngineFixture bench =
-            new EngineFixture(
-                    new OperationsController(new JobRegistry(List.of(new TestJob(_ -> "")))));
-    private final NodeRequestBroker broker =
-            new NodeRequestBroker(
-                    (node, request, claim) ->
-                            Optional.ofNullable(sessions.get(node))
-                                    .filter(_ -> claim.getAsBoolean())
-                                    .ifPresent(
-                                            session ->
-                                                    session.worker.onRequest(
-                                                            request, session::open)),
-                    tasks,
-                    IdGenerator.secure(),
-                    bench.store::view,
-                    Duration.ofSeconds(5));
+            new EngineFixture(new OperationsController(new JobRegistry(List.of(new TestJob(_ -> "")))));
+    private final NodeRequestBroker broker = new NodeRequestBroker(
+            (node, request, claim) -> Optional.ofNullable(sessions.get(node))
+                    .filter(_ -> claim.getAsBoolean())
+                    .ifPresent(session -> session.worker.onRequest(request, session::open)),
+            tasks,
+            IdGenerator.secure(),
+            bench.store::view,
+            Duration.ofSeconds(5));
 
     private interface JobBody {
         String run(JobContext job) throws Exception;
@@ -129,11 +123,7 @@ final class ResumableRequestsTest {
     }
 
     private JobRequest start(JobContext job) throws InterruptedException {
-        return broker.start(
-                job,
-                "step",
-                "w",
-                NodeRequest.newBuilder().setArchive(ArchiveRequest.getDefaultInstance()));
+        return broker.start(job, "step", "w", NodeRequest.newBuilder().setArchive(ArchiveRequest.getDefaultInstance()));
     }
 
     private String awaitExitCode(JobContext job) throws InterruptedException {
@@ -219,14 +209,12 @@ final class ResumableRequestsTest {
     void aRestartedWorkerDoesNotRunTheTaskAgain() {
         Session session = connect("w", this::work);
         CountDownLatch attached = new CountDownLatch(1);
-        var job =
-                run(
-                        context -> {
-                            JobRequest request = start(context);
-                            attached.countDown();
-                            request.awaitEnd();
-                            return "";
-                        });
+        var job = run(context -> {
+            JobRequest request = start(context);
+            attached.countDown();
+            request.awaitEnd();
+            return "";
+        });
         until(() -> attached.getCount() == 0 && runs.get() == 1);
         session.end();
         connect("w", this::work);
@@ -236,13 +224,8 @@ final class ResumableRequestsTest {
 
     @Test
     void aStepRunsOnceAndItsResultEndsWithTheOperation() {
-        var steps =
-                new JobCommandRunner(
-                        new CommandRunner(
-                                bench.store,
-                                bench.clock,
-                                IdGenerator.secure(),
-                                new ResourceCache()));
+        var steps = new JobCommandRunner(
+                new CommandRunner(bench.store, bench.clock, IdGenerator.secure(), new ResourceCache()));
         JobBody body = job -> steps.once(job, "worker", () -> "w" + runs.incrementAndGet());
         assertThat(run(body).join()).isEqualTo("w1");
         bench.reign();
@@ -254,29 +237,26 @@ final class ResumableRequestsTest {
     @Test
     void theNextMasterReceivesAnImageFromItsStart(@TempDir Path directory) {
         byte[] content = randomBytes(3_000_001);
-        connect(
-                "w",
-                (_, reply) -> {
-                    runs.incrementAndGet();
-                    ImageExporter.send(to -> to.write(content), directory, reply);
-                    return 0;
-                });
+        connect("w", (_, reply) -> {
+            runs.incrementAndGet();
+            ImageExporter.send(to -> to.write(content), directory, reply);
+            return 0;
+        });
         AtomicInteger pieces = new AtomicInteger();
-        JobBody receive =
-                job -> {
-                    ByteArrayOutputStream image = new ByteArrayOutputStream();
-                    try (JobRequest request = start(job)) {
-                        long length = request.next().getContent().getLength();
-                        while (image.size() < length) {
-                            request.next().getOutput().writeTo(image);
-                            if (pieces.incrementAndGet() == 5) {
-                                until(job.scope()::stopped);
-                                job.step();
-                            }
-                        }
+        JobBody receive = job -> {
+            ByteArrayOutputStream image = new ByteArrayOutputStream();
+            try (JobRequest request = start(job)) {
+                long length = request.next().getContent().getLength();
+                while (image.size() < length) {
+                    request.next().getOutput().writeTo(image);
+                    if (pieces.incrementAndGet() == 5) {
+                        until(job.scope()::stopped);
+                        job.step();
                     }
-                    return Sha256Digests.hex(image.toByteArray());
-                };
+                }
+            }
+            return Sha256Digests.hex(image.toByteArray());
+        };
         var first = run(receive);
         until(() -> pieces.get() == 5);
         changeMaster(first);
@@ -290,39 +270,28 @@ final class ResumableRequestsTest {
         int block = 64 << 10;
         byte[] content = randomBytes(400 * block);
         Semaphore blocks = new Semaphore(0);
-        Session source =
-                connect(
-                        "source",
-                        (_, reply) -> {
-                            runs.incrementAndGet();
-                            for (int at = 0; at < content.length; at += block) {
-                                reply.output(Arrays.copyOfRange(content, at, at + block));
-                            }
-                            return 0;
-                        });
-        Session sink =
-                connect(
-                        "sink",
-                        (_, reply) -> {
-                            runs.incrementAndGet();
-                            InputStream in = reply.input(_ -> {});
-                            ByteArrayOutputStream all = new ByteArrayOutputStream();
-                            for (byte[] next = in.readNBytes(block);
-                                    next.length > 0;
-                                    next = in.readNBytes(block)) {
-                                blocks.acquireUninterruptibly();
-                                all.write(next);
-                            }
-                            return Arrays.equals(all.toByteArray(), content) ? 7 : 1;
-                        });
-        JobBody copy =
-                job -> {
-                    try (var transfer =
-                            ArchiveTransfer.between(
-                                    job, "copy", end("source"), end("sink"), broker, tasks)) {
-                        return "code " + transfer.next().getExitCode();
-                    }
-                };
+        Session source = connect("source", (_, reply) -> {
+            runs.incrementAndGet();
+            for (int at = 0; at < content.length; at += block) {
+                reply.output(Arrays.copyOfRange(content, at, at + block));
+            }
+            return 0;
+        });
+        Session sink = connect("sink", (_, reply) -> {
+            runs.incrementAndGet();
+            InputStream in = reply.input(_ -> {});
+            ByteArrayOutputStream all = new ByteArrayOutputStream();
+            for (byte[] next = in.readNBytes(block); next.length > 0; next = in.readNBytes(block)) {
+                blocks.acquireUninterruptibly();
+                all.write(next);
+            }
+            return Arrays.equals(all.toByteArray(), content) ? 7 : 1;
+        });
+        JobBody copy = job -> {
+            try (var transfer = ArchiveTransfer.between(job, "copy", end("source"), end("sink"), broker, tasks)) {
+                return "code " + transfer.next().getExitCode();
+            }
+        };
         var first = run(copy);
         for (Session session : List.of(source, sink)) {
             blocks.release(100);

@@ -32,11 +32,10 @@ final class MachineDetectionTest {
 
     @Test
     void temporaryAndDeprecatedIpv6AddressesAreNotAdvertised() {
-        List<String> table =
-                List.of(
-                        "20010db8000000001111222233334444 02 40 00 01     eth0",
-                        "20010db8000000000000000000000005 02 40 00 a0     eth0",
-                        "20010db8000000000000000000000007 02 40 00 80     eth0");
+        List<String> table = List.of(
+                "20010db8000000001111222233334444 02 40 00 01     eth0",
+                "20010db8000000000000000000000005 02 40 00 a0     eth0",
+                "20010db8000000000000000000000007 02 40 00 80     eth0");
         assertThat(AddressDetector.stableIpv6(table)).containsExactly("2001:db8::7");
     }
 

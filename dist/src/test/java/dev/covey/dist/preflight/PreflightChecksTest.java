@@ -15,19 +15,18 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class PreflightChecksTest {
 
-    @TempDir Path temp;
+    @TempDir
+    Path temp;
 
     @Test
     void aTakenPortIsNamedWithTheRemedy() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             NodePorts ports = new NodePorts(taken.getLocalPort(), 1, 1, 1);
             assertThat(PreflightChecks.ports("127.0.0.1", ports, Set.of(NodeRole.MASTER)))
-                    .anySatisfy(
-                            fault ->
-                                    assertThat(fault)
-                                            .contains("port " + taken.getLocalPort())
-                                            .contains("in use")
-                                            .contains("--port-base"));
+                    .anySatisfy(fault -> assertThat(fault)
+                            .contains("port " + taken.getLocalPort())
+                            .contains("in use")
+                            .contains("--port-base"));
             assertThat(PreflightChecks.ports("127.0.0.1", ports, Set.of(NodeRole.WORKER)))
                     .isEmpty();
         }

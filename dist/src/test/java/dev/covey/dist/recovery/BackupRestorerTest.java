@@ -37,25 +37,23 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupRestorerTest {
 
     private static final IdGenerator IDS = IdGenerator.secure();
-    private static final NodePlan PLAN =
-            new NodePlan(
-                    "new-machine",
-                    "",
-                    List.of(new NodeLink(0, "10.0.0.9", 0)),
-                    "203.0.113.9",
-                    NodePorts.at(9440),
-                    "0.0.0.0",
-                    Optional.empty(),
-                    Optional.empty());
+    private static final NodePlan PLAN = new NodePlan(
+            "new-machine",
+            "",
+            List.of(new NodeLink(0, "10.0.0.9", 0)),
+            "203.0.113.9",
+            NodePorts.at(9440),
+            "0.0.0.0",
+            Optional.empty(),
+            Optional.empty());
 
-    @TempDir Path disk;
+    @TempDir
+    Path disk;
 
     private static BackupArchive archive() {
-        MasterKeys keys =
-                MasterKeys.generate(RecoveryFixture.CLUSTER, RecoveryFixture.NOW, IDS::secret);
+        MasterKeys keys = MasterKeys.generate(RecoveryFixture.CLUSTER, RecoveryFixture.NOW, IDS::secret);
         return new BackupArchive(
-                new BackupArchive.Origin(
-                        RecoveryFixture.CLUSTER, "m3", RecoveryFixture.NOW, "0.1.0"),
+                new BackupArchive.Origin(RecoveryFixture.CLUSTER, "m3", RecoveryFixture.NOW, "0.1.0"),
                 TrustBundle.of(keys.authority().certificate()),
                 keys,
                 RecoveryFixture.state());
@@ -75,21 +73,20 @@ class BackupRestorerTest {
         OfflineStore.Contents survivor = RecoveryFixture.offline().read(directory.store());
         assertThat(survivor.voters()).containsExactly("m3");
         NodeIdentity identity = new IdentityDirectory(directory.pki()).load().orElseThrow();
-        NodeSpec spec =
-                new Resources(new KeySpaceView(survivor.keys())).require(Type.NODE, "m3").spec();
+        NodeSpec spec = new Resources(new KeySpaceView(survivor.keys()))
+                .require(Type.NODE, "m3")
+                .spec();
         assertThat(spec.keyPin())
                 .isEqualTo(identity.key().pin())
-                .isNotEqualTo(
-                        new Resources(new KeySpaceView(archive.state()))
-                                .require(Type.NODE, "m3")
-                                .spec()
-                                .keyPin());
+                .isNotEqualTo(new Resources(new KeySpaceView(archive.state()))
+                        .require(Type.NODE, "m3")
+                        .spec()
+                        .keyPin());
         assertThat(spec.address()).isEqualTo("10.0.0.9");
         assertThat(spec.ports()).isEqualTo(NodePorts.at(9440));
-        MasterKeys keys =
-                new MasterKeyFiles(directory.pki())
-                        .load(identity.key(), identity.authorities())
-                        .orElseThrow();
+        MasterKeys keys = new MasterKeyFiles(directory.pki())
+                .load(identity.key(), identity.authorities())
+                .orElseThrow();
         assertThat(keys.pem()).isEqualTo(archive.keys().pem());
     }
 
@@ -97,16 +94,16 @@ class BackupRestorerTest {
     void itIsANewEpochWithoutOtherMastersJoinStringsAndSessions() {
         DataDirectory directory = new DataDirectory(disk.resolve("data"));
         into(directory).restore(archive(), PLAN);
-        KeySpaceView view =
-                new KeySpaceView(RecoveryFixture.offline().read(directory.store()).keys());
+        KeySpaceView view = new KeySpaceView(
+                RecoveryFixture.offline().read(directory.store()).keys());
         Resources resources = new Resources(view);
         DataDirectory again = new DataDirectory(disk.resolve("again"));
         into(again).restore(archive(), PLAN);
         assertThat(view.incarnation())
                 .isGreaterThan(1)
                 .as("the same backup, restored twice")
-                .isNotEqualTo(
-                        StoreIncarnation.of(RecoveryFixture.offline().read(again.store()).keys()));
+                .isNotEqualTo(StoreIncarnation.of(
+                        RecoveryFixture.offline().read(again.store()).keys()));
         assertThat(view.revision()).isGreaterThan(1L << 40);
         assertThat(resources.list(Type.NODE)).extracting(Resource::id).containsExactly("m3", "w1");
         assertThat(resources.list(Type.INBOUND)).extracting(Resource::id).containsExactly("i-w1");

@@ -26,10 +26,11 @@ class FetchedBackupTest {
 
     private static final String OLD = "covey-c0ffee00-20310101T030000Z.backup";
     private static final String NEW = "covey-c0ffee00-20310102T030000Z.backup";
-    private static final String LISTING =
-            "<ListBucketResult>" + entry(OLD) + entry(NEW) + "</ListBucketResult>";
+    private static final String LISTING = "<ListBucketResult>" + entry(OLD) + entry(NEW) + "</ListBucketResult>";
 
-    @TempDir Path disk;
+    @TempDir
+    Path disk;
+
     private final HttpServer server = served();
 
     private static String entry(String name) {
@@ -100,7 +101,6 @@ class FetchedBackupTest {
         Path newest = Files.writeString(disk.resolve(NEW), "new");
         fetch(disk.toString()).close();
         assertThat(fetch(disk.toString()).file()).isEqualTo(newest).exists();
-        assertThatThrownBy(() -> fetch(disk.resolve("none").toString()))
-                .hasMessageContaining("there is none");
+        assertThatThrownBy(() -> fetch(disk.resolve("none").toString())).hasMessageContaining("there is none");
     }
 }

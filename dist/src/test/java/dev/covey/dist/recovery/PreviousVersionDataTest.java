@@ -23,27 +23,22 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Reads a data directory written before clusters and instances were split into variants. The
- * archive holds {@code node.json} and the database of a throwaway master, without its key files.
+ * Reads a data directory written before clusters and instances were split into variants. The archive holds
+ * {@code node.json} and the database of a throwaway master, without its key files.
  */
 final class PreviousVersionDataTest {
 
     @Test
-    void everyVariantLoadsAndKeepsItsStoredFields(@TempDir Path directory)
-            throws IOException, InterruptedException {
+    void everyVariantLoadsAndKeepsItsStoredFields(@TempDir Path directory) throws IOException, InterruptedException {
         Path archive =
-                Path.of(
-                        System.getProperty("covey.root", ".."),
-                        "dist/src/test/resources/previous-version-data.tar.gz");
-        Process tar =
-                new ProcessBuilder("tar", "-xzof", archive.toString(), "-C", directory.toString())
-                        .start();
+                Path.of(System.getProperty("covey.root", ".."), "dist/src/test/resources/previous-version-data.tar.gz");
+        Process tar = new ProcessBuilder("tar", "-xzof", archive.toString(), "-C", directory.toString()).start();
         assertThat(tar.waitFor()).isZero();
         JsonNode node = Json.readTree(Files.readAllBytes(directory.resolve("node.json")));
         OfflineStore store =
                 new OfflineStore(InstallDirectory.etcd(), node.path("nodeId").asString());
-        Resources resources =
-                new Resources(new KeySpaceView(store.read(directory.resolve("store")).keys()));
+        Resources resources = new Resources(
+                new KeySpaceView(store.read(directory.resolve("store")).keys()));
 
         assertClusters(resources);
         assertInstances(resources);
@@ -54,8 +49,7 @@ final class PreviousVersionDataTest {
         assertThat(resources.list(Type.OWN_CLUSTER))
                 .extracting(cluster -> cluster.spec().profileTitle())
                 .containsExactly("Village");
-        assertThat(resources.find(Type.CLUSTER, "other").spec())
-                .isInstanceOf(LinkedClusterSpec.class);
+        assertThat(resources.find(Type.CLUSTER, "other").spec()).isInstanceOf(LinkedClusterSpec.class);
         assertThat(resources.named(Type.OWN_CLUSTER, "other")).isEmpty();
         assertThat(elastic(resources, "vpn").entrance().port()).isEmpty();
         assertThat(elastic(resources, "low").entrance().port()).hasValue(1);
@@ -70,8 +64,7 @@ final class PreviousVersionDataTest {
                 .contains(new InstanceSpec.MemberOwner(shop, 1));
         assertThat(resources.find(Type.WORKER_INSTANCE, "shop-bastion").spec().owner())
                 .contains(new InstanceSpec.BastionOwner(shop));
-        assertThat(resources.find(Type.INSTANCE, "sky-1").spec())
-                .isInstanceOf(CloudServerSpec.class);
+        assertThat(resources.find(Type.INSTANCE, "sky-1").spec()).isInstanceOf(CloudServerSpec.class);
     }
 
     private static void assertOldMastersCanReadRewrittenRows(Resources resources) {

@@ -41,9 +41,7 @@ final class RecoveryFixture {
                 .create("session", new SessionSpec("admin", "0".repeat(64), NOW));
         for (int i = 0; i < 65; i++) {
             seed.create(
-                    "join-" + i,
-                    JoinStringSpec.withoutApproval(
-                            Set.of(NodeRole.WORKER), "0".repeat(64), NOW, 1, ""));
+                    "join-" + i, JoinStringSpec.withoutApproval(Set.of(NodeRole.WORKER), "0".repeat(64), NOW, 1, ""));
         }
         return store.view().keys();
     }
@@ -67,14 +65,12 @@ final class RecoveryFixture {
 
     /** What m3 has: no quorum, up to revision 100. */
     static LocalReplica own(Set<String> voters) {
-        return new LocalReplica(
-                1, false, voters, 100, Optional.of(NOW.minusSeconds(600)), OptionalLong.of(300));
+        return new LocalReplica(1, false, voters, 100, Optional.of(NOW.minusSeconds(600)), OptionalLong.of(300));
     }
 
     static RecoveryPlan.Other silent(String name) {
         return new RecoveryPlan.Other(
-                new RecoveryPeer(name, name, List.of(), 0),
-                new EpochReply.NoAnswer(name, "no answer"));
+                new RecoveryPeer(name, name, List.of(), 0), new EpochReply.NoAnswer(name, "no answer"));
     }
 
     static RecoveryPlan.Other answering(String name, ReplicaPosition position) {
@@ -84,8 +80,7 @@ final class RecoveryFixture {
     }
 
     static ReplicaPosition reach(String name, long incarnation, boolean quorum, long revision) {
-        return new ReplicaPosition(
-                name, incarnation, quorum, "", 3, revision, Optional.empty(), List.of());
+        return new ReplicaPosition(name, incarnation, quorum, "", 3, revision, Optional.empty(), List.of());
     }
 
     private RecoveryFixture() {}

@@ -21,8 +21,7 @@ class RecoveryPlanTest {
     private static RecoveryPlan plan(Other... others) {
         Set<String> voters = new HashSet<>(Set.of("m3"));
         Stream.of(others).forEach(other -> voters.add(other.candidate().id()));
-        return new RecoveryPlan(
-                RecoveryFixture.node(), RecoveryFixture.own(voters), List.of(others));
+        return new RecoveryPlan(RecoveryFixture.node(), RecoveryFixture.own(voters), List.of(others));
     }
 
     private static String code(RecoveryPlan plan, boolean acceptLoss) {
@@ -42,35 +41,27 @@ class RecoveryPlanTest {
     @Test
     void itMayNotBeDoneWhereThereIsAQuorum() {
         Other leads = RecoveryFixture.answering("m1", RecoveryFixture.reach("m1", 1, true, LESS));
-        assertThat(code(plan(leads, RecoveryFixture.silent("m2")), true))
-                .isEqualTo("quorum_present");
+        assertThat(code(plan(leads, RecoveryFixture.silent("m2")), true)).isEqualTo("quorum_present");
         LocalReplica confirmed =
-                LocalReplica.of(
-                        RecoveryFixture.reach("m3", 1, true, LESS), Set.of(), OptionalLong.empty());
-        RecoveryPlan own =
-                new RecoveryPlan(
-                        RecoveryFixture.node(), confirmed, List.of(RecoveryFixture.silent("m1")));
+                LocalReplica.of(RecoveryFixture.reach("m3", 1, true, LESS), Set.of(), OptionalLong.empty());
+        RecoveryPlan own = new RecoveryPlan(RecoveryFixture.node(), confirmed, List.of(RecoveryFixture.silent("m1")));
         assertThat(code(own, true)).isEqualTo("quorum_present");
     }
 
     @Test
     void theOnlyVoterRecoversAndLosesNothing() {
-        RecoveryPlan plan =
-                new RecoveryPlan(
-                        RecoveryFixture.node(),
-                        RecoveryFixture.own(Set.of("m3")),
-                        List.of(answering("m1", LESS)));
+        RecoveryPlan plan = new RecoveryPlan(
+                RecoveryFixture.node(), RecoveryFixture.own(Set.of("m3")), List.of(answering("m1", LESS)));
         assertThat(code(plan, false)).isEmpty();
         assertThat(plan.possibleLoss()).contains("lost: nothing");
     }
 
     @Test
     void learnersAreNoMajority() {
-        RecoveryPlan plan =
-                new RecoveryPlan(
-                        RecoveryFixture.node(),
-                        RecoveryFixture.own(Set.of("m1")),
-                        List.of(RecoveryFixture.silent("m1"), answering("m2", LESS)));
+        RecoveryPlan plan = new RecoveryPlan(
+                RecoveryFixture.node(),
+                RecoveryFixture.own(Set.of("m1")),
+                List.of(RecoveryFixture.silent("m1"), answering("m2", LESS)));
         assertThat(code(plan, false)).isEmpty();
         assertThat(plan.possibleLoss()).contains("lost: the changes after revision 100");
     }
@@ -101,19 +92,14 @@ class RecoveryPlanTest {
     @Test
     void nobodyGoesOnWithoutThoseWhoWentOnWithoutHim() {
         ReplicaPosition ahead = RecoveryFixture.reach("m2", 2, true, 5);
-        RecoveryPlan plan =
-                plan(RecoveryFixture.answering("m2", ahead), RecoveryFixture.silent("m1"));
+        RecoveryPlan plan = plan(RecoveryFixture.answering("m2", ahead), RecoveryFixture.silent("m1"));
         assertThat(code(plan, true)).isEqualTo("recovered_elsewhere");
-        assertThat(plan.refusal(true).orElseThrow().message())
-                .contains("'m2' is in epoch 2", "covey quorum diverged");
+        assertThat(plan.refusal(true).orElseThrow().message()).contains("'m2' is in epoch 2", "covey quorum diverged");
     }
 
     @Test
     void thePlanSaysWhatEachHasAndWhatBecomesOfIt() {
-        PlanText text =
-                new PlanText(
-                        plan(answering("m1", LESS), RecoveryFixture.silent("m2")),
-                        RecoveryFixture.NOW);
+        PlanText text = new PlanText(plan(answering("m1", LESS), RecoveryFixture.silent("m2")), RecoveryFixture.NOW);
         assertThat(String.join("\n", text.lines()))
                 .contains("NO QUORUM FOR", "goes on alone", "is left outside, with 2 inbounds")
                 .contains("no: no answer", "10 min ago", "5 min", "A new epoch begins", "m1, m2");

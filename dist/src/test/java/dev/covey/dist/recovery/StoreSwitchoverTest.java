@@ -25,30 +25,28 @@ class StoreSwitchoverTest {
 
     private static final long LEAP = 1L << 40;
 
-    @TempDir Path root;
+    @TempDir
+    Path root;
+
     private DataDirectory directory = new DataDirectory(Path.of("nowhere"));
 
     @BeforeEach
     void founded() throws IOException {
         directory = new DataDirectory(root.resolve("data"));
         Files.createDirectories(directory.root());
-        RecoveryFixture.offline()
-                .create(directory.store(), RecoveryFixture.state(), IdGenerator.secure());
+        RecoveryFixture.offline().create(directory.store(), RecoveryFixture.state(), IdGenerator.secure());
     }
 
     private Path recover() {
         OfflineStore.Contents survivor = RecoveryFixture.offline().read(directory.store());
         Resources before = new Resources(new KeySpaceView(survivor.keys()));
-        List<RecoveryPlan.Other> others =
-                RecoveryPeer.of(before, "m3").stream()
-                        .map(RecoveryPeer::id)
-                        .map(RecoveryFixture::silent)
-                        .toList();
-        RecoveryPlan plan =
-                new RecoveryPlan(RecoveryFixture.node(), LocalReplica.of(survivor), others);
+        List<RecoveryPlan.Other> others = RecoveryPeer.of(before, "m3").stream()
+                .map(RecoveryPeer::id)
+                .map(RecoveryFixture::silent)
+                .toList();
+        RecoveryPlan plan = new RecoveryPlan(RecoveryFixture.node(), LocalReplica.of(survivor), others);
         assertThat(plan.refusal(false)).isEmpty();
-        return new StoreSwitchover(directory)
-                .begin(plan, survivor, RecoveryFixture.NOW, IdGenerator.secure());
+        return new StoreSwitchover(directory).begin(plan, survivor, RecoveryFixture.NOW, IdGenerator.secure());
     }
 
     private OfflineStore.Contents now() {
@@ -65,7 +63,8 @@ class StoreSwitchoverTest {
         assertThat(view.incarnation()).isGreaterThan(1);
         assertThat(view.revision()).isGreaterThan(LEAP);
         assertThat(view.keys().floor()).isGreaterThanOrEqualTo(LEAP);
-        assertThat(StoreIncarnation.of(RecoveryFixture.offline().read(kept).keys())).isEqualTo(1);
+        assertThat(StoreIncarnation.of(RecoveryFixture.offline().read(kept).keys()))
+                .isEqualTo(1);
         assertThat(directory.root().resolve("store-recovered")).doesNotExist();
     }
 
@@ -79,8 +78,7 @@ class StoreSwitchoverTest {
         assertThat(resources.list(Type.SESSION)).isEmpty();
         assertThat(resources.list(Type.USER)).hasSize(1);
         assertThat(resources.named(Type.NODE, "m1")).isEmpty();
-        assertThat(resources.list(Type.EVENT).getLast().spec().reason())
-                .isEqualTo("quorum_recovered");
+        assertThat(resources.list(Type.EVENT).getLast().spec().reason()).isEqualTo("quorum_recovered");
         assertThat(resources.list(Type.AUDIT).getLast().spec().actor()).isEqualTo("root@m3");
     }
 
@@ -91,10 +89,9 @@ class StoreSwitchoverTest {
         RecoveryRecord recovery = RecoveryRecord.without(view, "m1").orElseThrow();
         assertThat(recovery.incarnation()).isEqualTo(view.incarnation());
         assertThat(recovery.explanation("m1"))
-                .contains(
-                        "master 'm3' began epoch "
-                                + Epoch.name(view.incarnation())
-                                + " at 2031-01-01T03:00:00Z without this master");
+                .contains("master 'm3' began epoch "
+                        + Epoch.name(view.incarnation())
+                        + " at 2031-01-01T03:00:00Z without this master");
         assertThat(recovery.explanation("w9")).contains("joined after the recovered state");
         assertThat(RecoveryRecord.without(view, "w1")).isEmpty();
         assertThat(recovery.had().last()).isBetween(RecoveryFixture.state().revision(), LEAP);

@@ -30,29 +30,25 @@ final class ArchitectureTest {
         slices().matching("dev.covey.(**)")
                 .should()
                 .beFreeOfCycles()
-                .because(
-                        "a package must be understood without the ones that use it; move what both"
-                                + " need into a package of its own, or turn one direction into a"
-                                + " port")
+                .because("a package must be understood without the ones that use it; move what both"
+                        + " need into a package of its own, or turn one direction into a"
+                        + " port")
                 .check(CompiledClasses.ALL);
     }
 
     @Test
     void thePlatformKnowsNoFeature() {
-        assertThat(
-                        CompiledClasses.written()
-                                .filter(type -> type.getName().startsWith(PLATFORM))
-                                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                                .filter(use -> startsWith(use, List.of("dev.covey.master."))))
+        assertThat(CompiledClasses.written()
+                        .filter(type -> type.getName().startsWith(PLATFORM))
+                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                        .filter(use -> startsWith(use, List.of("dev.covey.master."))))
                 .isNotEmpty()
                 .allMatch(use -> startsWith(use, List.of(PLATFORM)));
     }
 
     @Test
     void everyEffectHasAHandler() {
-        String wiring =
-                RepositoryFiles.text(
-                        Path.of("master/src/main/java/dev/covey/master/wiring/LeaderTerm.java"));
+        String wiring = RepositoryFiles.text(Path.of("master/src/main/java/dev/covey/master/wiring/LeaderTerm.java"));
         assertThat(implementations(Effect.class))
                 .isNotEmpty()
                 .allMatch(effect -> wiring.contains("case " + effect.getSimpleName() + " "));
@@ -63,11 +59,8 @@ final class ArchitectureTest {
         List<JavaClass> controllers = implementations(Controller.class);
         assertThat(controllers)
                 .isNotEmpty()
-                .allSatisfy(
-                        controller ->
-                                assertThat(controller.getDirectDependenciesFromSelf())
-                                        .noneMatch(
-                                                use -> controllers.contains(use.getTargetClass())));
+                .allSatisfy(controller -> assertThat(controller.getDirectDependenciesFromSelf())
+                        .noneMatch(use -> controllers.contains(use.getTargetClass())));
     }
 
     private static List<JavaClass> implementations(Class<?> port) {
@@ -95,58 +88,50 @@ final class ArchitectureTest {
 
     @Test
     void controllersOnlyPlan() {
-        RuleViolations violations =
-                new RuleViolations(
-                        "pure-control",
-                        "a controller turns a view and a time into a plan, so that it can be"
-                                + " simulated; put what acts or waits into an effect");
-        List<String> acting =
-                List.of(
-                        "java.net.",
-                        "java.nio.file.",
-                        "java.nio.channels.",
-                        "java.util.concurrent.locks.",
-                        PLATFORM + "api.",
-                        PLATFORM + "http.",
-                        "dev.covey.master.dispatch.",
-                        "dev.covey.master.membership.ssh.");
+        RuleViolations violations = new RuleViolations(
+                "pure-control",
+                "a controller turns a view and a time into a plan, so that it can be"
+                        + " simulated; put what acts or waits into an effect");
+        List<String> acting = List.of(
+                "java.net.",
+                "java.nio.file.",
+                "java.nio.channels.",
+                "java.util.concurrent.locks.",
+                PLATFORM + "api.",
+                PLATFORM + "http.",
+                "dev.covey.master.dispatch.",
+                "dev.covey.master.membership.ssh.");
         planningCode().forEach(type -> forbid(type, acting, violations));
         violations.assertNone();
     }
 
     @Test
     void theKeyValueMachineStandsAlone() {
-        RuleViolations violations =
-                new RuleViolations(
-                        "pure-kv",
-                        "applying an entry must give the same result on every member and in every"
-                                + " test: no clock, no input or output, no library");
-        List<String> allowed =
-                List.of(
-                        "dev.covey.kv.",
-                        "java.lang.",
-                        "java.util.",
-                        "java.nio.",
-                        "java.io.",
-                        "java.security.",
-                        "org.jspecify.",
-                        "[");
-        List<String> barred =
-                List.of(
-                        "java.util.concurrent.",
-                        "java.util.logging.",
-                        "java.nio.file.",
-                        "java.nio.channels.",
-                        "java.io.File",
-                        "java.io.RandomAccessFile");
+        RuleViolations violations = new RuleViolations(
+                "pure-kv",
+                "applying an entry must give the same result on every member and in every"
+                        + " test: no clock, no input or output, no library");
+        List<String> allowed = List.of(
+                "dev.covey.kv.",
+                "java.lang.",
+                "java.util.",
+                "java.nio.",
+                "java.io.",
+                "java.security.",
+                "org.jspecify.",
+                "[");
+        List<String> barred = List.of(
+                "java.util.concurrent.",
+                "java.util.logging.",
+                "java.nio.file.",
+                "java.nio.channels.",
+                "java.io.File",
+                "java.io.RandomAccessFile");
         CompiledClasses.written()
                 .filter(type -> CompiledClasses.within(type.getPackageName(), List.of("kv")))
                 .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
                 .filter(use -> !startsWith(use, allowed) || startsWith(use, barred))
-                .forEach(
-                        use ->
-                                violations.add(
-                                        use.getOriginClass().getName(), use.getDescription()));
+                .forEach(use -> violations.add(use.getOriginClass().getName(), use.getDescription()));
         violations.assertNone();
     }
 

@@ -61,11 +61,7 @@ final class BannedCallsTest {
         List<String> where = List.of("runtime.task");
         return Stream.of(
                 ban("java.lang.Thread", "<init> sleep ofVirtual ofPlatform", where, TASKS),
-                ban(
-                        "java.lang.Thread",
-                        "startVirtualThread",
-                        List.of("runtime.task", "cli"),
-                        TASKS),
+                ban("java.lang.Thread", "startVirtualThread", List.of("runtime.task", "cli"), TASKS),
                 ban("java.util.concurrent.Executors", "", where, TASKS),
                 ban("java.util.concurrent.ForkJoinPool", "", where, TASKS),
                 ban("java.util.concurrent.ThreadPoolExecutor", NEW, where, TASKS),
@@ -96,38 +92,27 @@ final class BannedCallsTest {
     @ParameterizedTest
     @MethodSource("bans")
     void aBannedCallIsMadeInItsPlaceOnly(Ban ban) {
-        RuleViolations violations =
-                new RuleViolations(
-                        "call-" + ban.owner.substring(ban.owner.lastIndexOf('.') + 1),
-                        "clock, chance, threads and processes have one place each, so that a whole"
-                                + " cluster runs in one thread under virtual time; "
-                                + ban.instead);
+        RuleViolations violations = new RuleViolations(
+                "call-" + ban.owner.substring(ban.owner.lastIndexOf('.') + 1),
+                "clock, chance, threads and processes have one place each, so that a whole"
+                        + " cluster runs in one thread under virtual time; "
+                        + ban.instead);
         CompiledClasses.written()
                 .filter(type -> !CompiledClasses.within(type.getPackageName(), ban.packages))
                 .flatMap(type -> type.getAccessesFromSelf().stream())
                 .filter(ban::covers)
-                .forEach(
-                        use ->
-                                violations.add(
-                                        use.getOriginOwner().getName(), use.getDescription()));
+                .forEach(use -> violations.add(use.getOriginOwner().getName(), use.getDescription()));
         violations.assertNone();
     }
 
     @Test
     void onlyTheOutermostPartsPrint() {
-        RuleViolations violations =
-                new RuleViolations("print", "a server's words go to its log; " + OUTPUT);
+        RuleViolations violations = new RuleViolations("print", "a server's words go to its log; " + OUTPUT);
         CompiledClasses.written()
-                .filter(
-                        type ->
-                                !CompiledClasses.within(
-                                        type.getPackageName(), List.of("dist", "cli")))
+                .filter(type -> !CompiledClasses.within(type.getPackageName(), List.of("dist", "cli")))
                 .flatMap(type -> type.getFieldAccessesFromSelf().stream())
                 .filter(use -> use.getTargetOwner().getName().equals("java.lang.System"))
-                .forEach(
-                        use ->
-                                violations.add(
-                                        use.getOriginOwner().getName(), use.getDescription()));
+                .forEach(use -> violations.add(use.getOriginOwner().getName(), use.getDescription()));
         violations.assertNone();
     }
 

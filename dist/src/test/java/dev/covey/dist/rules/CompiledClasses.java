@@ -11,23 +11,19 @@ import java.util.stream.Stream;
 /** The compiled classes of all modules that ship, without tests and without generated code. */
 final class CompiledClasses {
     /** Packages that protoc writes, from the options of our own protocol files. */
-    private static final List<String> GENERATED =
-            RepositoryFiles.files(".proto").stream()
-                    .map(RepositoryFiles::text)
-                    .flatMap(
-                            text ->
-                                    Pattern.compile("option java_package = \"([^\"]+)\"")
-                                            .matcher(text)
-                                            .results()
-                                            .map(found -> found.group(1)))
-                    .distinct()
-                    .toList();
+    private static final List<String> GENERATED = RepositoryFiles.files(".proto").stream()
+            .map(RepositoryFiles::text)
+            .flatMap(text -> Pattern.compile("option java_package = \"([^\"]+)\"")
+                    .matcher(text)
+                    .results()
+                    .map(found -> found.group(1)))
+            .distinct()
+            .toList();
 
-    static final JavaClasses ALL =
-            new ClassFileImporter()
-                    .withImportOption(new ImportOption.DoNotIncludeTests())
-                    .withImportOption(place -> !place.contains("-tests.jar"))
-                    .importPackages("dev.covey");
+    static final JavaClasses ALL = new ClassFileImporter()
+            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .withImportOption(place -> !place.contains("-tests.jar"))
+            .importPackages("dev.covey");
 
     private CompiledClasses() {}
 

@@ -12,32 +12,27 @@ final class DocumentationTest {
 
     @Test
     void aPackageSaysWhatItIsForAndThatNullIsMarked() {
-        RuleViolations violations =
-                new RuleViolations(
-                        "package-info",
-                        "who opens a package learns from package-info.java what it is for, and the"
-                                + " compiler that null is marked in it: write its comment and"
-                                + " @NullMarked");
+        RuleViolations violations = new RuleViolations(
+                "package-info",
+                "who opens a package learns from package-info.java what it is for, and the"
+                        + " compiler that null is marked in it: write its comment and"
+                        + " @NullMarked");
         for (String kind : Set.of("main", "test")) {
             RepositoryFiles.java(kind).stream()
                     .map(file -> Objects.requireNonNull(file.getParent()))
                     .distinct()
                     .filter(folder -> !isMarked(folder))
-                    .forEach(
-                            folder ->
-                                    violations.add(
-                                            folder.toString(), "has none, or no @NullMarked"));
+                    .forEach(folder -> violations.add(folder.toString(), "has none, or no @NullMarked"));
         }
         violations.assertNone();
     }
 
     @Test
     void aPublicTypeSaysWhatItIs() {
-        RuleViolations violations =
-                new RuleViolations(
-                        "type-comment",
-                        "a public type is read by people who do not read its code: say what it is,"
-                                + " its units and ranges, who may call it, and what goes wrong");
+        RuleViolations violations = new RuleViolations(
+                "type-comment",
+                "a public type is read by people who do not read its code: say what it is,"
+                        + " its units and ranges, who may call it, and what goes wrong");
         MAIN.types.stream()
                 .filter(type -> type.tree().getModifiers().getFlags().contains(Modifier.PUBLIC))
                 .filter(type -> type.comment() == null)

@@ -61,23 +61,19 @@ final class LibraryFenceTest {
     @ParameterizedTest
     @MethodSource("fences")
     void aLibraryIsKnownBehindItsFenceOnly(Fence fence) {
-        RuleViolations violations =
-                new RuleViolations(
-                        "fence",
-                        "a heavy library is reached through one place, so that it can be replaced"
-                                + " and its traps are handled once; use that package's own types");
-        List<Dependency> uses =
-                CompiledClasses.written()
-                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                        .filter(use -> use.getTargetClass().getName().startsWith(fence.library))
-                        .toList();
+        RuleViolations violations = new RuleViolations(
+                "fence",
+                "a heavy library is reached through one place, so that it can be replaced"
+                        + " and its traps are handled once; use that package's own types");
+        List<Dependency> uses = CompiledClasses.written()
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .filter(use -> use.getTargetClass().getName().startsWith(fence.library))
+                .toList();
         uses.stream()
                 .filter(use -> !CompiledClasses.within(origin(use), fence.packages))
                 .forEach(use -> violations.add(origin(use), use.getDescription()));
         Set<String> packages =
-                uses.stream()
-                        .map(LibraryFenceTest::origin)
-                        .collect(Collectors.toCollection(TreeSet::new));
+                uses.stream().map(LibraryFenceTest::origin).collect(Collectors.toCollection(TreeSet::new));
         assertThat(packages)
                 .as("packages that know %s; at most %d may", fence.library, fence.most)
                 .hasSizeLessThanOrEqualTo(fence.most);

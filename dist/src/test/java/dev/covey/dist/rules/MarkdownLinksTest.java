@@ -16,8 +16,7 @@ final class MarkdownLinksTest {
     @Test
     void everyLinkInTheDocumentsLeadsSomewhere() {
         RuleViolations violations =
-                new RuleViolations(
-                        "dead-link", "a link that leads nowhere costs every reader: mend it");
+                new RuleViolations("dead-link", "a link that leads nowhere costs every reader: mend it");
         for (Path file : RepositoryFiles.files(".md")) {
             String text = CODE.matcher(RepositoryFiles.text(file)).replaceAll("");
             LINK.matcher(text)

@@ -61,16 +61,15 @@ final class ModulesGoldenTest {
 
     /** One module's dependencies: those on other modules, or those on libraries. */
     private static String line(Path pom, boolean own) {
-        String names =
-                Pattern.compile("(?s)<dependency>(.*?)</dependency>")
-                        .matcher(RepositoryFiles.text(pom))
-                        .results()
-                        .map(found -> found.group(1))
-                        .filter(text -> !text.contains("<scope>test") && !text.contains("test-jar"))
-                        .filter(text -> text.contains("<groupId>dev.covey<") == own)
-                        .map(text -> " " + tag(text, "artifactId").replace("covey-", ""))
-                        .sorted()
-                        .collect(Collectors.joining());
+        String names = Pattern.compile("(?s)<dependency>(.*?)</dependency>")
+                .matcher(RepositoryFiles.text(pom))
+                .results()
+                .map(found -> found.group(1))
+                .filter(text -> !text.contains("<scope>test") && !text.contains("test-jar"))
+                .filter(text -> text.contains("<groupId>dev.covey<") == own)
+                .map(text -> " " + tag(text, "artifactId").replace("covey-", ""))
+                .sorted()
+                .collect(Collectors.joining());
         return Objects.requireNonNull(pom.getParent()) + ":" + names;
     }
 

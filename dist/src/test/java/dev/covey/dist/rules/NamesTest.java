@@ -13,29 +13,10 @@ import org.junit.jupiter.api.Test;
 final class NamesTest {
     /** Standard terms of Java or of the field that are not in the glossary. */
     private static final Set<String> STANDARD_TERMS =
-            Set.of(
-                    "Autoscaler",
-                    "Bytes",
-                    "Clock",
-                    "Json",
-                    "Key",
-                    "Kind",
-                    "Main",
-                    "Resources",
-                    "Scheduler",
-                    "Type");
+            Set.of("Autoscaler", "Bytes", "Clock", "Json", "Key", "Kind", "Main", "Resources", "Scheduler", "Type");
 
     private static final Set<String> EMPTY_PACKAGES =
-            Set.of(
-                    "util",
-                    "utils",
-                    "helper",
-                    "helpers",
-                    "common",
-                    "misc",
-                    "impl",
-                    "base",
-                    "internal");
+            Set.of("util", "utils", "helper", "helpers", "common", "misc", "impl", "base", "internal");
 
     @Test
     void topLevelNamesAreUnique() {
@@ -46,16 +27,14 @@ final class NamesTest {
     void aOneWordNameIsInTheGlossaryOrAStandardTerm() {
         String glossary = RepositoryFiles.text(Path.of("docs/glossary.md"));
         assertThat(topLevelNames())
-                .filteredOn(
-                        name -> name.matches("[A-Z][a-z0-9]*") && !STANDARD_TERMS.contains(name))
+                .filteredOn(name -> name.matches("[A-Z][a-z0-9]*") && !STANDARD_TERMS.contains(name))
                 .allMatch(name -> glossary.contains("\n| " + name.toLowerCase(Locale.ROOT) + " |"));
     }
 
     @Test
     void aPackageIsNamedAfterItsConcept() {
         RuleViolations violations =
-                new RuleViolations(
-                        "package-name", "a package is one concept; name it after the concept");
+                new RuleViolations("package-name", "a package is one concept; name it after the concept");
         CompiledClasses.written()
                 .map(JavaClass::getPackageName)
                 .distinct()

@@ -13,10 +13,7 @@ import com.sun.source.tree.WhileLoopTree;
 import com.sun.source.util.TreeScanner;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How deep branches and loops are nested in a method. A chain of else-ifs counts once; a try is not
- * a branch.
- */
+/** How deep branches and loops are nested in a method. A chain of else-ifs counts once; a try is not a branch. */
 final class NestingDepth extends TreeScanner<@Nullable Void, Integer> {
     private int deepest;
 
@@ -33,15 +30,14 @@ final class NestingDepth extends TreeScanner<@Nullable Void, Integer> {
         if (tree == null) {
             return null;
         }
-        boolean nests =
-                tree instanceof ForLoopTree
-                        || tree instanceof EnhancedForLoopTree
-                        || tree instanceof WhileLoopTree
-                        || tree instanceof DoWhileLoopTree
-                        || tree instanceof SwitchTree
-                        || tree instanceof SwitchExpressionTree
-                        || tree instanceof SynchronizedTree
-                        || tree instanceof IfTree;
+        boolean nests = tree instanceof ForLoopTree
+                || tree instanceof EnhancedForLoopTree
+                || tree instanceof WhileLoopTree
+                || tree instanceof DoWhileLoopTree
+                || tree instanceof SwitchTree
+                || tree instanceof SwitchExpressionTree
+                || tree instanceof SynchronizedTree
+                || tree instanceof IfTree;
         int inside = nests ? depth + 1 : depth;
         deepest = Math.max(deepest, inside);
         return super.scan(tree, inside);

@@ -36,7 +36,12 @@ final class ParsedSources {
      * @param lines from its first line (annotations count) to its closing brace
      * @param comment its documentation, null without
      */
-    record Method(Path file, Type owner, MethodTree tree, int lines, @Nullable String comment) {
+    record Method(
+            Path file,
+            Type owner,
+            MethodTree tree,
+            int lines,
+            @Nullable String comment) {
         String subject() {
             return owner.name + "." + tree.getName();
         }
@@ -48,7 +53,11 @@ final class ParsedSources {
      * @param name dotted, from its file's own type down
      * @param comment its documentation, null without
      */
-    record Type(Path file, String name, ClassTree tree, @Nullable String comment) {}
+    record Type(
+            Path file,
+            String name,
+            ClassTree tree,
+            @Nullable String comment) {}
 
     /** A string literal or concatenation, with {@code %s} for each part that is no literal. */
     record Text(Path file, String value) {}
@@ -59,25 +68,18 @@ final class ParsedSources {
 
     private final DocTrees docs;
 
-    /**
-     * @param files relative to the repository's root
-     */
+    /** @param files relative to the repository's root */
     ParsedSources(List<Path> files) {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, null)) {
-            List<Path> absolute = files.stream().map(RepositoryFiles.ROOT::resolve).toList();
-            JavacTask task =
-                    (JavacTask)
-                            compiler.getTask(
-                                    null,
-                                    manager,
-                                    null,
-                                    List.of("-proc:none"),
-                                    null,
-                                    manager.getJavaFileObjectsFromPaths(absolute));
+            List<Path> absolute =
+                    files.stream().map(RepositoryFiles.ROOT::resolve).toList();
+            JavacTask task = (JavacTask) compiler.getTask(
+                    null, manager, null, List.of("-proc:none"), null, manager.getJavaFileObjectsFromPaths(absolute));
             docs = DocTrees.instance(task);
             for (CompilationUnitTree unit : task.parse()) {
-                Path file = RepositoryFiles.ROOT.relativize(Path.of(unit.getSourceFile().toUri()));
+                Path file = RepositoryFiles.ROOT.relativize(
+                        Path.of(unit.getSourceFile().toUri()));
                 new Scanner(file, unit).scan(unit, null);
             }
         } catch (IOException e) {
@@ -135,12 +137,11 @@ final class ParsedSources {
         private static String text(Tree tree) {
             return switch (tree) {
                 case LiteralTree literal -> String.valueOf(literal.getValue());
-                case BinaryTree sum when sum.getKind() == Tree.Kind.PLUS ->
-                        text(sum.getLeftOperand()) + text(sum.getRightOperand());
+                case BinaryTree sum
+                when sum.getKind() == Tree.Kind.PLUS -> text(sum.getLeftOperand()) + text(sum.getRightOperand());
                 case MethodInvocationTree call
-                        when call.getMethodSelect() instanceof MemberSelectTree method
-                                && method.getIdentifier().contentEquals("formatted") ->
-                        text(method.getExpression());
+                when call.getMethodSelect() instanceof MemberSelectTree method
+                        && method.getIdentifier().contentEquals("formatted") -> text(method.getExpression());
                 case ParenthesizedTree inner -> text(inner.getExpression());
                 default -> "%s";
             };
@@ -155,9 +156,7 @@ final class ParsedSources {
             long start = docs.getSourcePositions().getStartPosition(unit, tree);
             long end = docs.getSourcePositions().getEndPosition(unit, tree);
             // What the compiler adds by itself, a default constructor say, has no place.
-            return start < 0 || end < 0
-                    ? 1
-                    : (int) (map.getLineNumber(end) - map.getLineNumber(start) + 1);
+            return start < 0 || end < 0 ? 1 : (int) (map.getLineNumber(end) - map.getLineNumber(start) + 1);
         }
     }
 }

@@ -68,9 +68,7 @@ final class RepositoryFiles {
         @Override
         public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
             Path name = folder.getFileName();
-            boolean skip =
-                    (name != null && SKIPPED.contains(name.toString()))
-                            || folder.endsWith("console/dist");
+            boolean skip = (name != null && SKIPPED.contains(name.toString())) || folder.endsWith("console/dist");
             return skip ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
         }
 

@@ -13,8 +13,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * What breaks one rule. A finding about an excepted subject (a class, package or file) is let pass;
- * an exception that nothing needs any more is a finding itself.
+ * What breaks one rule. A finding about an excepted subject (a class, package or file) is let pass; an exception that
+ * nothing needs any more is a finding itself.
  */
 final class RuleViolations {
     private record Exempt(String rule, String subject, String reason) {}
@@ -55,8 +55,7 @@ final class RuleViolations {
 
     private static List<Exempt> read() {
         try (InputStream in = RuleViolations.class.getResourceAsStream("exceptions.txt")) {
-            String text =
-                    new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
+            String text = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
             return text.lines()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))
                     .map(RuleViolations::parse)

@@ -15,8 +15,7 @@ final class SizeTest {
     @Test
     void aFileHoldsOneConcept() {
         RuleViolations violations =
-                new RuleViolations(
-                        "file-size", "a file over 600 lines holds more than one concept; split it");
+                new RuleViolations("file-size", "a file over 600 lines holds more than one concept; split it");
         for (Path file : RepositoryFiles.files(".java", ".ts", ".tsx", ".css", ".sh", ".proto")) {
             List<String> lines = RepositoryFiles.lines(file);
             // Nobody reads or changes what a program has written.
@@ -30,8 +29,7 @@ final class SizeTest {
     @Test
     void aMethodFitsOnAScreen() {
         RuleViolations violations =
-                new RuleViolations(
-                        "method-size", "a method over 75 lines does several things; name them");
+                new RuleViolations("method-size", "a method over 75 lines does several things; name them");
         for (ParsedSources parsed : List.of(MAIN, TESTS)) {
             parsed.methods.stream()
                     .filter(method -> method.lines() > 75)
@@ -43,8 +41,7 @@ final class SizeTest {
     @Test
     void controlFlowIsShallow() {
         RuleViolations violations =
-                new RuleViolations(
-                        "nesting", "more than 3 levels can't be read; return early or extract");
+                new RuleViolations("nesting", "more than 3 levels can't be read; return early or extract");
         for (ParsedSources.Method method : MAIN.methods) {
             int depth = NestingDepth.of(method.tree());
             if (depth > 3) {
@@ -57,9 +54,7 @@ final class SizeTest {
     @Test
     void aConstructorTakesFewThings() {
         RuleViolations violations =
-                new RuleViolations(
-                        "constructor",
-                        "a class that needs more than 10 things does too much; split it");
+                new RuleViolations("constructor", "a class that needs more than 10 things does too much; split it");
         MAIN.methods.stream()
                 .filter(SizeTest::isConstructorOfClass)
                 .filter(method -> method.tree().getParameters().size() > 10)
@@ -69,20 +64,19 @@ final class SizeTest {
 
     @Test
     void mostThingsAreSmall() {
-        List<Integer> files =
-                RepositoryFiles.java("main").stream()
-                        .filter(file -> !file.endsWith("package-info.java"))
-                        .map(file -> RepositoryFiles.lines(file).size())
-                        .toList();
-        List<Integer> methods = MAIN.methods.stream().map(ParsedSources.Method::lines).toList();
+        List<Integer> files = RepositoryFiles.java("main").stream()
+                .filter(file -> !file.endsWith("package-info.java"))
+                .map(file -> RepositoryFiles.lines(file).size())
+                .toList();
+        List<Integer> methods =
+                MAIN.methods.stream().map(ParsedSources.Method::lines).toList();
         assertThat(median(files)).as("median lines of a file").isLessThanOrEqualTo(90);
         assertThat(median(methods)).as("median lines of a method").isLessThanOrEqualTo(6);
     }
 
     private static boolean isConstructorOfClass(ParsedSources.Method method) {
         MethodTree tree = method.tree();
-        return tree.getName().contentEquals("<init>")
-                && method.owner().tree().getKind() == Tree.Kind.CLASS;
+        return tree.getName().contentEquals("<init>") && method.owner().tree().getKind() == Tree.Kind.CLASS;
     }
 
     private static int median(List<Integer> values) {

@@ -19,13 +19,11 @@ final class TidyTest {
         }
     }
 
-    private static final List<String> CODE =
-            List.of(".java", ".ts", ".tsx", ".css", ".sh", ".proto");
+    private static final List<String> CODE = List.of(".java", ".ts", ".tsx", ".css", ".sh", ".proto");
 
-    private static final List<String> ALL =
-            List.of(
-                    ".java", ".ts", ".tsx", ".css", ".sh", ".proto", ".md", ".xml", ".yaml", ".yml",
-                    ".json", ".txt", ".awk", ".html", "covey", "dev", ".ci/run");
+    private static final List<String> ALL = List.of(
+            ".java", ".ts", ".tsx", ".css", ".sh", ".proto", ".md", ".xml", ".yaml", ".yml", ".json", ".txt", ".awk",
+            ".html", "covey", "dev", ".ci/run");
 
     static Stream<Unwanted> unwanted() {
         return Stream.of(
@@ -36,15 +34,13 @@ final class TidyTest {
                         CODE),
                 new Unwanted(
                         "mocks",
-                        "a mock repeats what its author believes; write a fake or use the real"
-                                + " thing",
+                        "a mock repeats what its author believes; write a fake or use the real" + " thing",
                         Pattern.compile("org\\.mockit[o]|mockit[o]-|easymoc[k]|powermoc[k]"),
                         List.of(".java", ".xml")),
                 new Unwanted(
                         "disabled-test",
                         "a test that does not run protects nothing: mend it or take it out",
-                        Pattern.compile(
-                                "@Disable[d]\\b|\\b(it|test|describe)\\.(skip|todo|only)\\("),
+                        Pattern.compile("@Disable[d]\\b|\\b(it|test|describe)\\.(skip|todo|only)\\("),
                         List.of(".java", ".ts", ".tsx")),
                 new Unwanted(
                         "machine-path",
@@ -72,14 +68,16 @@ final class TidyTest {
     @Test
     void linesFitBesideEachOther() {
         RuleViolations violations =
-                new RuleViolations("line-length", "two files side by side show 100 columns each");
+                new RuleViolations("line-length", "Java has 120 columns, as its formatter, and the rest 100");
         // Formatters do not break texts, and may let a text they broke stick out by a word.
         String text = "^ +(\\+ )?\".{1,85}\"[,;]?$|`[^`]{40,}`|\"[^\"]{70,}\"";
         Pattern unbreakable = Pattern.compile("https?://\\S{30}|[0-9a-f]{64}|^import |" + text);
         for (Path file : RepositoryFiles.files(".java", ".ts", ".tsx", ".sh", ".awk", ".proto")) {
+            int columns = file.toString().endsWith(".java") ? 120 : 100;
             report(
                     file,
-                    line -> line.length() > 100 && !unbreakable.matcher(line).find(),
+                    line -> line.length() > columns
+                            && !unbreakable.matcher(line).find(),
                     violations);
         }
         violations.assertNone();
@@ -88,9 +86,7 @@ final class TidyTest {
     @Test
     void testsDoNotSleep() {
         RuleViolations violations =
-                new RuleViolations(
-                        "sleep",
-                        "a sleep is too short or too long: await a condition with a bound");
+                new RuleViolations("sleep", "a sleep is too short or too long: await a condition with a bound");
         for (Path file : RepositoryFiles.java("test")) {
             report(file, line -> line.contains("Thread.sle" + "ep("), violations);
         }
@@ -99,13 +95,12 @@ final class TidyTest {
 
     @Test
     void everyTestExpectsSomething() {
-        RuleViolations violations =
-                new RuleViolations("no-assertion", "a test that expects nothing cannot fail");
-        Pattern expects =
-                Pattern.compile("assert|expect|verify|check\\(|\\.isEqualTo|extends \\w+Suite");
+        RuleViolations violations = new RuleViolations("no-assertion", "a test that expects nothing cannot fail");
+        Pattern expects = Pattern.compile("assert|expect|verify|check\\(|\\.isEqualTo|extends \\w+Suite");
         for (Path file : RepositoryFiles.files("Test.java", ".test.ts", ".test.tsx", ".spec.ts")) {
             String text = RepositoryFiles.text(file);
-            boolean inherits = Pattern.compile("extends \\w*Conformance").matcher(text).find();
+            boolean inherits =
+                    Pattern.compile("extends \\w*Conformance").matcher(text).find();
             if (!expects.matcher(text).find() && !inherits) {
                 violations.add(file.toString(), "expects nothing");
             }
@@ -117,7 +112,8 @@ final class TidyTest {
         List<String> lines = RepositoryFiles.lines(file);
         for (int i = 0; i < lines.size(); i++) {
             if (unwanted.test(lines.get(i))) {
-                violations.add(file.toString(), "line " + (i + 1) + ": " + lines.get(i).strip());
+                violations.add(
+                        file.toString(), "line " + (i + 1) + ": " + lines.get(i).strip());
             }
         }
     }

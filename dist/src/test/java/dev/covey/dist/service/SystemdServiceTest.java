@@ -14,7 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The unit file, as systemd's own checker reads it. */
 final class SystemdServiceTest {
 
-    @TempDir Path work;
+    @TempDir
+    Path work;
 
     private Path home;
 
@@ -23,9 +24,7 @@ final class SystemdServiceTest {
         home = work.resolve("opt");
         Files.createDirectories(home.resolve("bin"));
         Files.createDirectories(home.resolve("share"));
-        Files.copy(
-                Path.of("src/main/package/share/covey.service"),
-                home.resolve("share/covey.service"));
+        Files.copy(Path.of("src/main/package/share/covey.service"), home.resolve("share/covey.service"));
         Files.writeString(home.resolve("bin/covey"), "#!/bin/sh\n");
         assertThat(home.resolve("bin/covey").toFile().setExecutable(true)).isTrue();
     }
@@ -51,10 +50,9 @@ final class SystemdServiceTest {
         Files.writeString(unit, SystemdService.text(home, data));
         Process process;
         try {
-            process =
-                    new ProcessBuilder("systemd-analyze", "--man=no", "verify", unit.toString())
-                            .redirectErrorStream(true)
-                            .start();
+            process = new ProcessBuilder("systemd-analyze", "--man=no", "verify", unit.toString())
+                    .redirectErrorStream(true)
+                    .start();
         } catch (IOException e) {
             Assumptions.abort("needs the program systemd-analyze");
             throw e;
@@ -62,6 +60,7 @@ final class SystemdServiceTest {
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         process.waitFor();
         // It looks at other units of the machine, too.
-        return String.join("\n", said.lines().filter(line -> line.contains("covey")).toList());
+        return String.join(
+                "\n", said.lines().filter(line -> line.contains("covey")).toList());
     }
 }

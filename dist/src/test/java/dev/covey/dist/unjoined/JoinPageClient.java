@@ -41,16 +41,14 @@ final class JoinPageClient {
 
     private String curl(String path, String... more) {
         Path answer = folder.resolve("answer");
-        List<String> command =
-                new ArrayList<>(List.of("curl", "-sk", "-m", "20", "-w", "%{http_code}", "-o"));
+        List<String> command = new ArrayList<>(List.of("curl", "-sk", "-m", "20", "-w", "%{http_code}", "-o"));
         command.add(answer.toString());
         command.addAll(List.of(more));
         command.add(url + path);
         try {
             Files.deleteIfExists(answer);
             Process process = new ProcessBuilder(command).start();
-            String status =
-                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String status = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             int _ = process.waitFor();
             return status + " " + (Files.exists(answer) ? Files.readString(answer) : "");
         } catch (IOException e) {

@@ -38,7 +38,8 @@ class JoinPageTest {
     private static final int PORT_BASE = FreePorts.block();
     private static final Duration SOON = Duration.ofSeconds(30);
 
-    @TempDir Path temp;
+    @TempDir
+    Path temp;
 
     private final CountDownLatch end = new CountDownLatch(1);
     private final CompletableFuture<String> said = new CompletableFuture<>();
@@ -54,32 +55,28 @@ class JoinPageTest {
     @BeforeEach
     void open() throws Exception {
         NodePorts ports = NodePorts.at(PORT_BASE);
-        NodePlan plan =
-                new NodePlan(
-                        "bare",
-                        "",
-                        List.of(new NodeLink(0, "127.0.0.1", 0)),
-                        "127.0.0.1",
-                        ports,
-                        "127.0.0.1",
-                        Optional.empty(),
-                        Optional.empty());
+        NodePlan plan = new NodePlan(
+                "bare",
+                "",
+                List.of(new NodeLink(0, "127.0.0.1", 0)),
+                "127.0.0.1",
+                ports,
+                "127.0.0.1",
+                Optional.empty(),
+                Optional.empty());
         DataDirectory directory = new DataDirectory(temp.resolve("covey"));
         assertThat(UnjoinedMachine.is(directory)).isTrue();
-        UnjoinedMachine unjoined =
-                new UnjoinedMachine(directory, plan, "1.0.0", said::complete, temp.resolve("run"));
-        tasks.execute(
-                () -> {
-                    try {
-                        joined.complete(unjoined.awaitJoinedOr(end));
-                    } catch (RuntimeException e) {
-                        said.completeExceptionally(e);
-                        joined.completeExceptionally(e);
-                    }
-                });
-        Matcher link =
-                Pattern.compile("https://127\\.0\\.0\\.1:(\\d+)/#(\\S+)")
-                        .matcher(said.get(SOON.toSeconds(), TimeUnit.SECONDS));
+        UnjoinedMachine unjoined = new UnjoinedMachine(directory, plan, "1.0.0", said::complete, temp.resolve("run"));
+        tasks.execute(() -> {
+            try {
+                joined.complete(unjoined.awaitJoinedOr(end));
+            } catch (RuntimeException e) {
+                said.completeExceptionally(e);
+                joined.completeExceptionally(e);
+            }
+        });
+        Matcher link = Pattern.compile("https://127\\.0\\.0\\.1:(\\d+)/#(\\S+)")
+                .matcher(said.get(SOON.toSeconds(), TimeUnit.SECONDS));
         assertThat(link.find()).isTrue();
         code = link.group(2);
         client = new JoinPageClient(Integer.parseInt(link.group(1)), temp);
@@ -153,13 +150,12 @@ class JoinPageTest {
     @Test
     void otherSitesAndNamesAreRefusedEvenWithTheCode() {
         String body = asked(code, string(NodeRole.WORKER, 1));
-        for (String header :
-                List.of(
-                        "Host: evil.example:8443",
-                        "Origin: https://evil.example",
-                        "Origin: null",
-                        "Sec-Fetch-Site: cross-site",
-                        "Sec-Fetch-Site: same-site")) {
+        for (String header : List.of(
+                "Host: evil.example:8443",
+                "Origin: https://evil.example",
+                "Origin: null",
+                "Sec-Fetch-Site: cross-site",
+                "Sec-Fetch-Site: same-site")) {
             assertThat(client.post(body, "-H", header))
                     .as(header)
                     .startsWith("403 ")
@@ -191,9 +187,7 @@ class JoinPageTest {
         Awaitility.await().atMost(SOON).until(() -> state().contains("\"failed\""));
         try (ServerSocket _ = new ServerSocket(NodePorts.at(PORT_BASE).raft())) {
             String _ = client.post(asked(code, string(NodeRole.MASTER, 1)));
-            Awaitility.await()
-                    .atMost(SOON)
-                    .until(() -> state().startsWith("200 ") && state().contains("(masters)"));
+            Awaitility.await().atMost(SOON).until(() -> state().startsWith("200 ") && state().contains("(masters)"));
         }
         assertThat(state())
                 .contains("none answers", "Expected port", "\"failed\"")

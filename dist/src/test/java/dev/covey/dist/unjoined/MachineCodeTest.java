@@ -16,18 +16,17 @@ import org.junit.jupiter.api.Test;
 class MachineCodeTest {
 
     private final AtomicLong nanos = new AtomicLong();
-    private final Clock clock =
-            new Clock() {
-                @Override
-                public long nanos() {
-                    return nanos.get();
-                }
+    private final Clock clock = new Clock() {
+        @Override
+        public long nanos() {
+            return nanos.get();
+        }
 
-                @Override
-                public Instant instant() {
-                    return Instant.EPOCH;
-                }
-            };
+        @Override
+        public Instant instant() {
+            return Instant.EPOCH;
+        }
+    };
     private final MachineCode code = new MachineCode(IdGenerator.secure()::secret, clock);
 
     private String refusal(String given) {

@@ -47,18 +47,14 @@ final class ReleasedDataTest {
                 .extracting(KnownMasters.Known::id)
                 .containsExactly(node);
 
-        StoreView view =
-                new KeySpaceView(
-                        new OfflineStore(InstallDirectory.etcd(), node)
-                                .read(directory.store())
-                                .keys());
+        StoreView view = new KeySpaceView(new OfflineStore(InstallDirectory.etcd(), node)
+                .read(directory.store())
+                .keys());
         Resources resources = new Resources(view);
         for (Kind kind : Kind.values()) {
             view.ids(kind)
-                    .forEach(
-                            id ->
-                                    assertThat(KindLookup.one(resources, new Key(kind, id)))
-                                            .isPresent());
+                    .forEach(id -> assertThat(KindLookup.one(resources, new Key(kind, id)))
+                            .isPresent());
         }
         assertThat(resources.list(Type.USER)).extracting(Resource::name).contains("anna");
         String version = ObservedNode.of(view, node).version();
@@ -66,8 +62,7 @@ final class ReleasedDataTest {
         assertThat(FeatureLevel.of(view).refusal(version)).as("the way back").isEmpty();
 
         DesiredState desired = new DesiredState();
-        try (DesiredStateLog _ =
-                        new DesiredStateLog(directory.agent().resolve("desired"), desired);
+        try (DesiredStateLog _ = new DesiredStateLog(directory.agent().resolve("desired"), desired);
                 UsageJournal journal = new UsageJournal(directory.agent().resolve("journal"))) {
             assertThat(desired.withPrefix("inbound/").items()).hasSize(1);
             assertThat(journal.damaged()).isFalse();

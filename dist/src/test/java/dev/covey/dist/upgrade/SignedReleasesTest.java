@@ -28,8 +28,7 @@ final class SignedReleasesTest {
     SignedReleasesTest(@TempDir Path folder) {
         this.folder = folder;
         signer = ReleaseSigner.create(folder);
-        signer.run(
-                """
+        signer.run("""
                 mkdir -p release covey apt/pool
                 tar -czf release/covey-linux-$(machine).tar.gz covey
                 index_release release 1.2.0~snapshot
@@ -39,8 +38,11 @@ final class SignedReleasesTest {
     }
 
     private Path download(String from) {
-        return releases.download(
-                releases.find(from, Optional.empty()).packages().values().iterator().next());
+        return releases.download(releases.find(from, Optional.empty())
+                .packages()
+                .values()
+                .iterator()
+                .next());
     }
 
     private void assertRefused(String from, String why) {
@@ -53,19 +55,14 @@ final class SignedReleasesTest {
     @Test
     void aReleaseComesFromADirectoryOrAUrl() {
         assertThat(releases.find(source, Optional.empty()).version()).hasToString("1.2.0");
-        HttpServer server =
-                SimpleFileServer.createFileServer(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                        folder,
-                        SimpleFileServer.OutputLevel.NONE);
+        HttpServer server = SimpleFileServer.createFileServer(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), folder, SimpleFileServer.OutputLevel.NONE);
         server.start();
         try {
             String url = "http://127.0.0.1:" + server.getAddress().getPort();
             assertThat(download(url + "/release"))
                     .hasSameBinaryContentAs(
-                            Path.of(
-                                    source,
-                                    "covey-linux-" + PackageBuilder.architecture() + ".tar.gz"));
+                            Path.of(source, "covey-linux-" + PackageBuilder.architecture() + ".tar.gz"));
             assertRefused(url + "/other", "does not exist");
         } finally {
             server.stop(0);
@@ -89,9 +86,7 @@ final class SignedReleasesTest {
 
     @Test
     void aRevokedUnknownOrMissingKeyIsRefused(@TempDir Path other) {
-        signer.run(
-                "sed 's/^:-/-/' gpg/openpgp-revocs.d/* | gpg --import; gpg --export"
-                        + " >release-keys.gpg");
+        signer.run("sed 's/^:-/-/' gpg/openpgp-revocs.d/* | gpg --import; gpg --export" + " >release-keys.gpg");
         assertRefused(source, "Expected a valid signature");
         signer.run("cp " + ReleaseSigner.create(other).keyring() + " .");
         assertRefused(source, "Expected a valid signature");
@@ -101,14 +96,11 @@ final class SignedReleasesTest {
 
     @Test
     void anAptRepositoryIsCheckedFromItsIndexToThePackage() {
-        signer.run(
-                "for v in 1.9.0 1.10.0; do make_deb release $(machine) $v; done; mv release/*.deb"
-                        + " apt/pool");
+        signer.run("for v in 1.9.0 1.10.0; do make_deb release $(machine) $v; done; mv release/*.deb" + " apt/pool");
         signer.publishApt("Valid-Until: Fri, 01 Jan 2100 00:00:00 UTC");
         String apt = "deb %s/apt stable main".formatted(folder);
         assertThat(releases.find(apt, Optional.empty()).version()).hasToString("1.10.0");
-        assertThat(releases.find(apt, ReleaseVersion.parse("1.9.0")).version())
-                .hasToString("1.9.0");
+        assertThat(releases.find(apt, ReleaseVersion.parse("1.9.0")).version()).hasToString("1.9.0");
         assertThat(download(apt)).isNotEmptyFile();
         signer.run("cp -r apt/dists/stable apt/dists/testing");
         assertRefused(apt.replace("stable", "testing"), "another suite");
@@ -122,17 +114,16 @@ final class SignedReleasesTest {
 
     @Test
     void malformedSourcesAreRefused() {
-        for (String bad :
-                List.of(
-                        "relative",
-                        "ftp://host/",
-                        "https://me:secret@host/",
-                        "https://host/?secret",
-                        "deb /x ../y main",
-                        "deb /x",
-                        "/a\0b",
-                        "http://[/",
-                        "http://127.0.0.1:99999/")) {
+        for (String bad : List.of(
+                "relative",
+                "ftp://host/",
+                "https://me:secret@host/",
+                "https://host/?secret",
+                "deb /x ../y main",
+                "deb /x",
+                "/a\0b",
+                "http://[/",
+                "http://127.0.0.1:99999/")) {
             assertRefused(bad, "Expected");
         }
     }

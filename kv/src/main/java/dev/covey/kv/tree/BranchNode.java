@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An inner node of the B+ tree. Key i is a lower bound for the keys under child i and greater than
- * all keys under child i-1; key 0 is unused.
+ * An inner node of the B+ tree. Key i is a lower bound for the keys under child i and greater than all keys under child
+ * i-1; key 0 is unused.
  */
 final class BranchNode<K extends Comparable<K>, V> extends TreeNode<K, V> {
 
@@ -30,9 +30,7 @@ final class BranchNode<K extends Comparable<K>, V> extends TreeNode<K, V> {
 
     @Override
     BranchNode<K, V> ownedBy(Object editor) {
-        return editor.equals(owner)
-                ? this
-                : new BranchNode<>(editor, keys.clone(), children.clone(), size);
+        return editor.equals(owner) ? this : new BranchNode<>(editor, keys.clone(), children.clone(), size);
     }
 
     private int childFor(K key) {
@@ -45,7 +43,8 @@ final class BranchNode<K extends Comparable<K>, V> extends TreeNode<K, V> {
     }
 
     @Override
-    @Nullable V get(K key) {
+    @Nullable
+    V get(K key) {
         return children[childFor(key)].get(key);
     }
 
@@ -113,8 +112,7 @@ final class BranchNode<K extends Comparable<K>, V> extends TreeNode<K, V> {
 
     @Override
     BranchNode<K, V> split(int at, TreeEditor<K, V> editor) {
-        BranchNode<K, V> right =
-                new BranchNode<K, V>(editor.token(), new Object[WIDTH], newChildren(), size - at);
+        BranchNode<K, V> right = new BranchNode<K, V>(editor.token(), new Object[WIDTH], newChildren(), size - at);
         System.arraycopy(keys, at, right.keys, 0, right.size);
         System.arraycopy(children, at, right.children, 0, right.size);
         clearFrom(at, size);

@@ -24,13 +24,12 @@ final class LeafNode<K extends Comparable<K>, V> extends TreeNode<K, V> {
 
     @Override
     LeafNode<K, V> ownedBy(Object editor) {
-        return editor.equals(owner)
-                ? this
-                : new LeafNode<>(editor, keys.clone(), values.clone(), size);
+        return editor.equals(owner) ? this : new LeafNode<>(editor, keys.clone(), values.clone(), size);
     }
 
     @Override
-    @Nullable V get(K key) {
+    @Nullable
+    V get(K key) {
         int at = lowerBound(key, 0);
         return at < size && key(at).compareTo(key) == 0 ? value(at) : null;
     }

@@ -33,10 +33,7 @@ public final class PersistentTree<K extends Comparable<K>, V> {
         return size;
     }
 
-    /**
-     * Visits the entries from {@code from} (inclusive) to {@code end} (exclusive) in order; null
-     * means unbounded.
-     */
+    /** Visits the entries from {@code from} (inclusive) to {@code end} (exclusive) in order; null means unbounded. */
     public void walk(@Nullable K from, @Nullable K end, EntryVisitor<K, V> visitor) {
         root.walk(from, end, visitor);
     }

@@ -3,8 +3,8 @@ package dev.covey.kv.tree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies a batch of changes to a {@link PersistentTree} to produce a new one. Not thread-safe. Its
- * reads include its own changes, which others see only through {@link #tree()}.
+ * Applies a batch of changes to a {@link PersistentTree} to produce a new one. Not thread-safe. Its reads include its
+ * own changes, which others see only through {@link #tree()}.
  */
 public final class TreeEditor<K extends Comparable<K>, V> {
 

@@ -2,10 +2,7 @@ package dev.covey.kv.tree;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * A node of the B+ tree. Only the editor that owns it may modify it, and only until the editor
- * publishes its tree.
- */
+/** A node of the B+ tree. Only the editor that owns it may modify it, and only until the editor publishes its tree. */
 abstract sealed class TreeNode<K extends Comparable<K>, V> permits LeafNode, BranchNode {
 
     /** Maximum number of entries in a node. */
@@ -32,10 +29,7 @@ abstract sealed class TreeNode<K extends Comparable<K>, V> permits LeafNode, Bra
         return (K) keys[index];
     }
 
-    /**
-     * Returns the index of the first key, at or after {@code from}, that is not less than the given
-     * key.
-     */
+    /** Returns the index of the first key, at or after {@code from}, that is not less than the given key. */
     final int lowerBound(K key, int from) {
         int low = from;
         int high = size;

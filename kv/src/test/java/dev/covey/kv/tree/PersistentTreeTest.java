@@ -62,20 +62,18 @@ class PersistentTreeTest {
     private static Map<Integer, Long> content(
             PersistentTree<Integer, Long> tree, @Nullable Integer from, @Nullable Integer end) {
         Map<Integer, Long> content = new LinkedHashMap<>();
-        tree.walk(
-                from,
-                end,
-                (key, value) -> {
-                    content.put(key, value);
-                    return true;
-                });
+        tree.walk(from, end, (key, value) -> {
+            content.put(key, value);
+            return true;
+        });
         assertThat(List.copyOf(content.keySet())).isSorted();
         return content;
     }
 
     @Test
     void aQueueOfRisingKeysStaysSmallAndKnowsItsFirst() {
-        TreeEditor<Integer, String> editor = PersistentTree.<Integer, String>empty().edit();
+        TreeEditor<Integer, String> editor =
+                PersistentTree.<Integer, String>empty().edit();
         for (int i = 0; i < 100_000; i++) {
             editor.put(i, "");
             if (i >= 100) {

@@ -29,8 +29,8 @@ import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
 
 /**
- * REST endpoints for the cluster's stable addresses: virtual IP, DNS name, DNS zone and load
- * balancer. The active master validates each setting before it is stored in the cluster resource.
+ * REST endpoints for the cluster's stable addresses: virtual IP, DNS name, DNS zone and load balancer. The active
+ * master validates each setting before it is stored in the cluster resource.
  */
 public final class AddressEndpoints {
 
@@ -70,10 +70,7 @@ public final class AddressEndpoints {
                         "Sets the virtual IP that the active master holds.",
                         SetVirtualIpRequest.class,
                         this::virtualIp),
-                deletes(
-                        "/virtual-ip",
-                        "Removes the virtual IP.",
-                        was -> was.withVirtualIp(Optional.empty())),
+                deletes("/virtual-ip", "Removes the virtual IP.", was -> was.withVirtualIp(Optional.empty())),
                 sets(
                         "/dns-name",
                         "Keeps a name on an external DNS server pointed at the masters.",
@@ -88,26 +85,13 @@ public final class AddressEndpoints {
                         "Sets the address of a load balancer in front of the masters.",
                         SetBalancerAddressRequest.class,
                         AddressEndpoints::balancer),
-                deletes(
-                        "/balancer",
-                        "Removes the load balancer's address.",
-                        was -> was.withBalancer(Optional.empty())),
-                sets(
-                        "/dns-zone",
-                        "Sets the DNS zone that every master serves.",
-                        SetDnsZoneRequest.class,
-                        this::zone),
-                deletes(
-                        "/dns-zone",
-                        "Stops serving the DNS zone.",
-                        was -> was.withDnsZone(Optional.empty())));
+                deletes("/balancer", "Removes the load balancer's address.", was -> was.withBalancer(Optional.empty())),
+                sets("/dns-zone", "Sets the DNS zone that every master serves.", SetDnsZoneRequest.class, this::zone),
+                deletes("/dns-zone", "Stops serving the DNS zone.", was -> was.withDnsZone(Optional.empty())));
     }
 
     private <R extends Record> ApiEndpoint sets(
-            String path,
-            String summary,
-            Class<R> request,
-            Function<R, UnaryOperator<StableAddress>> toChange) {
+            String path, String summary, Class<R> request, Function<R, UnaryOperator<StableAddress>> toChange) {
         return ApiEndpoint.writes(
                 RequestMethod.PUT,
                 ADDRESS + path,
@@ -146,13 +130,12 @@ public final class AddressEndpoints {
                 "secret",
                 "the key in base64",
                 "something else");
-        DnsName name =
-                new DnsName(
-                        body.name().toLowerCase(Locale.ROOT),
-                        HostPort.parse("server", body.server(), DnsName.PORT),
-                        body.keyName(),
-                        body.algorithm().orElse("hmac-sha256"),
-                        seals.seal(new Key(Kind.CLUSTER, cluster()).specRow(), secret));
+        DnsName name = new DnsName(
+                body.name().toLowerCase(Locale.ROOT),
+                HostPort.parse("server", body.server(), DnsName.PORT),
+                body.keyName(),
+                body.algorithm().orElse("hmac-sha256"),
+                seals.seal(new Key(Kind.CLUSTER, cluster()).specRow(), secret));
         publisher.check(name, secret);
         return was -> was.withDnsName(Optional.of(name));
     }
@@ -188,8 +171,7 @@ public final class AddressEndpoints {
      * @param keyName The key's name on that server.
      * @param algorithm Default: hmac-sha256.
      */
-    record SetDnsNameRequest(
-            String secret, String name, String server, String keyName, Optional<String> algorithm) {
+    record SetDnsNameRequest(String secret, String name, String server, String keyName, Optional<String> algorithm) {
         @Override
         public String toString() {
             return "SetDnsNameRequest[redacted]";
@@ -202,7 +184,8 @@ public final class AddressEndpoints {
      * @param name The zone's fully qualified name.
      * @param port For UDP and TCP. Default: 53.
      */
-    record SetDnsZoneRequest(String name, @IntRange(min = 1, max = 65535) Optional<Integer> port) {}
+    record SetDnsZoneRequest(
+            String name, @IntRange(min = 1, max = 65535) Optional<Integer> port) {}
 
     /**
      * The request to set the balancer address.

@@ -18,14 +18,10 @@ public record AddressView(
         @OmittedIfEmpty Optional<String> balancer) {
     /** The virtual IP and its holder. */
     public record VirtualIpState(
-            String address,
-            @JsonProperty("interface") String networkInterface,
-            String heldBy,
-            String problem) {}
+            String address, @JsonProperty("interface") String networkInterface, String heldBy, String problem) {}
 
     /** The DNS name and its published addresses. */
-    public record DnsNameState(
-            String name, String server, String keyName, List<String> addresses, String problem) {}
+    public record DnsNameState(String name, String server, String keyName, List<String> addresses, String problem) {}
 
     /** Combines the settings with their stored status. */
     public static AddressView of(StableAddress address, StoreView view) {

@@ -23,8 +23,8 @@ import org.xbill.DNS.TextParseException;
 import org.xbill.DNS.Type;
 
 /**
- * Answers one DNS query authoritatively for the cluster's zone (RFC 1034 and 1035; negative answers
- * RFC 2308; EDNS RFC 6891). It never recurses and keeps responses minimal.
+ * Answers one DNS query authoritatively for the cluster's zone (RFC 1034 and 1035; negative answers RFC 2308; EDNS RFC
+ * 6891). It never recurses and keeps responses minimal.
  *
  * @param serial increases whenever the records change
  */
@@ -104,18 +104,16 @@ record AuthoritativeResponder(String zone, ZoneRecords records, long serial) {
         }
         Record asked = question.getQuestion();
         Name apex = absolute(zone);
-        boolean ours =
-                asked.getName().subdomain(apex)
-                        && asked.getDClass() == DClass.IN
-                        && asked.getType() != Type.AXFR
-                        && asked.getType() != Type.IXFR;
+        boolean ours = asked.getName().subdomain(apex)
+                && asked.getDClass() == DClass.IN
+                && asked.getType() != Type.AXFR
+                && asked.getType() != Type.IXFR;
         if (!ours) {
             return Rcode.REFUSED;
         }
         answer.getHeader().setFlag(Flags.AA);
         String name = asked.getName().toString(true).toLowerCase(Locale.ROOT);
-        String label =
-                name.equals(zone) ? "" : name.substring(0, name.length() - zone.length() - 1);
+        String label = name.equals(zone) ? "" : name.substring(0, name.length() - zone.length() - 1);
         Optional<List<String>> found = records.addresses(label);
         found.stream().flatMap(List::stream).forEach(address -> add(answer, asked, address));
         if (label.isEmpty()) {
@@ -145,8 +143,7 @@ record AuthoritativeResponder(String zone, ZoneRecords records, long serial) {
             answer.addRecord(soa(apex), Section.ANSWER);
         }
         if (asked.getType() == Type.NS) {
-            answer.addRecord(
-                    new NSRecord(apex, DClass.IN, EXPIRY_SECONDS, nameServer()), Section.ANSWER);
+            answer.addRecord(new NSRecord(apex, DClass.IN, EXPIRY_SECONDS, nameServer()), Section.ANSWER);
         }
     }
 

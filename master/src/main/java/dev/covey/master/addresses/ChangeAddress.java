@@ -21,8 +21,7 @@ import java.util.function.UnaryOperator;
  * @param revision the expected revision, if any
  * @param change maps the old addresses to the new
  */
-public record ChangeAddress(
-        String cluster, OptionalLong revision, UnaryOperator<StableAddress> change)
+public record ChangeAddress(String cluster, OptionalLong revision, UnaryOperator<StableAddress> change)
         implements Command {
 
     @Override
@@ -37,8 +36,7 @@ public record ChangeAddress(
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<OwnClusterSpec, ClusterStatus> old =
-                context.resources().require(Type.OWN_CLUSTER, cluster);
+        Resource<OwnClusterSpec, ClusterStatus> old = context.resources().require(Type.OWN_CLUSTER, cluster);
         CommandPreconditions.revision(old, revision);
         StableAddress next = change.apply(old.spec().stableAddress());
         TransactionBuilder builder = context.newTransaction();

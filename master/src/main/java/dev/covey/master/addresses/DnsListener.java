@@ -42,8 +42,7 @@ final class DnsListener implements AutoCloseable {
         Optional<byte[]> answer(byte[] packet, int most);
     }
 
-    DnsListener(InetSocketAddress at, QueryHandler handler, TaskRunner tasks, Clock clock)
-            throws IOException {
+    DnsListener(InetSocketAddress at, QueryHandler handler, TaskRunner tasks, Clock clock) throws IOException {
         this.handler = handler;
         this.limiter = new ResponseRateLimiter(clock);
         packets = new DatagramSocket(at);
@@ -53,12 +52,11 @@ final class DnsListener implements AutoCloseable {
             packets.close();
             throw e;
         }
-        SocketAcceptor acceptor =
-                new SocketAcceptor(
-                        new ConnectionLimiter(MAX_CONNECTIONS, MAX_PER_NETWORK),
-                        RateLimiter.forConnections(clock),
-                        LIFETIME,
-                        tasks);
+        SocketAcceptor acceptor = new SocketAcceptor(
+                new ConnectionLimiter(MAX_CONNECTIONS, MAX_PER_NETWORK),
+                RateLimiter.forConnections(clock),
+                LIFETIME,
+                tasks);
         // During a flood these loops never wait, so virtual threads would starve all requests.
         tasks.executeHeavy(() -> untilClosed(this::takePackets));
         tasks.executeHeavy(() -> untilClosed(() -> acceptor.serve(connections, this::converse)));
@@ -87,16 +85,14 @@ final class DnsListener implements AutoCloseable {
                 packet.setLength(SMALL);
                 packets.receive(packet);
                 byte[] question = Arrays.copyOf(packet.getData(), packet.getLength());
-                Optional<byte[]> answer =
-                        switch (limiter.due(packet.getAddress())) {
-                            case ANSWER -> handler.answer(question, SMALL);
-                            case HINT -> AuthoritativeResponder.askByTcp(question);
-                            case NOTHING -> Optional.empty();
-                        };
+                Optional<byte[]> answer = switch (limiter.due(packet.getAddress())) {
+                    case ANSWER -> handler.answer(question, SMALL);
+                    case HINT -> AuthoritativeResponder.askByTcp(question);
+                    case NOTHING -> Optional.empty();
+                };
                 if (answer.isPresent()) {
                     byte[] bytes = answer.get();
-                    packets.send(
-                            new DatagramPacket(bytes, bytes.length, packet.getSocketAddress()));
+                    packets.send(new DatagramPacket(bytes, bytes.length, packet.getSocketAddress()));
                 }
             } catch (IOException e) {
                 // The socket was closed or the client is unreachable; the loop decides.
@@ -110,9 +106,7 @@ final class DnsListener implements AutoCloseable {
         for (int i = 0; i < MAX_QUESTIONS; i++) {
             int length = in.readUnsignedShort();
             Optional<byte[]> answer =
-                    length > SMALL
-                            ? Optional.empty()
-                            : handler.answer(in.readNBytes(length), MAX_OVER_TCP);
+                    length > SMALL ? Optional.empty() : handler.answer(in.readNBytes(length), MAX_OVER_TCP);
             if (answer.isEmpty()) {
                 return;
             }

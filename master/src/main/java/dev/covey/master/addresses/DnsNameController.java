@@ -32,10 +32,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Keeps the cluster's DNS name pointed at the ready masters. All of them, not the active one: each
- * serves everything, and clients that know several need not wait for a record to time out when one
- * is lost. The names of elastic clusters are below it, and lead to the workers that serve them. Its
- * keys are those of the rows of names.
+ * Keeps the cluster's DNS name pointed at the ready masters. All of them, not the active one: each serves everything,
+ * and clients that know several need not wait for a record to time out when one is lost. The names of elastic clusters
+ * are below it, and lead to the workers that serve them. Its keys are those of the rows of names.
  */
 public final class DnsNameController implements Controller {
 
@@ -70,7 +69,8 @@ public final class DnsNameController implements Controller {
         view.list(PublishedName.ROW).stream().map(StoreRow::key).forEach(keys::add);
         new Resources(view)
                 .list(Type.CLUSTER).stream()
-                        .filter(c -> c.spec().elastic().filter(e -> !e.runsInCloud()).isPresent())
+                        .filter(c ->
+                                c.spec().elastic().filter(e -> !e.runsInCloud()).isPresent())
                         .forEach(c -> keys.add(PublishedName.ROW + "/" + c.id()));
         return keys;
     }
@@ -90,9 +90,7 @@ public final class DnsNameController implements Controller {
         if (goal.isEmpty()) {
             return row.isEmpty()
                     ? ReconcilePlan.NOTHING
-                    : ReconcilePlan.of(
-                            context.newTransaction().delete(key),
-                            "a name is kept up to date no longer");
+                    : ReconcilePlan.of(context.newTransaction().delete(key), "a name is kept up to date no longer");
         }
         Optional<PublishedName> same = row.filter(told -> isOf(told, goal.get().name()));
         return same.filter(told -> told.addresses().equals(goal.get().addresses()))
@@ -102,8 +100,7 @@ public final class DnsNameController implements Controller {
     }
 
     /** Returns the desired record; empty if there is nothing to publish or remove. */
-    private static Optional<Goal> goal(
-            String key, DnsName own, Resources resources, Optional<PublishedName> row) {
+    private static Optional<Goal> goal(String key, DnsName own, Resources resources, Optional<PublishedName> row) {
         Optional<DnsName> name = name(key, own, resources);
         if (name.isEmpty()) {
             return row.filter(told -> !told.told() || !told.addresses().isEmpty())
@@ -112,10 +109,9 @@ public final class DnsNameController implements Controller {
         }
         List<String> ready = addresses(key, resources);
         // Keep the old addresses while no node is ready; an empty record helps nobody.
-        List<String> kept =
-                row.filter(told -> isOf(told, name.get()))
-                        .map(PublishedName::addresses)
-                        .orElse(ready);
+        List<String> kept = row.filter(told -> isOf(told, name.get()))
+                .map(PublishedName::addresses)
+                .orElse(ready);
         return Optional.of(new Goal(name.get(), ready.isEmpty() ? kept : ready))
                 .filter(goal -> !goal.addresses().isEmpty());
     }
@@ -141,10 +137,9 @@ public final class DnsNameController implements Controller {
     }
 
     private static List<String> addresses(String key, Resources resources) {
-        Predicate<Resource<NodeSpec, NodeStatus>> serves =
-                key.equals(PublishedName.ROW)
-                        ? node -> node.spec().master()
-                        : on(ElasticNames.serving(resources, cluster(key)));
+        Predicate<Resource<NodeSpec, NodeStatus>> serves = key.equals(PublishedName.ROW)
+                ? node -> node.spec().master()
+                : on(ElasticNames.serving(resources, cluster(key)));
         return resources.list(Type.NODE).stream()
                 .filter(serves)
                 .filter(node -> node.status().filter(DnsNameController::isReady).isPresent())
@@ -169,19 +164,17 @@ public final class DnsNameController implements Controller {
                 .findFirst();
     }
 
-    private static ReconcilePlan begin(
-            String key, Goal goal, Optional<PublishedName> row, ReconcileContext context) {
+    private static ReconcilePlan begin(String key, Goal goal, Optional<PublishedName> row, ReconcileContext context) {
         long number = row.map(told -> told.number() + 1).orElse(0L);
         String problem = row.map(PublishedName::problem).orElse("");
-        PublishedName next =
-                new PublishedName(
-                        goal.name().name(),
-                        goal.name().server().toString(),
-                        goal.addresses(),
-                        context.epoch(),
-                        number,
-                        false,
-                        problem);
+        PublishedName next = new PublishedName(
+                goal.name().name(),
+                goal.name().server().toString(),
+                goal.addresses(),
+                context.epoch(),
+                number,
+                false,
+                problem);
         String why = "'%s' should point to %s".formatted(next.name(), next.addresses());
         return write(key, next, context, why).with(publish(key, next));
     }
@@ -204,25 +197,20 @@ public final class DnsNameController implements Controller {
     }
 
     /** Records a failure. Consecutive failures with the same reason emit one event. */
-    private static ReconcilePlan failed(
-            String key, PublishedName told, String why, ReconcileContext context) {
-        TransactionBuilder builder =
-                context.newTransaction().put(key, Json.bytes(told.failed(why)));
+    private static ReconcilePlan failed(String key, PublishedName told, String why, ReconcileContext context) {
+        TransactionBuilder builder = context.newTransaction().put(key, Json.bytes(told.failed(why)));
         if (!told.problem().equals(why)) {
-            String text =
-                    "The DNS records of '%s' could not be updated. %s".formatted(told.name(), why);
+            String text = "The DNS records of '%s' could not be updated. %s".formatted(told.name(), why);
             context.event(builder, new EventSpec(Severity.WARNING, "dns_name", "", text));
         }
         return ReconcilePlan.of(builder, "the DNS update failed").withRequeueAfter(AGAIN);
     }
 
     private static DnsPublishEffect publish(String key, PublishedName told) {
-        return new DnsPublishEffect(
-                key, told.name(), told.addresses(), told.epoch(), told.number());
+        return new DnsPublishEffect(key, told.name(), told.addresses(), told.epoch(), told.number());
     }
 
-    private static ReconcilePlan write(
-            String key, PublishedName row, ReconcileContext context, String why) {
+    private static ReconcilePlan write(String key, PublishedName row, ReconcileContext context, String why) {
         return ReconcilePlan.of(context.newTransaction().put(key, Json.bytes(row)), why);
     }
 }

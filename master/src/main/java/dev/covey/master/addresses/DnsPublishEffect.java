@@ -11,8 +11,7 @@ import java.util.List;
  * @param epoch of the reign that wants it
  * @param number of the update, higher than that of any before
  */
-public record DnsPublishEffect(
-        String row, String name, List<String> addresses, String epoch, long number)
+public record DnsPublishEffect(String row, String name, List<String> addresses, String epoch, long number)
         implements Effect {
 
     /** Copies the list. */

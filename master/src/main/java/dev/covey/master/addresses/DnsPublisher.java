@@ -23,27 +23,23 @@ public final class DnsPublisher {
     }
 
     /**
-     * Returns the executor for {@link DnsPublishEffect}s. Each update is conditional on the fencing
-     * record read before leadership was confirmed, so a deposed master's late update is rejected.
+     * Returns the executor for {@link DnsPublishEffect}s. Each update is conditional on the fencing record read before
+     * leadership was confirmed, so a deposed master's late update is rejected.
      */
     public EffectExecutor effector(Executor threads, Store store) {
-        return EffectExecutor.blocking(
-                threads, (effect, scope) -> publish((DnsPublishEffect) effect, scope, store));
+        return EffectExecutor.blocking(threads, (effect, scope) -> publish((DnsPublishEffect) effect, scope, store));
     }
 
-    private String publish(DnsPublishEffect effect, EffectScope scope, Store store)
-            throws InterruptedException {
-        Optional<Resource<OwnClusterSpec, ClusterStatus>> cluster =
-                new Resources(store.view()).ownCluster();
+    private String publish(DnsPublishEffect effect, EffectScope scope, Store store) throws InterruptedException {
+        Optional<Resource<OwnClusterSpec, ClusterStatus>> cluster = new Resources(store.view()).ownCluster();
         Optional<DnsName> settings =
-                cluster.flatMap(c -> c.spec().stableAddress().dnsName())
-                        .flatMap(now -> now.of(effect.name()));
+                cluster.flatMap(c -> c.spec().stableAddress().dnsName()).flatMap(now -> now.of(effect.name()));
         if (settings.isEmpty()) {
             return "nobody wants it any more";
         }
         String row = cluster.orElseThrow().key().specRow();
-        DnsUpdateClient server =
-                new DnsUpdateClient(settings.get(), unsealer.open(row, settings.get().secret()));
+        DnsUpdateClient server = new DnsUpdateClient(
+                settings.get(), unsealer.open(row, settings.get().secret()));
         DnsUpdateClient.Found found = server.find();
         scope.confirmNow();
         server.replace(found, effect.addresses(), effect.mark());

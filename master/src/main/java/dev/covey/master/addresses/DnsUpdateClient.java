@@ -56,20 +56,16 @@ final class DnsUpdateClient {
     /** Looks up the zone and the fencing record, which also verifies the key. */
     Found find() {
         Message answer = ask(Message.newQuery(question(name(""), Type.SOA)));
-        Name zone =
-                Stream.of(Section.ANSWER, Section.AUTHORITY)
-                        .flatMap(section -> answer.getSection(section).stream())
-                        .filter(record -> record.getType() == Type.SOA)
-                        .map(Record::getName)
-                        .findFirst()
-                        .orElseThrow(() -> failed("it has no zone with that name"));
-        List<String> marks =
-                ask(Message.newQuery(question(name(MARK), Type.TXT)))
-                        .getSection(Section.ANSWER)
-                        .stream()
-                        .filter(record -> record.getType() == Type.TXT)
-                        .map(Record::rdataToString)
-                        .toList();
+        Name zone = Stream.of(Section.ANSWER, Section.AUTHORITY)
+                .flatMap(section -> answer.getSection(section).stream())
+                .filter(record -> record.getType() == Type.SOA)
+                .map(Record::getName)
+                .findFirst()
+                .orElseThrow(() -> failed("it has no zone with that name"));
+        List<String> marks = ask(Message.newQuery(question(name(MARK), Type.TXT))).getSection(Section.ANSWER).stream()
+                .filter(record -> record.getType() == Type.TXT)
+                .map(Record::rdataToString)
+                .toList();
         return new Found(zone, marks);
     }
 
@@ -99,8 +95,7 @@ final class DnsUpdateClient {
         try {
             update.present(name(MARK), Type.TXT, text);
         } catch (IOException e) {
-            throw failed(
-                    "its record %s.%s was not written by Covey".formatted(MARK, settings.name()));
+            throw failed("its record %s.%s was not written by Covey".formatted(MARK, settings.name()));
         }
     }
 
@@ -127,8 +122,8 @@ final class DnsUpdateClient {
     private Message ask(Message question) {
         try {
             InetAddress address = InetAddress.getByName(settings.server().host());
-            SimpleResolver server =
-                    new SimpleResolver(new InetSocketAddress(address, settings.server().port()));
+            SimpleResolver server = new SimpleResolver(
+                    new InetSocketAddress(address, settings.server().port()));
             server.setTCP(true);
             server.setTimeout(LONGEST);
             server.setTSIGKey(key());
@@ -144,16 +139,12 @@ final class DnsUpdateClient {
         } catch (UnknownHostException e) {
             throw failed("the server's name does not resolve");
         } catch (IOException | IllegalArgumentException e) {
-            throw failed(
-                    e instanceof IOException ? "it does not answer" : "the key is not in base64");
+            throw failed(e instanceof IOException ? "it does not answer" : "the key is not in base64");
         }
     }
 
     private TSIG key() throws IOException {
-        return new TSIG(
-                Name.fromString(settings.algorithm() + "."),
-                Name.fromString(settings.keyName() + "."),
-                secret);
+        return new TSIG(Name.fromString(settings.algorithm() + "."), Name.fromString(settings.keyName() + "."), secret);
     }
 
     private static String why(Message answer) {
@@ -170,14 +161,9 @@ final class DnsUpdateClient {
     }
 
     private ProblemException failed(String why) {
-        return new ProblemException(
-                new Problem.Failed(
-                        "dns_failed",
-                        "Expected the DNS server %s to accept updates of '%s' with the key '%s', but %s."
-                                .formatted(
-                                        settings.server(),
-                                        settings.name(),
-                                        settings.keyName(),
-                                        why)));
+        return new ProblemException(new Problem.Failed(
+                "dns_failed",
+                "Expected the DNS server %s to accept updates of '%s' with the key '%s', but %s."
+                        .formatted(settings.server(), settings.name(), settings.keyName(), why)));
     }
 }

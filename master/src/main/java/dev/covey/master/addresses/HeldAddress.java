@@ -7,8 +7,8 @@ import dev.covey.runtime.store.StoreView;
 import java.util.Optional;
 
 /**
- * Records which master may hold the virtual IP, in the row {@code e/virtual-ip}. Written before the
- * address is taken, so that the next active master knows whether to wait.
+ * Records which master may hold the virtual IP, in the row {@code e/virtual-ip}. Written before the address is taken,
+ * so that the next active master knows whether to wait.
  *
  * @param ip absent once the virtual IP is removed
  * @param node the node that may hold it
@@ -19,13 +19,7 @@ import java.util.Optional;
  * @param problem the last error; empty if none
  */
 public record HeldAddress(
-        Optional<VirtualIp> ip,
-        String node,
-        String epoch,
-        boolean waits,
-        int attempt,
-        boolean held,
-        String problem) {
+        Optional<VirtualIp> ip, String node, String epoch, boolean waits, int attempt, boolean held, String problem) {
 
     /** The key of the row. */
     public static final String ROW = "e/virtual-ip";

@@ -6,14 +6,14 @@ import dev.covey.model.VirtualIp;
 import java.time.Duration;
 
 /**
- * Adds and removes IP addresses on a master's machine. All methods may block for a moment and
- * refuse with a {@link ProblemException}. Safe from any thread.
+ * Adds and removes IP addresses on a master's machine. All methods may block for a moment and refuse with a
+ * {@link ProblemException}. Safe from any thread.
  */
 public interface HostAddresses {
 
     /**
-     * Throws unless this machine has an interface in the address's network, may change it, and no
-     * other machine uses the address.
+     * Throws unless this machine has an interface in the address's network, may change it, and no other machine uses
+     * the address.
      */
     void check(VirtualIp ip);
 
@@ -31,25 +31,22 @@ public interface HostAddresses {
     void release(VirtualIp ip);
 
     /** A machine whose addresses cannot be changed. */
-    HostAddresses FIXED =
-            new HostAddresses() {
-                @Override
-                public void check(VirtualIp ip) {
-                    throw new ProblemException(
-                            new Problem.Conflict(
-                                    "no_virtual_ip",
-                                    "This machine's addresses cannot be changed."));
-                }
+    HostAddresses FIXED = new HostAddresses() {
+        @Override
+        public void check(VirtualIp ip) {
+            throw new ProblemException(
+                    new Problem.Conflict("no_virtual_ip", "This machine's addresses cannot be changed."));
+        }
 
-                @Override
-                public void hold(VirtualIp ip, Duration lifetime) {
-                    check(ip);
-                }
+        @Override
+        public void hold(VirtualIp ip, Duration lifetime) {
+            check(ip);
+        }
 
-                @Override
-                public void announce(VirtualIp ip) {}
+        @Override
+        public void announce(VirtualIp ip) {}
 
-                @Override
-                public void release(VirtualIp ip) {}
-            };
+        @Override
+        public void release(VirtualIp ip) {}
+    };
 }

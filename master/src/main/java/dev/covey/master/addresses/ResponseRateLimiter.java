@@ -6,10 +6,7 @@ import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/**
- * Limits UDP responses to {@link #MOST} a second for each network, against reflection attacks. For
- * one thread.
- */
+/** Limits UDP responses to {@link #MOST} a second for each network, against reflection attacks. For one thread. */
 final class ResponseRateLimiter {
 
     /** Responses per second per network (IPv4 /24, IPv6 /56). */
@@ -50,8 +47,7 @@ final class ResponseRateLimiter {
             Arrays.fill(asked, 0);
             answered = 0;
         }
-        int count =
-                ++asked[(int) ((network(asking) * FIBONACCI_HASH) >>> (Long.SIZE - COUNTER_BITS))];
+        int count = ++asked[(int) ((network(asking) * FIBONACCI_HASH) >>> (Long.SIZE - COUNTER_BITS))];
         if (count <= MOST && answered < MAX_IN_TOTAL) {
             answered++;
             return Due.ANSWER;
@@ -61,8 +57,6 @@ final class ResponseRateLimiter {
 
     private static long network(InetAddress address) {
         ByteBuffer bytes = ByteBuffer.wrap(address.getAddress());
-        return address instanceof Inet4Address
-                ? bytes.getInt() >>> HOST_OF_IPV4
-                : bytes.getLong() >>> HOST_OF_IPV6;
+        return address instanceof Inet4Address ? bytes.getInt() >>> HOST_OF_IPV4 : bytes.getLong() >>> HOST_OF_IPV6;
     }
 }

@@ -61,10 +61,9 @@ public final class VirtualIpController implements Controller {
     @Override
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
         Optional<HeldAddress> row = HeldAddress.of(context.view());
-        Optional<VirtualIp> wanted =
-                new Resources(context.untrackedView())
-                        .ownCluster()
-                        .flatMap(c -> c.spec().stableAddress().virtualIp());
+        Optional<VirtualIp> wanted = new Resources(context.untrackedView())
+                .ownCluster()
+                .flatMap(c -> c.spec().stableAddress().virtualIp());
         if (wanted.isEmpty()) {
             return row.filter(held -> held.ip().isPresent())
                     .map(held -> write(held.ended(), context, "there is no virtual IP any more"))
@@ -76,14 +75,12 @@ public final class VirtualIpController implements Controller {
                 .orElseGet(() -> begin(wanted.get(), row, context));
     }
 
-    private ReconcilePlan begin(
-            VirtualIp ip, Optional<HeldAddress> before, ReconcileContext context) {
+    private ReconcilePlan begin(VirtualIp ip, Optional<HeldAddress> before, ReconcileContext context) {
         String epoch = context.epoch();
         boolean waits = before.filter(this::mayBeElsewhere).isPresent();
-        int attempt =
-                before.filter(held -> held.epoch().equals(epoch))
-                        .map(held -> held.attempt() + 1)
-                        .orElse(0);
+        int attempt = before.filter(held -> held.epoch().equals(epoch))
+                .map(held -> held.attempt() + 1)
+                .orElse(0);
         HeldAddress next = new HeldAddress(Optional.of(ip), self, epoch, waits, attempt, false, "");
         return write(next, context, "this machine is to hold " + ip.address()).with(hold(next));
     }
@@ -100,8 +97,7 @@ public final class VirtualIpController implements Controller {
             }
             return switch (update) {
                 case EffectUpdate.Progress _ -> taken(held, context);
-                case EffectUpdate.Failed(var _, var problem) ->
-                        failed(held, problem.message(), context);
+                case EffectUpdate.Failed(var _, var problem) -> failed(held, problem.message(), context);
                 case EffectUpdate.Done _ -> failed(held, "The address was released.", context);
             };
         }
@@ -109,16 +105,13 @@ public final class VirtualIpController implements Controller {
     }
 
     private static ReconcilePlan taken(HeldAddress held, ReconcileContext context) {
-        return held.held()
-                ? ReconcilePlan.NOTHING
-                : write(held.taken(), context, "this machine holds the virtual IP");
+        return held.held() ? ReconcilePlan.NOTHING : write(held.taken(), context, "this machine holds the virtual IP");
     }
 
     /** Records a failure. Consecutive failures with the same reason emit one event. */
     private static ReconcilePlan failed(HeldAddress held, String why, ReconcileContext context) {
         HeldAddress next = held.failed(why);
-        TransactionBuilder builder =
-                context.newTransaction().put(HeldAddress.ROW, Json.bytes(next));
+        TransactionBuilder builder = context.newTransaction().put(HeldAddress.ROW, Json.bytes(next));
         if (!held.problem().equals(why)) {
             String address = held.ip().map(VirtualIp::address).orElse("");
             String text = "The active master does not hold %s. %s".formatted(address, why);
@@ -132,7 +125,6 @@ public final class VirtualIpController implements Controller {
     }
 
     private static ReconcilePlan write(HeldAddress row, ReconcileContext context, String why) {
-        return ReconcilePlan.of(
-                context.newTransaction().put(HeldAddress.ROW, Json.bytes(row)), why);
+        return ReconcilePlan.of(context.newTransaction().put(HeldAddress.ROW, Json.bytes(row)), why);
     }
 }

@@ -14,16 +14,15 @@ import java.util.function.BooleanSupplier;
 /**
  * Holds the virtual IP on the active master, ensuring that two machines never hold it at once.
  *
- * <p>The kernel leases the address for {@link #LIFETIME}. The lease is renewed only after a
- * majority confirms leadership, and within {@link #STEP} of requesting that confirmation; a late
- * renewal is undone immediately. A frozen or partitioned master therefore loses the address {@code
- * STEP + LIFETIME + KERNEL_DELAY} after its last confirmation without running any code. Its
- * successor is elected after that confirmation and waits {@link #TAKEOVER}:
+ * <p>The kernel leases the address for {@link #LIFETIME}. The lease is renewed only after a majority confirms
+ * leadership, and within {@link #STEP} of requesting that confirmation; a late renewal is undone immediately. A frozen
+ * or partitioned master therefore loses the address {@code STEP + LIFETIME + KERNEL_DELAY} after its last confirmation
+ * without running any code. Its successor is elected after that confirmation and waits {@link #TAKEOVER}:
  *
  * <pre>STEP + LIFETIME + KERNEL_DELAY &lt; TAKEOVER</pre>
  *
- * <p>One race remains: a process paused between reading the clock and the kernel's reply. It
- * releases the address as soon as it resumes.
+ * <p>One race remains: a process paused between reading the clock and the kernel's reply. It releases the address as
+ * soon as it resumes.
  */
 public final class VirtualIpHolder {
 
@@ -58,8 +57,7 @@ public final class VirtualIpHolder {
 
     /** Returns an executor that runs each {@link HoldVirtualIpEffect} on its own thread. */
     public EffectExecutor effector(Executor threads) {
-        return EffectExecutor.blocking(
-                threads, (effect, scope) -> hold((HoldVirtualIpEffect) effect, scope));
+        return EffectExecutor.blocking(threads, (effect, scope) -> hold((HoldVirtualIpEffect) effect, scope));
     }
 
     private String hold(HoldVirtualIpEffect effect, EffectScope scope) throws InterruptedException {

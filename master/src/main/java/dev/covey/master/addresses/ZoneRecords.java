@@ -17,24 +17,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Builds the records of the cluster's DNS zone: the apex (ready masters), {@code masters}, {@code
- * active}, each node, and each elastic cluster's load balancers.
+ * Builds the records of the cluster's DNS zone: the apex (ready masters), {@code masters}, {@code active}, each node,
+ * and each elastic cluster's load balancers.
  *
  * @param active node id, if one is known
  */
 record ZoneRecords(Resources resources, Optional<String> active) {
 
-    /**
-     * The label of the zone's name server. It ignores readiness, to match the parent's glue
-     * records.
-     */
+    /** The label of the zone's name server. It ignores readiness, to match the parent's glue records. */
     static final String MASTERS = "masters";
 
     /** Maximum addresses per response, to fit a 512-byte packet. */
     private static final int MOST = 16;
 
-    private static final Pattern LITERAL =
-            Pattern.compile("[0-9]+(\\.[0-9]+){3}|[0-9A-Fa-f:]*:[0-9A-Fa-f:.]*");
+    private static final Pattern LITERAL = Pattern.compile("[0-9]+(\\.[0-9]+){3}|[0-9A-Fa-f:]*:[0-9A-Fa-f:.]*");
 
     /**
      * The addresses of a name.
@@ -48,9 +44,9 @@ record ZoneRecords(Resources resources, Optional<String> active) {
             case MASTERS -> Optional.of(of(node -> node.spec().master()));
             case "active" -> Optional.of(of(node -> active.equals(Optional.of(node.id()))));
             default ->
-                    Stream.of(of(node -> is(node, label)), of(loadBalancerNodes(label)))
-                            .filter(found -> !found.isEmpty())
-                            .findFirst();
+                Stream.of(of(node -> is(node, label)), of(loadBalancerNodes(label)))
+                        .filter(found -> !found.isEmpty())
+                        .findFirst();
         };
     }
 
@@ -59,12 +55,11 @@ record ZoneRecords(Resources resources, Optional<String> active) {
     }
 
     private Predicate<Resource<NodeSpec, NodeStatus>> loadBalancerNodes(String label) {
-        Set<String> nodes =
-                resources.list(Type.CLUSTER).stream()
-                        .filter(cluster -> cluster.spec().elastic().isPresent())
-                        .filter(cluster -> ElasticNames.label(cluster).equals(label))
-                        .flatMap(cluster -> ElasticNames.serving(resources, cluster.id()).stream())
-                        .collect(Collectors.toSet());
+        Set<String> nodes = resources.list(Type.CLUSTER).stream()
+                .filter(cluster -> cluster.spec().elastic().isPresent())
+                .filter(cluster -> ElasticNames.label(cluster).equals(label))
+                .flatMap(cluster -> ElasticNames.serving(resources, cluster.id()).stream())
+                .collect(Collectors.toSet());
         return node -> nodes.contains(node.id()) && isReady(node);
     }
 

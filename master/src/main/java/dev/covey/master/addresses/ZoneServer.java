@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the cluster's DNS zone, with one listener for each link so that replies come from the
- * queried address. {@link #reconcile} is for one thread.
+ * Serves the cluster's DNS zone, with one listener for each link so that replies come from the queried address.
+ * {@link #reconcile} is for one thread.
  */
 public final class ZoneServer implements AutoCloseable {
 
@@ -72,21 +72,17 @@ public final class ZoneServer implements AutoCloseable {
 
     private void open(Binding binding) throws IOException {
         for (String address : binding.addresses()) {
-            InetSocketAddress at =
-                    new InetSocketAddress(InetAddress.getByName(address), binding.zone().port());
+            InetSocketAddress at = new InetSocketAddress(
+                    InetAddress.getByName(address), binding.zone().port());
             listeners.add(new DnsListener(at, this::answer, threads, clock));
         }
     }
 
     private Optional<Binding> wanted() {
         Resources resources = new Resources(store.view());
-        Set<String> addresses =
-                resources.get(Type.NODE, self).stream()
-                        .flatMap(
-                                node ->
-                                        node.spec().links().stream()
-                                                .map(NodeLink::interfaceAddress))
-                        .collect(Collectors.toSet());
+        Set<String> addresses = resources.get(Type.NODE, self).stream()
+                .flatMap(node -> node.spec().links().stream().map(NodeLink::interfaceAddress))
+                .collect(Collectors.toSet());
         return zone(resources).map(zone -> new Binding(zone, addresses));
     }
 
@@ -100,13 +96,11 @@ public final class ZoneServer implements AutoCloseable {
         Resources resources = new Resources(store.view());
         Optional<String> active = store.leadership().leadershipState().leader();
         return zone(resources)
-                .flatMap(
-                        zone ->
-                                new AuthoritativeResponder(
-                                                zone.name(),
-                                                new ZoneRecords(resources, active),
-                                                resources.view().revision())
-                                        .answer(packet, most));
+                .flatMap(zone -> new AuthoritativeResponder(
+                                zone.name(),
+                                new ZoneRecords(resources, active),
+                                resources.view().revision())
+                        .answer(packet, most));
     }
 
     /** Throws if another process uses the port on this machine. */
@@ -114,17 +108,17 @@ public final class ZoneServer implements AutoCloseable {
         if (served.filter(binding -> binding.zone().port() == port).isPresent()) {
             return;
         }
-        List<NodeLink> links = new Resources(store.view()).require(Type.NODE, self).spec().links();
+        List<NodeLink> links =
+                new Resources(store.view()).require(Type.NODE, self).spec().links();
         for (NodeLink link : links) {
             try {
                 InetAddress address = InetAddress.getByName(link.interfaceAddress());
                 DnsListener.tryOut(new InetSocketAddress(address, port));
             } catch (IOException e) {
-                throw new ProblemException(
-                        new Problem.Conflict(
-                                "port_in_use",
-                                "Expected port %d of %s to be free for DNS, but: %s. Choose another one with --dns-port."
-                                        .formatted(port, link.interfaceAddress(), e.getMessage())));
+                throw new ProblemException(new Problem.Conflict(
+                        "port_in_use",
+                        "Expected port %d of %s to be free for DNS, but: %s. Choose another one with --dns-port."
+                                .formatted(port, link.interfaceAddress(), e.getMessage())));
             }
         }
     }

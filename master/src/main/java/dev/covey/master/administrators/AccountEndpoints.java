@@ -36,8 +36,7 @@ public final class AccountEndpoints {
     private final IdGenerator ids;
 
     /** Creates the endpoints. */
-    public AccountEndpoints(
-            CommandExecutor executor, ListHandler lists, LoginService logins, IdGenerator ids) {
+    public AccountEndpoints(CommandExecutor executor, ListHandler lists, LoginService logins, IdGenerator ids) {
         this.executor = executor;
         this.lists = lists;
         this.logins = logins;
@@ -56,8 +55,7 @@ public final class AccountEndpoints {
                 ApiEndpoint.reads(
                         ADMINS,
                         AccessLevel.ADMIN,
-                        EndpointDoc.pages(
-                                ADMINS_TAG, "Lists administrators, by name.", AdminView.class),
+                        EndpointDoc.pages(ADMINS_TAG, "Lists administrators, by name.", AdminView.class),
                         call -> lists.of(call, Kind.ADMIN)),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -79,29 +77,24 @@ public final class AccountEndpoints {
                         ADMIN,
                         AccessLevel.ADMIN,
                         EndpointDoc.takes(
-                                ADMINS_TAG,
-                                "Updates an administrator.",
-                                UpdateAdminRequest.class,
-                                AdminView.class).conditional(),
+                                        ADMINS_TAG,
+                                        "Updates an administrator.",
+                                        UpdateAdminRequest.class,
+                                        AdminView.class)
+                                .conditional(),
                         this::changeAdmin),
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
                         ADMIN,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(
-                                ADMINS_TAG, "Deletes an administrator and closes their sessions.").conditional(),
-                        call ->
-                                executor.finish(
-                                        call,
-                                        new DeleteAdmin(call.variable("admin"), call.ifMatch()))),
+                        EndpointDoc.noContent(ADMINS_TAG, "Deletes an administrator and closes their sessions.")
+                                .conditional(),
+                        call -> executor.finish(call, new DeleteAdmin(call.variable("admin"), call.ifMatch()))),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         ADMIN + ":reset",
                         AccessLevel.ADMIN,
-                        EndpointDoc.reads(
-                                ADMINS_TAG,
-                                "Resets an administrator's password.",
-                                AdminWithSecretView.class),
+                        EndpointDoc.reads(ADMINS_TAG, "Resets an administrator's password.", AdminWithSecretView.class),
                         this::reset));
     }
 
@@ -131,8 +124,7 @@ public final class AccountEndpoints {
                 ApiEndpoint.reads(
                         "/v1/audit",
                         AccessLevel.ADMIN,
-                        EndpointDoc.pages(
-                                "audit", "Lists audit log entries, newest first.", AuditView.class),
+                        EndpointDoc.pages("audit", "Lists audit log entries, newest first.", AuditView.class),
                         call -> lists.of(call, Kind.AUDIT)));
     }
 
@@ -148,15 +140,12 @@ public final class AccountEndpoints {
         Optional<String> chosen = body.password();
         String password = chosen.orElseGet(() -> PasswordPolicy.generate(ids::secret));
         CreateAdmin create = new CreateAdmin(name, role, logins.hash(password), chosen.isEmpty());
-        return chosen.isPresent()
-                ? executor.create(call, create)
-                : executor.create(call, create, "password", password);
+        return chosen.isPresent() ? executor.create(call, create) : executor.create(call, create, "password", password);
     }
 
     private ApiResponse changeAdmin(ApiCall call) {
         var body = call.body(UpdateAdminRequest.class);
-        ChangeAdmin change =
-                new ChangeAdmin(call.variable("admin"), call.ifMatch(), body.name(), body.role());
+        ChangeAdmin change = new ChangeAdmin(call.variable("admin"), call.ifMatch(), body.name(), body.role());
         return executor.change(call, change);
     }
 
@@ -164,17 +153,14 @@ public final class AccountEndpoints {
         String password = PasswordPolicy.generate(ids::secret);
         return executor.change(
                 call,
-                new SetPassword(
-                        call.variable("admin"), logins.hash(password), true, Optional.empty()),
+                new SetPassword(call.variable("admin"), logins.hash(password), true, Optional.empty()),
                 "password",
                 password);
     }
 
     private ApiResponse createToken(ApiCall call) {
         var body = call.body(CreateTokenRequest.class);
-        CreateToken create =
-                new CreateToken(
-                        body.name(), body.role().orElse(AccessRole.VIEWER), body.expiresAt());
+        CreateToken create = new CreateToken(body.name(), body.role().orElse(AccessRole.VIEWER), body.expiresAt());
         return executor.create(call, create, "token");
     }
 
@@ -208,8 +194,7 @@ public final class AccountEndpoints {
      * @param role Default: viewer.
      * @param expiresAt Default: never.
      */
-    record CreateTokenRequest(
-            String name, Optional<AccessRole> role, Optional<Instant> expiresAt) {}
+    record CreateTokenRequest(String name, Optional<AccessRole> role, Optional<Instant> expiresAt) {}
 
     /** Documents an administrator with a generated password. */
     record AdminWithSecretView(

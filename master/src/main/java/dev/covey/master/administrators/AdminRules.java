@@ -20,16 +20,9 @@ final class AdminRules {
     private AdminRules() {}
 
     /** Refuses if nobody else with the role admin would be left. */
-    static void notTheLast(
-            TransactionBuilder builder,
-            CommandContext context,
-            Resource<AdminSpec, NoStatus> leaving) {
-        boolean another =
-                context.resources().list(Type.ADMIN).stream()
-                        .anyMatch(
-                                a ->
-                                        !a.id().equals(leaving.id())
-                                                && a.spec().role() == AccessRole.ADMIN);
+    static void notTheLast(TransactionBuilder builder, CommandContext context, Resource<AdminSpec, NoStatus> leaving) {
+        boolean another = context.resources().list(Type.ADMIN).stream()
+                .anyMatch(a -> !a.id().equals(leaving.id()) && a.spec().role() == AccessRole.ADMIN);
         if (leaving.spec().role() == AccessRole.ADMIN && !another) {
             throw CommandPreconditions.conflict(
                     "last_admin",
@@ -41,8 +34,7 @@ final class AdminRules {
     }
 
     /** Closes an administrator's sessions, except the given one. */
-    static void endSessions(
-            TransactionBuilder builder, CommandContext context, String admin, String keep) {
+    static void endSessions(TransactionBuilder builder, CommandContext context, String admin, String keep) {
         context.resources().list(Type.SESSION).stream()
                 .filter(s -> s.spec().admin().equals(admin) && !s.id().equals(keep))
                 .limit(MAX_SESSIONS)

@@ -7,8 +7,7 @@ import dev.covey.model.AdminSpec;
 import dev.covey.model.Resource;
 
 /** An administrator as the API returns it. */
-public record AdminView(
-        @JsonUnwrapped ResourceHeader header, AccessRole role, boolean mustChangePassword) {
+public record AdminView(@JsonUnwrapped ResourceHeader header, AccessRole role, boolean mustChangePassword) {
     /** Builds the view of a stored resource. */
     public static AdminView of(Resource<?, ?> resource, AdminSpec spec) {
         return new AdminView(ResourceHeader.of(resource), spec.role(), spec.mustChangePassword());

@@ -7,18 +7,9 @@ import dev.covey.model.Resource;
 
 /** An audit log entry as the API returns it. */
 public record AuditView(
-        @JsonUnwrapped ResourceHeader header,
-        String actor,
-        String action,
-        String subject,
-        String detail) {
+        @JsonUnwrapped ResourceHeader header, String actor, String action, String subject, String detail) {
     /** Builds the view of a stored resource. */
     public static AuditView of(Resource<?, ?> resource, AuditSpec spec) {
-        return new AuditView(
-                ResourceHeader.of(resource),
-                spec.actor(),
-                spec.action(),
-                spec.subject(),
-                spec.detail());
+        return new AuditView(ResourceHeader.of(resource), spec.actor(), spec.action(), spec.subject(), spec.detail());
     }
 }

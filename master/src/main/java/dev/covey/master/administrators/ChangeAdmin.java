@@ -21,8 +21,7 @@ import java.util.OptionalLong;
  * @param admin id or name
  * @param revision the expected revision, if any
  */
-public record ChangeAdmin(
-        String admin, OptionalLong revision, Optional<String> name, Optional<AccessRole> role)
+public record ChangeAdmin(String admin, OptionalLong revision, Optional<String> name, Optional<AccessRole> role)
         implements Command {
 
     @Override
@@ -40,9 +39,7 @@ public record ChangeAdmin(
         Resource<AdminSpec, NoStatus> old = context.resources().find(Type.ADMIN, admin);
         CommandPreconditions.revision(old, revision);
         AdminSpec was = old.spec();
-        AdminSpec spec =
-                new AdminSpec(
-                        role.orElse(was.role()), was.passwordHash(), was.mustChangePassword());
+        AdminSpec spec = new AdminSpec(role.orElse(was.role()), was.passwordHash(), was.mustChangePassword());
         ResourceMeta meta = old.meta().named(name.orElse(old.name()));
         TransactionBuilder builder = context.newTransaction();
         if (spec.equals(was) && meta.equals(old.meta())) {

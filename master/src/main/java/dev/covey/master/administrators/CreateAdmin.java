@@ -14,8 +14,7 @@ import dev.covey.model.ResourceMeta;
  *
  * @param mustChange true if the password was chosen for, not by, the administrator
  */
-public record CreateAdmin(String name, AccessRole role, String passwordHash, boolean mustChange)
-        implements Command {
+public record CreateAdmin(String name, AccessRole role, String passwordHash, boolean mustChange) implements Command {
 
     @Override
     public Kind kind() {
@@ -31,8 +30,7 @@ public record CreateAdmin(String name, AccessRole role, String passwordHash, boo
     public CommandPlan plan(CommandContext context) {
         ResourceMeta meta = context.newMeta(name);
         return CommandPlan.of(
-                context.newTransaction()
-                        .create(meta, new AdminSpec(role, passwordHash, mustChange)),
+                context.newTransaction().create(meta, new AdminSpec(role, passwordHash, mustChange)),
                 new Key(Kind.ADMIN, meta.id()),
                 "name " + name + ", role " + role);
     }

@@ -19,8 +19,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** Creates an API token, whose text is shown once. */
-public record CreateToken(String name, AccessRole role, Optional<Instant> expiresAt)
-        implements Command {
+public record CreateToken(String name, AccessRole role, Optional<Instant> expiresAt) implements Command {
 
     private static final int MOST = 1000;
 
@@ -36,15 +35,10 @@ public record CreateToken(String name, AccessRole role, Optional<Instant> expire
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        expiresAt.ifPresent(
-                at ->
-                        FieldChecks.that(
-                                at.isAfter(context.now()), "expiresAt", "in the future", at));
+        expiresAt.ifPresent(at -> FieldChecks.that(at.isAfter(context.now()), "expiresAt", "in the future", at));
         if (context.resources().list(Type.TOKEN).size() >= MOST) {
-            throw new ProblemException(
-                    new Problem.LimitReached(
-                            "too_many_tokens",
-                            "Expected fewer than " + MOST + " tokens. Delete some first."));
+            throw new ProblemException(new Problem.LimitReached(
+                    "too_many_tokens", "Expected fewer than " + MOST + " tokens. Delete some first."));
         }
         String token = new BearerTokens(context.ids()::secret).api();
         ResourceMeta meta = context.newMeta(name);
@@ -52,8 +46,7 @@ public record CreateToken(String name, AccessRole role, Optional<Instant> expire
         TransactionBuilder builder = context.newTransaction();
         builder.create(meta, new TokenSpec(role, hash, context.actor().name(), expiresAt));
         builder.put(SecretIndex.TOKEN.put(hash, meta.id()));
-        return CommandPlan.of(
-                        builder, new Key(Kind.TOKEN, meta.id()), "name " + name + ", role " + role)
+        return CommandPlan.of(builder, new Key(Kind.TOKEN, meta.id()), "name " + name + ", role " + role)
                 .withSecret(token);
     }
 }

@@ -21,9 +21,7 @@ import dev.covey.runtime.resource.Resources;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * Verifies and hashes administrators' passwords, throttled against guessing. Thread-safe; blocks.
- */
+/** Verifies and hashes administrators' passwords, throttled against guessing. Thread-safe; blocks. */
 public final class LoginService {
 
     private final StoreReader reader;
@@ -53,10 +51,7 @@ public final class LoginService {
         this.loggedIn = loggedIn;
     }
 
-    /**
-     * Returns the administrator with these credentials. A wrong name takes as long as a wrong
-     * password.
-     */
+    /** Returns the administrator with these credentials. A wrong name takes as long as a wrong password. */
     Resource<AdminSpec, NoStatus> check(ApiRequest request, String name, String password) {
         // One form, so that another spelling of a name does not get attempts of its own.
         String normalized = DisplayNames.normalized(name);
@@ -68,10 +63,7 @@ public final class LoginService {
                 current.named(Type.ADMIN, key).filter(_ -> key.equals(normalized));
         try {
             throttle.check(key, network);
-            return pool.run(
-                    network,
-                    throttle.rank(key, network),
-                    () -> verify(key, network, admin, password));
+            return pool.run(network, throttle.rank(key, network), () -> verify(key, network, admin, password));
         } catch (ProblemException e) {
             audit.record(network, admin.map(Resource::name));
             throw e;
@@ -79,21 +71,15 @@ public final class LoginService {
     }
 
     private Resource<AdminSpec, NoStatus> verify(
-            String key,
-            ClientNetwork network,
-            Optional<Resource<AdminSpec, NoStatus>> admin,
-            String password) {
+            String key, ClientNetwork network, Optional<Resource<AdminSpec, NoStatus>> admin, String password) {
         // Guesses that were sent at the same time have all passed the first check.
         throttle.check(key, network);
-        boolean right =
-                admin.map(a -> passwords.verify(password, a.spec().passwordHash()))
-                        .orElseGet(() -> passwords.verifyDummy(password));
+        boolean right = admin.map(a -> passwords.verify(password, a.spec().passwordHash()))
+                .orElseGet(() -> passwords.verifyDummy(password));
         if (!right) {
             throttle.failed(key, network);
-            throw new ProblemException(
-                    new Problem.Unauthenticated(
-                            "Expected an administrator's name and password, but they do not"
-                                    + " match."));
+            throw new ProblemException(new Problem.Unauthenticated(
+                    "Expected an administrator's name and password, but they do not" + " match."));
         }
         throttle.succeeded(key, network);
         return admin.orElseThrow();

@@ -21,8 +21,7 @@ import java.time.Instant;
  * @param admin whose password was checked, as it was then
  * @param id hex SHA-256 of the cookie's value
  */
-public record OpenSession(Resource<AdminSpec, NoStatus> admin, String id, String csrfHash)
-        implements Command {
+public record OpenSession(Resource<AdminSpec, NoStatus> admin, String id, String csrfHash) implements Command {
 
     /** How long a session lasts. */
     public static final Duration LIFE = Duration.ofHours(24);
@@ -45,8 +44,7 @@ public record OpenSession(Resource<AdminSpec, NoStatus> admin, String id, String
         TransactionBuilder builder = context.newTransaction();
         builder.expect(admin.key().specRow(), admin.revision());
         builder.create(
-                ResourceMeta.first(id, admin.name(), context.now()),
-                new SessionSpec(admin.id(), csrfHash, expires));
+                ResourceMeta.first(id, admin.name(), context.now()), new SessionSpec(admin.id(), csrfHash, expires));
         context.resources().list(Type.SESSION).stream()
                 .filter(s -> !s.spec().expiresAt().isAfter(context.now()) && !s.id().equals(id))
                 .limit(MAX_CLEARED)

@@ -45,10 +45,11 @@ public final class SessionEndpoints {
                         PATH,
                         AccessLevel.PUBLIC,
                         EndpointDoc.creates(
-                                TAG,
-                                "Logs in with name and password.",
-                                CreateSessionRequest.class,
-                                SessionView.class).withoutPlan(),
+                                        TAG,
+                                        "Logs in with name and password.",
+                                        CreateSessionRequest.class,
+                                        SessionView.class)
+                                .withoutPlan(),
                         this::login),
                 ApiEndpoint.reads(
                         PATH,
@@ -66,10 +67,11 @@ public final class SessionEndpoints {
                         PATH + ":password",
                         AccessLevel.OWN,
                         EndpointDoc.takes(
-                                TAG,
-                                "Changes the caller's password.",
-                                ChangePasswordRequest.class,
-                                SessionView.class).withoutPlan(),
+                                        TAG,
+                                        "Changes the caller's password.",
+                                        ChangePasswordRequest.class,
+                                        SessionView.class)
+                                .withoutPlan(),
                         this::password));
     }
 
@@ -79,22 +81,16 @@ public final class SessionEndpoints {
         String password = body.password();
         Resource<AdminSpec, NoStatus> admin = logins.check(call.request(), name, password);
         String cookie = tokens.session();
-        var result =
-                executor.execute(
-                        call,
-                        logins.actor(admin),
-                        new OpenSession(
-                                admin,
-                                SessionCookies.sessionId(cookie),
-                                SessionCookies.csrfHash(cookie)));
+        var result = executor.execute(
+                call,
+                logins.actor(admin),
+                new OpenSession(admin, SessionCookies.sessionId(cookie), SessionCookies.csrfHash(cookie)));
         if (result.repeated()) {
             throw CommandPreconditions.conflict(
-                    "already_done",
-                    "Expected a new request id, but this one was already used to log in.");
+                    "already_done", "Expected a new request id, but this one was already used to log in.");
         }
         logins.loggedIn(admin.name());
-        return CommandExecutor.withWriteHeaders(
-                        ApiResponse.json(201, shape(admin, cookie)), call, result)
+        return CommandExecutor.withWriteHeaders(ApiResponse.json(201, shape(admin, cookie)), call, result)
                 .with("Set-Cookie", SessionCookies.set(cookie, OpenSession.LIFE));
     }
 
@@ -111,39 +107,28 @@ public final class SessionEndpoints {
 
     private ApiResponse logout(ApiCall call) {
         String cookie = SessionCookies.value(call.request()).orElse("");
-        ApiResponse response =
-                cookie.isEmpty()
-                        ? ApiResponse.empty()
-                        : executor.finish(call, new CloseSession(SessionCookies.sessionId(cookie)));
+        ApiResponse response = cookie.isEmpty()
+                ? ApiResponse.empty()
+                : executor.finish(call, new CloseSession(SessionCookies.sessionId(cookie)));
         return response.with("Set-Cookie", SessionCookies.clear());
     }
 
     private ApiResponse password(ApiCall call) {
-        Resource<AdminSpec, NoStatus> admin =
-                admin(call)
-                        .orElseThrow(
-                                () ->
-                                        CommandPreconditions.conflict(
-                                                "no_session",
-                                                "Expected a session, but tokens have no password."
-                                                        + " Reset an administrator's with"
-                                                        + " /v1/admins/{name}:reset."));
+        Resource<AdminSpec, NoStatus> admin = admin(call)
+                .orElseThrow(() -> CommandPreconditions.conflict(
+                        "no_session",
+                        "Expected a session, but tokens have no password."
+                                + " Reset an administrator's with"
+                                + " /v1/admins/{name}:reset."));
         var body = call.body(ChangePasswordRequest.class);
         String old = body.old();
         String chosen = body.newPassword();
         logins.check(call.request(), admin.name(), old);
         String cookie = SessionCookies.value(call.request()).orElseThrow();
         String hash = logins.hash(chosen);
-        var result =
-                executor.execute(
-                        call,
-                        new SetPassword(
-                                admin.id(),
-                                hash,
-                                false,
-                                Optional.of(SessionCookies.sessionId(cookie))));
-        Resource<AdminSpec, NoStatus> now =
-                executor.reader().local().require(Type.ADMIN, admin.id());
+        var result = executor.execute(
+                call, new SetPassword(admin.id(), hash, false, Optional.of(SessionCookies.sessionId(cookie))));
+        Resource<AdminSpec, NoStatus> now = executor.reader().local().require(Type.ADMIN, admin.id());
         return CommandExecutor.withWriteHeaders(ApiResponse.json(shape(now, cookie)), call, result);
     }
 
@@ -182,7 +167,8 @@ public final class SessionEndpoints {
      * @param old The present password.
      * @param newPassword The new one.
      */
-    record ChangePasswordRequest(String old, @JsonProperty("new") String newPassword) {
+    record ChangePasswordRequest(
+            String old, @JsonProperty("new") String newPassword) {
         @Override
         public String toString() {
             return "ChangePasswordRequest[redacted]";

@@ -18,8 +18,7 @@ import java.util.Optional;
  * @param mustChange true if the password was chosen for, not by, the administrator
  * @param keep id of a session to keep open
  */
-public record SetPassword(
-        String admin, String passwordHash, boolean mustChange, Optional<String> keep)
+public record SetPassword(String admin, String passwordHash, boolean mustChange, Optional<String> keep)
         implements Command {
 
     @Override

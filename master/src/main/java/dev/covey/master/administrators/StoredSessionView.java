@@ -7,8 +7,7 @@ import dev.covey.model.SessionSpec;
 import java.time.Instant;
 
 /** A console session as the API returns it. */
-public record StoredSessionView(
-        @JsonUnwrapped ResourceHeader header, String admin, Instant expiresAt) {
+public record StoredSessionView(@JsonUnwrapped ResourceHeader header, String admin, Instant expiresAt) {
     /** Builds the view of a stored resource. */
     public static StoredSessionView of(Resource<?, ?> resource, SessionSpec spec) {
         return new StoredSessionView(ResourceHeader.of(resource), spec.admin(), spec.expiresAt());

@@ -17,7 +17,6 @@ public record TokenView(
         @OmittedIfEmpty Optional<Instant> expiresAt) {
     /** Builds the view of a stored resource. */
     public static TokenView of(Resource<?, ?> resource, TokenSpec spec) {
-        return new TokenView(
-                ResourceHeader.of(resource), spec.role(), spec.createdBy(), spec.expiresAt());
+        return new TokenView(ResourceHeader.of(resource), spec.role(), spec.createdBy(), spec.expiresAt());
     }
 }

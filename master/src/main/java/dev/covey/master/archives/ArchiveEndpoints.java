@@ -30,8 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The REST endpoints that clone, export and import instances. */
-public record ArchiveEndpoints(
-        CommandExecutor executor, NodeRequestBroker broker, StoreSealer seals, IdGenerator ids) {
+public record ArchiveEndpoints(CommandExecutor executor, NodeRequestBroker broker, StoreSealer seals, IdGenerator ids) {
     private static final String TAG = "instances";
     private static final String ONE = ApiEndpoint.SELF + "/instances/{instance}";
     private static final String IMPORTS = ApiEndpoint.SELF + "/instance-imports";
@@ -81,11 +80,13 @@ public record ArchiveEndpoints(
                         IMPORTS + "/{operation}/content",
                         AccessLevel.ADMIN,
                         new EndpointDoc(
-                                TAG,
-                                "Uploads up to 256 KiB of the file.",
-                                EndpointDoc.Payload.of("application/octet-stream"),
-                                200,
-                                EndpointDoc.Payload.of(ImportProgressView.class)).with(BlobChunks.OFFSET).withoutPlan(),
+                                        TAG,
+                                        "Uploads up to 256 KiB of the file.",
+                                        EndpointDoc.Payload.of("application/octet-stream"),
+                                        200,
+                                        EndpointDoc.Payload.of(ImportProgressView.class))
+                                .with(BlobChunks.OFFSET)
+                                .withoutPlan(),
                         this::upload));
     }
 
@@ -107,8 +108,7 @@ public record ArchiveEndpoints(
 
     /** Returns the response that passes a worker's output on. */
     public static ApiResponse relay(NodeRequestBroker.ActiveRequest request) {
-        return ApiResponse.stream(
-                SseWriter.TYPE, out -> new InstanceOutputRelay(request, new SseWriter(out)).pass());
+        return ApiResponse.stream(SseWriter.TYPE, out -> new InstanceOutputRelay(request, new SseWriter(out)).pass());
     }
 
     private ApiResponse duplicate(ApiCall call) {
@@ -124,18 +124,16 @@ public record ArchiveEndpoints(
                                         InstanceCopyJob.INSTANCE,
                                         source.id(),
                                         InstanceCopyJob.MACHINE,
-                                        String.valueOf(
-                                                source.spec().options().machine().isPresent()))));
+                                        String.valueOf(source.spec()
+                                                .options()
+                                                .machine()
+                                                .isPresent()))));
     }
 
     private ApiResponse export(ApiCall call) {
         Resources resources = executor.reader().local();
         var instance = InstanceManifest.find(resources, call.variable("instance"));
-        var _ =
-                executor.execute(
-                        call,
-                        new RecordDownload(
-                                instance.key(), "instance '%s'".formatted(instance.name())));
+        var _ = executor.execute(call, new RecordDownload(instance.key(), "instance '%s'".formatted(instance.name())));
         return relay(InstanceManifest.source(resources, instance.id(), seals).start(broker));
     }
 
@@ -155,18 +153,10 @@ public record ArchiveEndpoints(
     private ApiResponse upload(ApiCall call) {
         var operation = executor.reader().local().find(Type.OPERATION, call.variable("operation"));
         FieldChecks.that(
-                operation.spec().type().equals(InstanceCopyJob.IMPORT),
-                "operation",
-                "an import",
-                operation.name());
-        operation
-                .status()
-                .filter(status -> status.state().ended())
-                .ifPresent(
-                        status -> {
-                            throw CommandPreconditions.conflict(
-                                    "import_ended", "The import has ended: " + status.result());
-                        });
+                operation.spec().type().equals(InstanceCopyJob.IMPORT), "operation", "an import", operation.name());
+        operation.status().filter(status -> status.state().ended()).ifPresent(status -> {
+            throw CommandPreconditions.conflict("import_ended", "The import has ended: " + status.result());
+        });
         long offset = BlobChunks.offset(call);
         Optional<UploadQueues.Upload> upload = broker.uploads().of(operation.id());
         if (upload.isEmpty()) {
@@ -174,13 +164,11 @@ public record ArchiveEndpoints(
             return ApiResponse.json(new ImportProgressView(offset));
         }
         try {
-            return ApiResponse.json(
-                    new ImportProgressView(
-                            upload.get().offer(offset, call.request().body(), CHUNK_TIMEOUT)));
+            return ApiResponse.json(new ImportProgressView(
+                    upload.get().offer(offset, call.request().body(), CHUNK_TIMEOUT)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ProblemException(
-                    new Problem.Unavailable("This master is shutting down.", CHUNK_TIMEOUT));
+            throw new ProblemException(new Problem.Unavailable("This master is shutting down.", CHUNK_TIMEOUT));
         }
     }
 }

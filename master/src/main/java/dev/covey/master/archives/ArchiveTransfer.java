@@ -15,9 +15,8 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 
 /**
- * An archive on its way from a source to a sink. One worker does both if it can; otherwise this
- * master passes the compressed archive on. A resumed job continues where the sink has read to. For
- * a job's thread, which must close it.
+ * An archive on its way from a source to a sink. One worker does both if it can; otherwise this master passes the
+ * compressed archive on. A resumed job continues where the sink has read to. For a job's thread, which must close it.
  */
 public final class ArchiveTransfer implements AutoCloseable {
     private static final Duration UPLOAD_TIMEOUT = Duration.ofMinutes(2);
@@ -41,8 +40,7 @@ public final class ArchiveTransfer implements AutoCloseable {
             return broker.ask(node, NodeRequest.newBuilder().setArchive(request));
         }
 
-        private JobRequest start(JobContext job, String step, NodeRequestBroker broker)
-                throws InterruptedException {
+        private JobRequest start(JobContext job, String step, NodeRequestBroker broker) throws InterruptedException {
             return broker.start(job, step, node, NodeRequest.newBuilder().setArchive(request));
         }
 
@@ -67,15 +65,11 @@ public final class ArchiveTransfer implements AutoCloseable {
      * @param step names the transfer within the operation's attempt
      */
     public static ArchiveTransfer between(
-            JobContext job,
-            String step,
-            End source,
-            End sink,
-            NodeRequestBroker broker,
-            Executor threads)
+            JobContext job, String step, End source, End sink, NodeRequestBroker broker, Executor threads)
             throws InterruptedException {
         if (source.node().equals(sink.node())) {
-            ArchiveRequest both = source.request().toBuilder().mergeFrom(sink.request()).build();
+            ArchiveRequest both =
+                    source.request().toBuilder().mergeFrom(sink.request()).build();
             return new ArchiveTransfer(job, new End(sink.node(), both).start(job, step, broker));
         }
         ArchiveTransfer transfer = new ArchiveTransfer(job, sink.start(job, step, broker));
@@ -84,10 +78,9 @@ public final class ArchiveTransfer implements AutoCloseable {
             return transfer;
         }
         try {
-            JobRequest from =
-                    position == 0
-                            ? source.start(job, step + " source", broker)
-                            : broker.resume(job, step + " source", source.node(), position);
+            JobRequest from = position == 0
+                    ? source.start(job, step + " source", broker)
+                    : broker.resume(job, step + " source", source.node(), position);
             transfer.closeSource = from::close;
             threads.execute(() -> transfer.feed(() -> transfer.relay(from)));
             return transfer;
@@ -98,8 +91,7 @@ public final class ArchiveTransfer implements AutoCloseable {
     }
 
     /** Starts or resumes a transfer of a file of this size, which a client uploads. */
-    static ArchiveTransfer uploaded(
-            JobContext job, long bytes, End sink, NodeRequestBroker broker, Executor threads)
+    static ArchiveTransfer uploaded(JobContext job, long bytes, End sink, NodeRequestBroker broker, Executor threads)
             throws InterruptedException {
         ArchiveTransfer transfer = new ArchiveTransfer(job, sink.start(job, "upload", broker));
         long position = Math.min(bytes, transfer.sink.inputPosition());
@@ -129,25 +121,17 @@ public final class ArchiveTransfer implements AutoCloseable {
     /** The source keeps its output until the sink has read it, so that any master can go on. */
     private void relay(JobRequest from) throws InterruptedException {
         NodeReply reply = from.nextUnacknowledged();
-        while (!reply.hasExitCode()
-                && sink.send(reply.getSequence(), MessageBytes.outputAsInput(reply))) {
+        while (!reply.hasExitCode() && sink.send(reply.getSequence(), MessageBytes.outputAsInput(reply))) {
             from.acknowledge(sink.inputPosition());
             reply = from.nextUnacknowledged();
         }
     }
 
-    private void relay(UploadQueues.Upload upload, long position, long bytes)
-            throws InterruptedException {
+    private void relay(UploadQueues.Upload upload, long position, long bytes) throws InterruptedException {
         for (long sent = position; sent < bytes; ) {
-            byte[] chunk =
-                    upload.next(UPLOAD_TIMEOUT)
-                            .orElseThrow(
-                                    () ->
-                                            new ProblemException(
-                                                    new Problem.Failed(
-                                                            "errand_failed",
-                                                            "The upload stopped. Import the file"
-                                                                    + " again.")));
+            byte[] chunk = upload.next(UPLOAD_TIMEOUT)
+                    .orElseThrow(() -> new ProblemException(
+                            new Problem.Failed("errand_failed", "The upload stopped. Import the file" + " again.")));
             sent += chunk.length;
             if (!sink.send(sent, MessageBytes.inputMessage(chunk))) {
                 return;

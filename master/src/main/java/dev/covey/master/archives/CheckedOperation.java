@@ -14,8 +14,7 @@ import java.util.function.BiConsumer;
  *
  * @param check throws a problem, or adds conditions to the transaction
  */
-public record CheckedOperation(
-        String verb, StartOperation start, BiConsumer<Resources, TransactionBuilder> check)
+public record CheckedOperation(String verb, StartOperation start, BiConsumer<Resources, TransactionBuilder> check)
         implements Command {
     @Override
     public Kind kind() {

@@ -25,7 +25,8 @@ import java.util.function.Predicate;
  * The new instance that a clone, an import or a restore creates.
  *
  * @param name The new instance's name.
- * @param node The worker that gets its volumes. Default: the worker that has the data, or else the one with the most room.
+ * @param node The worker that gets its volumes. Default: the worker that has the data, or else the one with the most
+ *     room.
  * @param pool The pool of its volumes. Default: the pool of the same name if that worker has one.
  * @param running Whether it starts. Default: yes, unless one of its ports is taken.
  */
@@ -42,9 +43,7 @@ public record CopyInstanceRequest(
         Map<String, String> parameters = new HashMap<>(source);
         parameters.put("target", Json.text(this));
         return new CheckedOperation(
-                verb,
-                new StartOperation(id, type, name, parameters),
-                (resources, _) -> check(resources));
+                verb, new StartOperation(id, type, name, parameters), (resources, _) -> check(resources));
     }
 
     void check(Resources resources) {
@@ -63,7 +62,8 @@ public record CopyInstanceRequest(
      */
     String worker(Resources resources, String near, boolean machine) {
         WorkerInventory workers = new WorkerInventory(resources, _ -> false);
-        Optional<PoolSpec> wanted = pool.map(each -> resources.find(Type.POOL, each).spec());
+        Optional<PoolSpec> wanted =
+                pool.map(each -> resources.find(Type.POOL, each).spec());
         Predicate<String> hasQemu =
                 id -> ObservedNode.of(resources.view(), id).machines().isPresent();
         return node
@@ -73,10 +73,9 @@ public record CopyInstanceRequest(
                 .filter(workers::isOpen)
                 .filter(id -> wanted.map(spec -> spec.nodes().contains(id)).orElse(true))
                 .filter(id -> !machine || hasQemu.test(id))
-                .max(
-                        Comparator.<String, Boolean>comparing(near::equals)
-                                .thenComparing(hasQemu::test)
-                                .thenComparingLong(workers::freeDiskBytes))
+                .max(Comparator.<String, Boolean>comparing(near::equals)
+                        .thenComparing(hasQemu::test)
+                        .thenComparingLong(workers::freeDiskBytes))
                 .orElseThrow(this::noWorker);
     }
 

@@ -21,11 +21,7 @@ import java.util.stream.IntStream;
 
 /** Creates an instance from an archive. The instance appears only once all its data is in place. */
 public record InstanceCopyJob(
-        String type,
-        ArchiveOrigin origin,
-        ImageReceiver images,
-        StoreSealer seals,
-        Executor threads)
+        String type, ArchiveOrigin origin, ImageReceiver images, StoreSealer seals, Executor threads)
         implements OperationJob {
     /** The parameter that is "true" if the instance is known to be a virtual machine. */
     public static final String MACHINE = "machine";
@@ -47,15 +43,11 @@ public record InstanceCopyJob(
     }
 
     /** Returns the jobs that clone and import. */
-    public static List<OperationJob> all(
-            ImageReceiver images, StoreSealer seals, Executor threads) {
+    public static List<OperationJob> all(ImageReceiver images, StoreSealer seals, Executor threads) {
         return List.of(
                 new InstanceCopyJob(
                         CLONE,
-                        job ->
-                                Optional.of(
-                                        InstanceManifest.source(
-                                                job.resources(), job.parameter(INSTANCE), seals)),
+                        job -> Optional.of(InstanceManifest.source(job.resources(), job.parameter(INSTANCE), seals)),
                         images,
                         seals,
                         threads),
@@ -87,18 +79,11 @@ public record InstanceCopyJob(
         job.stage(COPY);
         CopyInstanceRequest target = CopyInstanceRequest.of(job);
 
-        List<String> volumes =
-                IntStream.range(0, MAX_DISKS)
-                        .mapToObj(
-                                i ->
-                                        Json.utf8(
-                                                "%s %d %d"
-                                                        .formatted(
-                                                                job.operation(),
-                                                                job.spec().attempt(),
-                                                                i)))
-                        .map(seed -> UUID.nameUUIDFromBytes(seed).toString())
-                        .toList();
+        List<String> volumes = IntStream.range(0, MAX_DISKS)
+                .mapToObj(i -> Json.utf8(
+                        "%s %d %d".formatted(job.operation(), job.spec().attempt(), i)))
+                .map(seed -> UUID.nameUUIDFromBytes(seed).toString())
+                .toList();
         String result = "instance '%s'".formatted(target.name());
         if (job.resources()
                 .get(Type.INSTANCE, CopyPlanner.instanceId(job.operation()))
@@ -107,35 +92,21 @@ public record InstanceCopyJob(
         }
         target.check(job.resources());
         Optional<ArchiveTransfer.End> source = origin.find(job);
-        String node =
-                images.steps()
-                        .once(
-                                job,
-                                "worker",
-                                () ->
-                                        worker(
-                                                job,
-                                                source.map(ArchiveTransfer.End::node).orElse("")));
+        String node = images.steps()
+                .once(
+                        job,
+                        "worker",
+                        () -> worker(job, source.map(ArchiveTransfer.End::node).orElse("")));
         CopyPlanner planner = new CopyPlanner(target, job.operation(), node, volumes);
-        var sink =
-                new ArchiveTransfer.End(
-                        node,
-                        ArchiveRequest.newBuilder()
-                                .setFill(
-                                        ArchiveRequest.VolumeSink.newBuilder()
-                                                .addAllVolumes(volumes))
-                                .build());
+        var sink = new ArchiveTransfer.End(
+                node,
+                ArchiveRequest.newBuilder()
+                        .setFill(ArchiveRequest.VolumeSink.newBuilder().addAllVolumes(volumes))
+                        .build());
         boolean created = false;
-        try (ArchiveTransfer transfer =
-                source.isPresent()
-                        ? ArchiveTransfer.between(
-                                job, "copy", source.get(), sink, images.broker(), threads)
-                        : ArchiveTransfer.uploaded(
-                                job,
-                                Long.parseLong(job.parameter(BYTES)),
-                                sink,
-                                images.broker(),
-                                threads)) {
+        try (ArchiveTransfer transfer = source.isPresent()
+                ? ArchiveTransfer.between(job, "copy", source.get(), sink, images.broker(), threads)
+                : ArchiveTransfer.uploaded(job, Long.parseLong(job.parameter(BYTES)), sink, images.broker(), threads)) {
             create(job, planner, receive(job, planner, transfer));
             created = true;
         } finally {
@@ -149,9 +120,7 @@ public record InstanceCopyJob(
     private InstanceManifest receive(JobContext job, CopyPlanner planner, ArchiveTransfer transfer)
             throws InterruptedException, IOException {
         InstanceManifest manifest =
-                Json.read(
-                        Json.utf8(transfer.next().getArchive().getManifest()),
-                        InstanceManifest.class);
+                Json.read(Json.utf8(transfer.next().getArchive().getManifest()), InstanceManifest.class);
         if (job.resources().get(Type.VOLUME, planner.volumes().getFirst()).isEmpty()) {
             images.steps().run(job, "volumes", planner.createVolumes(manifest));
         }
@@ -168,18 +137,13 @@ public record InstanceCopyJob(
                         job,
                         transfer.sink(),
                         planner.image(),
-                        new ImageSpec(
-                                content.getDigest(),
-                                content.getLength(),
-                                ImageSpec.Layout.ARCHIVE,
-                                false));
+                        new ImageSpec(content.getDigest(), content.getLength(), ImageSpec.Layout.ARCHIVE, false));
             }
         }
         return manifest;
     }
 
-    private void create(JobContext job, CopyPlanner planner, InstanceManifest manifest)
-            throws InterruptedException {
+    private void create(JobContext job, CopyPlanner planner, InstanceManifest manifest) throws InterruptedException {
         job.stage(CREATE);
         Resources resources = job.resources();
         noteMissing(job, Type.NETWORK, manifest.access().network());
@@ -187,18 +151,16 @@ public record InstanceCopyJob(
         List<Integer> taken = planner.takenPorts(resources, manifest);
         boolean running = planner.target().running().orElse(taken.isEmpty());
         if (!taken.isEmpty() && !running) {
-            job.log(
-                    "It does not start, because port %d is taken.".formatted(taken.getFirst())
-                            + " Choose another with 'covey instance update --port'.");
+            job.log("It does not start, because port %d is taken.".formatted(taken.getFirst())
+                    + " Choose another with 'covey instance update --port'.");
         }
         images.steps().run(job, "instance", planner.createInstance(manifest, running, seals));
     }
 
     private static void noteMissing(JobContext job, Type<?, ?> type, String name) {
         if (!name.isEmpty() && job.resources().named(type, name).isEmpty()) {
-            job.log(
-                    "There is no %s '%s' in this cluster, so the instance has none."
-                            .formatted(type.kind().word(), name));
+            job.log("There is no %s '%s' in this cluster, so the instance has none."
+                    .formatted(type.kind().word(), name));
         }
     }
 }

@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The settings of an instance in a form that another cluster can use: names instead of ids, and
- * secrets in the clear. User data is left out, because it has already run on these disks.
+ * The settings of an instance in a form that another cluster can use: names instead of ids, and secrets in the clear.
+ * User data is left out, because it has already run on these disks.
  *
  * @param format rises when older versions can no longer read an archive
  * @param options with the instance's size and without its volumes
@@ -67,8 +67,7 @@ public record InstanceManifest(
         boolean machine = options.machine().isPresent();
         FieldChecks.that(
                 options.size().isPresent()
-                        && disks.stream().anyMatch(disk -> disk.path().equals(VolumeMount.ROOT))
-                                == machine
+                        && disks.stream().anyMatch(disk -> disk.path().equals(VolumeMount.ROOT)) == machine
                         && disks.stream().allMatch(disk -> (disk.path().length() > 1) != machine)
                         && (disks.isEmpty() || kind != InstanceClass.REPLICA),
                 "the archive's manifest",
@@ -83,25 +82,22 @@ public record InstanceManifest(
         if (spec.owner().isPresent()) {
             return Optional.of("it belongs to an elastic cluster");
         }
-        if (InstanceShape.isMachine(resources, spec) && spec.options().rootVolume().isEmpty()) {
+        if (InstanceShape.isMachine(resources, spec)
+                && spec.options().rootVolume().isEmpty()) {
             return Optional.of("a virtual machine of class replica has no disk that lasts");
         }
-        return Optional.of("it is not on a worker yet").filter(_ -> nodeOf(instance).isEmpty());
+        return Optional.of("it is not on a worker yet")
+                .filter(_ -> nodeOf(instance).isEmpty());
     }
 
     /** Finds an instance, and refuses one that cannot be copied. */
-    public static Resource<WorkerInstanceSpec, InstanceStatus> find(
-            Resources resources, String name) {
+    public static Resource<WorkerInstanceSpec, InstanceStatus> find(Resources resources, String name) {
         WorkerInstanceCheck.expect(resources.find(Type.INSTANCE, name));
         var instance = resources.find(Type.WORKER_INSTANCE, name);
-        obstacle(resources, instance)
-                .ifPresent(
-                        why -> {
-                            throw CommandPreconditions.conflict(
-                                    "not_copyable",
-                                    "Cannot copy instance '%s': %s."
-                                            .formatted(instance.name(), why));
-                        });
+        obstacle(resources, instance).ifPresent(why -> {
+            throw CommandPreconditions.conflict(
+                    "not_copyable", "Cannot copy instance '%s': %s.".formatted(instance.name(), why));
+        });
         return instance;
     }
 
@@ -112,24 +108,23 @@ public record InstanceManifest(
     /** Returns the request that has an instance's worker read it as an archive. */
     public static ArchiveTransfer.End source(Resources resources, String name, StoreSealer seals) {
         var instance = find(resources, name);
-        InstanceMigration.requireNone(
-                resources, instance, new TransactionBuilder(resources.view()));
+        InstanceMigration.requireNone(resources, instance, new TransactionBuilder(resources.view()));
         var source = ArchiveRequest.InstanceSource.newBuilder().setId(instance.id());
         List<Disk> disks = new ArrayList<>();
         for (VolumeMount mount : instance.spec().options().volumes()) {
             var volume = resources.require(Type.VOLUME, mount.volume());
             source.addVolumes(volume.id()).addSizes(volume.spec().bytes());
-            disks.add(
-                    new Disk(
-                            volume.name(),
-                            mount.path(),
-                            volume.spec().bytes(),
-                            nameOf(resources, Type.POOL, volume.spec().pool()),
-                            mount.serialOr(volume.name())));
+            disks.add(new Disk(
+                    volume.name(),
+                    mount.path(),
+                    volume.spec().bytes(),
+                    nameOf(resources, Type.POOL, volume.spec().pool()),
+                    mount.serialOr(volume.name())));
         }
         source.setManifest(Json.text(of(resources, instance, disks, seals)));
         return new ArchiveTransfer.End(
-                nodeOf(instance), ArchiveRequest.newBuilder().setInstance(source).build());
+                nodeOf(instance),
+                ArchiveRequest.newBuilder().setInstance(source).build());
     }
 
     private static InstanceManifest of(
@@ -140,9 +135,8 @@ public record InstanceManifest(
         WorkerInstanceSpec spec = instance.spec();
         Map<String, String> environment = new TreeMap<>();
         spec.environment()
-                .forEach(
-                        (name, value) ->
-                                environment.put(name, seals.open(instance.key().specRow(), value)));
+                .forEach((name, value) ->
+                        environment.put(name, seals.open(instance.key().specRow(), value)));
         InstanceOptions old = spec.options();
         return new InstanceManifest(
                 FORMAT,

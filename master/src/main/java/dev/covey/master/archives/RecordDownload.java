@@ -26,18 +26,13 @@ public record RecordDownload(Key subject, String what) implements Command {
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        var event =
-                new EventSpec(
-                        EventSpec.Severity.NOTICE,
-                        "instance_downloaded",
-                        subject.toString(),
-                        "%s downloads %s.".formatted(context.actor().name(), what));
+        var event = new EventSpec(
+                EventSpec.Severity.NOTICE,
+                "instance_downloaded",
+                subject.toString(),
+                "%s downloads %s.".formatted(context.actor().name(), what));
         return CommandPlan.of(
-                context.newTransaction()
-                        .event(
-                                TimeOrderedIds.id(context.now(), context.ids()),
-                                context.now(),
-                                event),
+                context.newTransaction().event(TimeOrderedIds.id(context.now(), context.ids()), context.now(), event),
                 subject,
                 what);
     }

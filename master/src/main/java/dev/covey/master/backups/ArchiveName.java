@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A backup's file name, such as {@code covey-1a2b3c4d-20261218T030000Z.backup}. Names sort by time
- * and let several clusters share a target.
+ * A backup's file name, such as {@code covey-1a2b3c4d-20261218T030000Z.backup}. Names sort by time and let several
+ * clusters share a target.
  *
  * @param cluster the first eight characters of the cluster's id
  */
@@ -18,8 +18,7 @@ public record ArchiveName(String cluster, Instant savedAt) {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssX").withZone(ZoneOffset.UTC);
-    private static final Pattern FORM =
-            Pattern.compile("covey-([a-z0-9-]{1,8})-([0-9]{8}T[0-9]{6}Z)\\.backup");
+    private static final Pattern FORM = Pattern.compile("covey-([a-z0-9-]{1,8})-([0-9]{8}T[0-9]{6}Z)\\.backup");
 
     /** Returns the name for a backup taken at {@code now}. */
     public static ArchiveName of(String clusterId, Instant now) {

@@ -13,8 +13,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Signs S3 requests with AWS Signature Version 4, covering the host, date and body hash. See
- * "Authenticating Requests: Using the Authorization Header" in the S3 API reference.
+ * Signs S3 requests with AWS Signature Version 4, covering the host, date and body hash. See "Authenticating Requests:
+ * Using the Authorization Header" in the S3 API reference.
  *
  * @param at local time; services reject a skew of more than 15 minutes
  */
@@ -34,18 +34,17 @@ record AwsRequestSigner(S3Credentials access, Instant at) {
     Map<String, String> headers(String method, URI uri, String bodyHash) {
         String time = TIME.format(at);
         String query = uri.getRawQuery() == null ? "" : uri.getRawQuery();
-        String request =
-                String.join(
-                        "\n",
-                        method,
-                        uri.getRawPath(),
-                        query,
-                        "host:" + host(uri),
-                        "x-amz-content-sha256:" + bodyHash,
-                        "x-amz-date:" + time,
-                        "",
-                        SIGNED,
-                        bodyHash);
+        String request = String.join(
+                "\n",
+                method,
+                uri.getRawPath(),
+                query,
+                "host:" + host(uri),
+                "x-amz-content-sha256:" + bodyHash,
+                "x-amz-date:" + time,
+                "",
+                SIGNED,
+                bodyHash);
         String day = time.substring(0, 8);
         String scope = day + "/" + access.region() + "/s3/aws4_request";
         String text = String.join("\n", METHOD, time, scope, Sha256Digests.hex(request));

@@ -24,17 +24,16 @@ import java.time.Instant;
 import java.util.Arrays;
 
 /**
- * The contents and file format of a cluster backup. The file is the line {@code covey backup 2},
- * then, encrypted: who wrote it (JSON), the masters' keys (PEM), both behind their length, and a
- * snapshot of the database. Prints without the keys.
+ * The contents and file format of a cluster backup. The file is the line {@code covey backup 2}, then, encrypted: who
+ * wrote it (JSON), the masters' keys (PEM), both behind their length, and a snapshot of the database. Prints without
+ * the keys.
  *
  * @param origin where it comes from
  * @param authorities that the cluster believes
  * @param keys without which nothing sealed in the database can be read, and no node be let in
  * @param state of the database
  */
-public record BackupArchive(
-        Origin origin, TrustBundle authorities, MasterKeys keys, KeySpace state) {
+public record BackupArchive(Origin origin, TrustBundle authorities, MasterKeys keys, KeySpace state) {
 
     private static final byte[] MAGIC = "covey backup 2\n".getBytes(StandardCharsets.US_ASCII);
     private static final int LARGEST_PART = 1 << 20;
@@ -79,10 +78,7 @@ public record BackupArchive(
     public static BackupArchive read(Path file, String passphrase) {
         try (InputStream raw = new BufferedInputStream(Files.newInputStream(file), BUFFER)) {
             if (!Arrays.equals(raw.readNBytes(MAGIC.length), MAGIC)) {
-                throw refused(
-                        "backup_foreign",
-                        file,
-                        "it is not a backup, or comes from another version of Covey");
+                throw refused("backup_foreign", file, "it is not a backup, or comes from another version of Covey");
             }
             return read(new DataInputStream(new PassphraseInput(raw, passphrase)));
         } catch (IOException e) {
@@ -110,11 +106,8 @@ public record BackupArchive(
     }
 
     private static ProblemException refused(String code, Path file, String why) {
-        return new ProblemException(
-                new Problem.Conflict(
-                        code,
-                        "Expected %s to be a complete backup, but %s. Use another one."
-                                .formatted(file, why)));
+        return new ProblemException(new Problem.Conflict(
+                code, "Expected %s to be a complete backup, but %s. Use another one.".formatted(file, why)));
     }
 
     @Override

@@ -33,8 +33,7 @@ public final class BackupEndpoints {
     private final IdGenerator ids;
 
     /** Creates the endpoints. */
-    public BackupEndpoints(
-            CommandExecutor executor, BackupLister files, StoreSealer seals, IdGenerator ids) {
+    public BackupEndpoints(CommandExecutor executor, BackupLister files, StoreSealer seals, IdGenerator ids) {
         this.executor = executor;
         this.files = files;
         this.seals = seals;
@@ -49,8 +48,7 @@ public final class BackupEndpoints {
                         AccessLevel.VIEWER,
                         EndpointDoc.reads(
                                 TAG,
-                                "Returns the backup destination, the schedule and the existing"
-                                        + " backups.",
+                                "Returns the backup destination, the schedule and the existing" + " backups.",
                                 BackupsView.class),
                         this::show),
                 ApiEndpoint.writes(
@@ -82,42 +80,29 @@ public final class BackupEndpoints {
         var schedule = saved.schedule();
         var access = schedule.flatMap(BackupSchedule::access);
         BackupLister.Found found = files.of(result.resources().needOwnCluster());
-        var items =
-                found.files().stream()
-                        .map(
-                                file ->
-                                        new BackupFile(
-                                                file.name().toString(),
-                                                file.name().savedAt(),
-                                                file.bytes()))
-                        .toList();
-        return result.mark(
-                ApiResponse.json(
-                        new BackupsView(
-                                schedule.map(BackupSchedule::to),
-                                schedule.map(BackupSchedule::everyHours),
-                                schedule.map(BackupSchedule::keep),
-                                access.map(each -> each.endpoint()),
-                                access.map(each -> each.region()),
-                                saved.lastGood(),
-                                saved.next(),
-                                found.trouble().isEmpty() ? saved.failure().orElse("") : found.trouble(),
-                                items)));
+        var items = found.files().stream()
+                .map(file -> new BackupFile(file.name().toString(), file.name().savedAt(), file.bytes()))
+                .toList();
+        return result.mark(ApiResponse.json(new BackupsView(
+                schedule.map(BackupSchedule::to),
+                schedule.map(BackupSchedule::everyHours),
+                schedule.map(BackupSchedule::keep),
+                access.map(each -> each.endpoint()),
+                access.map(each -> each.region()),
+                saved.lastGood(),
+                saved.next(),
+                found.trouble().isEmpty() ? saved.failure().orElse("") : found.trouble(),
+                items)));
     }
 
     private ApiResponse change(ApiCall call) {
         var body = call.body(UpdateBackupScheduleRequest.class);
-        ChangeBackups.Settings settings =
-                new ChangeBackups.Settings(
-                        body.to(),
-                        body.everyHours(),
-                        body.keep(),
-                        body.passphrase(),
-                        new ChangeBackups.Bucket(
-                                body.endpoint(),
-                                body.region(),
-                                body.accessKey(),
-                                body.secretKey()));
+        ChangeBackups.Settings settings = new ChangeBackups.Settings(
+                body.to(),
+                body.everyHours(),
+                body.keep(),
+                body.passphrase(),
+                new ChangeBackups.Bucket(body.endpoint(), body.region(), body.accessKey(), body.secretKey()));
         String cluster = executor.reader().local().needOwnCluster().id();
         return executor.change(call, new ChangeBackups(cluster, settings, seals));
     }
@@ -142,8 +127,13 @@ public final class BackupEndpoints {
      */
     record UpdateBackupScheduleRequest(
             Optional<String> to,
-            @IntRange(min = 0, max = BackupSchedule.MAX_HOURS) Optional<Integer> everyHours,
-            @IntRange(min = 1, max = BackupSchedule.MAX_KEPT) Optional<Integer> keep,
+
+            @IntRange(min = 0, max = BackupSchedule.MAX_HOURS)
+            Optional<Integer> everyHours,
+
+            @IntRange(min = 1, max = BackupSchedule.MAX_KEPT)
+            Optional<Integer> keep,
+
             Optional<String> passphrase,
             Optional<String> endpoint,
             Optional<String> region,

@@ -21,8 +21,7 @@ import java.util.Optional;
  * @param operations that saved it, or tried to, the newest first
  */
 public record BackupHistory(
-        Optional<BackupSchedule> schedule,
-        List<Resource<OperationSpec, OperationStatus>> operations) {
+        Optional<BackupSchedule> schedule, List<Resource<OperationSpec, OperationStatus>> operations) {
 
     /** The operation parameter that overrides the configured destination. */
     public static final String ELSEWHERE = "to";
@@ -48,8 +47,7 @@ public record BackupHistory(
 
     private static boolean isUsual(OperationSpec operation) {
         Map<String, String> parameters = operation.parameters();
-        return operation.type().equals(BackupSchedule.OPERATION)
-                && !parameters.containsKey(ELSEWHERE);
+        return operation.type().equals(BackupSchedule.OPERATION) && !parameters.containsKey(ELSEWHERE);
     }
 
     private static Instant begun(Resource<OperationSpec, OperationStatus> operation) {
@@ -83,8 +81,8 @@ public record BackupHistory(
     }
 
     /**
-     * Returns when the next backup is due, possibly in the past; empty if one is running or none is
-     * scheduled. An unsuccessful backup is retried after an hour.
+     * Returns when the next backup is due, possibly in the past; empty if one is running or none is scheduled. An
+     * unsuccessful backup is retried after an hour.
      */
     public Optional<Instant> next() {
         Optional<Duration> period = period();
@@ -107,13 +105,8 @@ public record BackupHistory(
 
     /** Returns since when no backup has succeeded, if that is more than two periods ago. */
     public Optional<Instant> overdue(Instant now) {
-        return period().flatMap(
-                        each ->
-                                lastGood()
-                                        .or(() -> schedule.map(BackupSchedule::since))
-                                        .filter(
-                                                last ->
-                                                        now.isAfter(
-                                                                last.plus(each.multipliedBy(2)))));
+        return period().flatMap(each -> lastGood()
+                .or(() -> schedule.map(BackupSchedule::since))
+                .filter(last -> now.isAfter(last.plus(each.multipliedBy(2)))));
     }
 }

@@ -26,9 +26,8 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
- * Writes a backup of the cluster. The file is made on this master's disk first, so that what lies
- * in the place of the backups is whole or not there. It holds every write that was answered before
- * it began.
+ * Writes a backup of the cluster. The file is made on this master's disk first, so that what lies in the place of the
+ * backups is whole or not there. It holds every write that was answered before it began.
  */
 public final class BackupJob implements OperationJob {
 
@@ -113,8 +112,7 @@ public final class BackupJob implements OperationJob {
      * @param location path or S3 URL of the file
      * @param bucket the S3 service; empty for a path
      */
-    public record VerifiedBackup(
-            BackupArchive.Origin origin, String location, Optional<BucketAccess> bucket) {}
+    public record VerifiedBackup(BackupArchive.Origin origin, String location, Optional<BucketAccess> bucket) {}
 
     /**
      * Writes a backup to the configured destination and reads it back. Blocks.
@@ -138,10 +136,7 @@ public final class BackupJob implements OperationJob {
             return new VerifiedBackup(
                     origin,
                     to.replaceFirst("/*$", "/") + name,
-                    destination
-                            .schedule()
-                            .access()
-                            .filter(_ -> to.startsWith(BackupSchedule.BUCKET)));
+                    destination.schedule().access().filter(_ -> to.startsWith(BackupSchedule.BUCKET)));
         } catch (IOException e) {
             throw failed(to, e);
         } finally {
@@ -151,8 +146,7 @@ public final class BackupJob implements OperationJob {
         }
     }
 
-    private record Destination(
-            BackupSchedule schedule, String to, BackupTarget target, String passphrase) {
+    private record Destination(BackupSchedule schedule, String to, BackupTarget target, String passphrase) {
         @Override
         public String toString() {
             return to;
@@ -184,19 +178,17 @@ public final class BackupJob implements OperationJob {
     private static Path createPrivate(Path file) throws IOException {
         Files.deleteIfExists(file);
         return Files.createFile(
-                file,
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+                file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
 
     /** Deletes old backups. A failure here does not fail the new backup. */
     private static void tidy(JobContext context, BackupTarget target, ArchiveName newest, int keep)
             throws InterruptedException {
         try {
-            List<ArchiveName> own =
-                    BackupLister.in(target).stream()
-                            .map(BackupLister.SavedFile::name)
-                            .filter(name -> name.cluster().equals(newest.cluster()))
-                            .toList();
+            List<ArchiveName> own = BackupLister.in(target).stream()
+                    .map(BackupLister.SavedFile::name)
+                    .filter(name -> name.cluster().equals(newest.cluster()))
+                    .toList();
             for (ArchiveName old : own.subList(Math.min(keep, own.size()), own.size())) {
                 target.delete(old.toString());
                 context.log("deleted " + old);
@@ -215,18 +207,14 @@ public final class BackupJob implements OperationJob {
     }
 
     private static ProblemException notScheduled() {
-        return new ProblemException(
-                new Problem.Conflict(
-                        "no_backup_place",
-                        "Expected a backup destination, but none is set. Run 'covey backup schedule"
-                                + " --to ...'."));
+        return new ProblemException(new Problem.Conflict(
+                "no_backup_place",
+                "Expected a backup destination, but none is set. Run 'covey backup schedule" + " --to ...'."));
     }
 
     private static ProblemException failed(String to, IOException e) {
-        return new ProblemException(
-                new Problem.Failed(
-                        "backup_failed",
-                        "Expected to save the cluster to %s, but: %s.".formatted(to, reason(e))));
+        return new ProblemException(new Problem.Failed(
+                "backup_failed", "Expected to save the cluster to %s, but: %s.".formatted(to, reason(e))));
     }
 
     /** Returns a readable description of an I/O error. */
@@ -235,7 +223,10 @@ public final class BackupJob implements OperationJob {
             return "it does not answer";
         }
         if (e instanceof NoSuchFileException || e instanceof AccessDeniedException) {
-            return e.getMessage() + (e instanceof NoSuchFileException ? " does not exist and cannot be created" : " may not be accessed");
+            return e.getMessage()
+                    + (e instanceof NoSuchFileException
+                            ? " does not exist and cannot be created"
+                            : " may not be accessed");
         }
         boolean plain = e.getClass() == IOException.class;
         return (plain ? "" : e.getClass().getSimpleName() + " ") + e.getMessage();

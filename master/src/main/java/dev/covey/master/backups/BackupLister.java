@@ -12,9 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Lists the backups at a destination. Blocks for some seconds at most where that does not answer.
- */
+/** Lists the backups at a destination. Blocks for some seconds at most where that does not answer. */
 public record BackupLister(BackupTargetResolver places, StoreSealer seals) {
 
     /** One backup file. */
@@ -42,17 +40,17 @@ public record BackupLister(BackupTargetResolver places, StoreSealer seals) {
         String to = schedule.get().to();
         try {
             BackupTarget target = places.at(to, schedule.get(), cluster.key().specRow(), seals);
-            String own = ArchiveName.of(cluster.id(), cluster.meta().createdAt()).cluster();
-            List<SavedFile> files =
-                    in(target).stream().filter(file -> file.name().cluster().equals(own)).toList();
+            String own =
+                    ArchiveName.of(cluster.id(), cluster.meta().createdAt()).cluster();
+            List<SavedFile> files = in(target).stream()
+                    .filter(file -> file.name().cluster().equals(own))
+                    .toList();
             return new Found(files, "");
         } catch (IOException e) {
-            return new Found(
-                    List.of(), "Expected to read %s, but: %s.".formatted(to, BackupJob.reason(e)));
+            return new Found(List.of(), "Expected to read %s, but: %s.".formatted(to, BackupJob.reason(e)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ProblemException(
-                    new Problem.Failed("interrupted", "This master is shutting down."));
+            throw new ProblemException(new Problem.Failed("interrupted", "This master is shutting down."));
         }
     }
 
@@ -60,12 +58,10 @@ public record BackupLister(BackupTargetResolver places, StoreSealer seals) {
     public static List<SavedFile> in(BackupTarget target) throws IOException, InterruptedException {
         try {
             return target.list().stream()
-                    .flatMap(
-                            file ->
-                                    ArchiveName.parse(file.name())
-                                            .map(name -> new SavedFile(name, file.bytes()))
-                                            .stream())
-                    .sorted(Comparator.comparing((SavedFile f) -> f.name().savedAt()).reversed())
+                    .flatMap(file ->
+                            ArchiveName.parse(file.name()).map(name -> new SavedFile(name, file.bytes())).stream())
+                    .sorted(Comparator.comparing((SavedFile f) -> f.name().savedAt())
+                            .reversed())
                     .toList();
         } catch (NoSuchFileException e) {
             return List.of(); // the first backup creates the directory

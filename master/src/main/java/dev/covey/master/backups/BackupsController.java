@@ -35,10 +35,7 @@ public final class BackupsController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(
-                Key.specPrefix(Kind.CLUSTER),
-                Key.specPrefix(Kind.OPERATION),
-                Key.statusPrefix(Kind.OPERATION));
+        return Set.of(Key.specPrefix(Kind.CLUSTER), Key.specPrefix(Kind.OPERATION), Key.statusPrefix(Kind.OPERATION));
     }
 
     @Override
@@ -69,14 +66,11 @@ public final class BackupsController implements Controller {
             return ReconcilePlan.later(left.compareTo(OFTEN) < 0 ? left : OFTEN);
         }
         BackupSchedule schedule = saved.schedule().orElseThrow();
-        return ReconcilePlan.of(
-                begin(schedule, saved.next().orElseThrow(), context), "a backup is due");
+        return ReconcilePlan.of(begin(schedule, saved.next().orElseThrow(), context), "a backup is due");
     }
 
-    private static TransactionBuilder begin(
-            BackupSchedule schedule, Instant due, ReconcileContext context) {
-        return new DueOperation(BackupSchedule.OPERATION, schedule.to(), Map.of())
-                .begin(context, "due " + due);
+    private static TransactionBuilder begin(BackupSchedule schedule, Instant due, ReconcileContext context) {
+        return new DueOperation(BackupSchedule.OPERATION, schedule.to(), Map.of()).begin(context, "due " + due);
     }
 
     /** The final backup of a deleted cluster must stay the newest, and must not be pruned. */
@@ -85,9 +79,6 @@ public final class BackupsController implements Controller {
                 .filter(each -> each.spec().type().equals(OperationSpec.CLUSTER_DELETE))
                 .flatMap(each -> each.status().stream())
                 .map(OperationStatus::state)
-                .anyMatch(
-                        state ->
-                                state == OperationStatus.State.RUNNING
-                                        || state == OperationStatus.State.SUCCEEDED);
+                .anyMatch(state -> state == OperationStatus.State.RUNNING || state == OperationStatus.State.SUCCEEDED);
     }
 }

@@ -65,10 +65,8 @@ public record ChangeBackups(String cluster, Settings wish, StoreSealer seals) im
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<OwnClusterSpec, ClusterStatus> old =
-                context.resources().require(Type.OWN_CLUSTER, cluster);
-        BackupSchedule schedule =
-                schedule(old.spec().backups(), old.key().specRow(), context.now());
+        Resource<OwnClusterSpec, ClusterStatus> old = context.resources().require(Type.OWN_CLUSTER, cluster);
+        BackupSchedule schedule = schedule(old.spec().backups(), old.key().specRow(), context.now());
         OwnClusterSpec spec = old.spec().with(schedule);
         return CommandPlan.of(
                 context.newTransaction().update(old, spec),
@@ -78,15 +76,13 @@ public record ChangeBackups(String cluster, Settings wish, StoreSealer seals) im
 
     private BackupSchedule schedule(Optional<BackupSchedule> was, String row, Instant now) {
         String to = wish.to().or(() -> was.map(BackupSchedule::to)).orElseThrow(() -> no("to"));
-        SealedSecret passphrase =
-                wish.passphrase()
-                        .map(text -> sealed(row, text))
-                        .or(() -> was.map(BackupSchedule::passphrase))
-                        .orElseThrow(() -> no("passphrase"));
-        Optional<BucketAccess> access =
-                to.startsWith(BackupSchedule.BUCKET)
-                        ? Optional.of(access(was.flatMap(BackupSchedule::access), row))
-                        : Optional.empty();
+        SealedSecret passphrase = wish.passphrase()
+                .map(text -> sealed(row, text))
+                .or(() -> was.map(BackupSchedule::passphrase))
+                .orElseThrow(() -> no("passphrase"));
+        Optional<BucketAccess> access = to.startsWith(BackupSchedule.BUCKET)
+                ? Optional.of(access(was.flatMap(BackupSchedule::access), row))
+                : Optional.empty();
         return new BackupSchedule(
                 was.map(BackupSchedule::since).orElse(now),
                 to,
@@ -103,18 +99,11 @@ public record ChangeBackups(String cluster, Settings wish, StoreSealer seals) im
 
     private BucketAccess access(Optional<BucketAccess> was, String row) {
         Bucket bucket = wish.bucket();
-        String region =
-                bucket.region()
-                        .or(() -> was.map(BucketAccess::region))
-                        .orElse(BackupSchedule.DEFAULT_REGION);
+        String region = bucket.region().or(() -> was.map(BucketAccess::region)).orElse(BackupSchedule.DEFAULT_REGION);
         return new BucketAccess(
-                bucket.endpoint()
-                        .or(() -> was.map(BucketAccess::endpoint))
-                        .orElse(BackupSchedule.endpoint(region)),
+                bucket.endpoint().or(() -> was.map(BucketAccess::endpoint)).orElse(BackupSchedule.endpoint(region)),
                 region,
-                bucket.accessKey()
-                        .or(() -> was.map(BucketAccess::accessKey))
-                        .orElseThrow(() -> no("accessKey")),
+                bucket.accessKey().or(() -> was.map(BucketAccess::accessKey)).orElseThrow(() -> no("accessKey")),
                 bucket.secretKey()
                         .map(text -> seals.seal(row + BackupSchedule.SECRET_KEY, text))
                         .or(() -> was.map(BucketAccess::secretKey))

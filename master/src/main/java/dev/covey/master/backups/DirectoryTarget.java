@@ -38,18 +38,16 @@ public record DirectoryTarget(Path directory) implements BackupTarget {
     }
 
     /**
-     * Refuses the cluster's own file system, and the private /tmp that systemd gives the service.
-     * The mounts are lines of proc_pid_mountinfo(5).
+     * Refuses the cluster's own file system, and the private /tmp that systemd gives the service. The mounts are lines
+     * of proc_pid_mountinfo(5).
      */
     static void requireLasting(Path directory, List<String> mounts) throws IOException {
         for (String mount : mounts) {
             String[] fields = mount.split(" ", -1);
-            boolean endsWithCovey =
-                    fields[3].contains("/systemd-private-") || mount.contains(" - fuse.covey ");
+            boolean endsWithCovey = fields[3].contains("/systemd-private-") || mount.contains(" - fuse.covey ");
             if (endsWithCovey && directory.startsWith(fields[4])) {
                 throw new IOException(
-                        "files in %s disappear when Covey stops. Choose another directory"
-                                .formatted(fields[4]));
+                        "files in %s disappear when Covey stops. Choose another directory".formatted(fields[4]));
             }
         }
     }

@@ -29,8 +29,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Stores backups under a prefix in an S3 bucket. An upload is one request, which the service takes
- * whole or not at all, and whose hash it checks.
+ * Stores backups under a prefix in an S3 bucket. An upload is one request, which the service takes whole or not at all,
+ * and whose hash it checks.
  *
  * @param prefix empty, or ends with a slash
  * @param clock tells the time that requests are signed for
@@ -42,11 +42,10 @@ public record S3BucketTarget(S3Credentials access, String name, String prefix, I
     private static final long LARGEST = 5L << 30;
 
     /** Shared, because it is idle between backups. */
-    private static final HttpClient CLIENT =
-            HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .connectTimeout(Duration.ofSeconds(5))
-                    .build();
+    private static final HttpClient CLIENT = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(Duration.ofSeconds(5))
+            .build();
 
     private static final Duration ANSWER = Duration.ofSeconds(10);
     private static final Duration TRANSFER = Duration.ofHours(1);
@@ -65,8 +64,7 @@ public record S3BucketTarget(S3Credentials access, String name, String prefix, I
             // The signature requires query parameters sorted by name.
             String from = next.isEmpty() ? "" : "continuation-token=" + encoded(next) + "&";
             URI uri = uri("", "?" + from + "delimiter=%2F&list-type=2&prefix=" + encoded(prefix));
-            S3ObjectPage objectPage =
-                    S3ObjectPage.read(send("GET", uri, BodyPublishers.noBody(), NOTHING, ANSWER));
+            S3ObjectPage objectPage = S3ObjectPage.read(send("GET", uri, BodyPublishers.noBody(), NOTHING, ANSWER));
             objectPage.objects().stream()
                     .filter(object -> object.name().startsWith(prefix))
                     .map(o -> new Stored(o.name().substring(prefix.length()), o.bytes()))
@@ -89,17 +87,13 @@ public record S3BucketTarget(S3Credentials access, String name, String prefix, I
 
     @Override
     public void get(String object, Path into) throws IOException, InterruptedException {
-        HttpRequest request =
-                request("GET", uri(object), BodyPublishers.noBody(), NOTHING, TRANSFER);
+        HttpRequest request = request("GET", uri(object), BodyPublishers.noBody(), NOTHING, TRANSFER);
         // Keep error responses out of the file.
-        HttpResponse<byte[]> answer =
-                CLIENT.send(
-                        request,
-                        info ->
-                                info.statusCode() == OK
-                                        ? BodySubscribers.mapping(
-                                                BodyHandlers.ofFile(into).apply(info), _ -> GOT)
-                                        : small().apply(info));
+        HttpResponse<byte[]> answer = CLIENT.send(
+                request,
+                info -> info.statusCode() == OK
+                        ? BodySubscribers.mapping(BodyHandlers.ofFile(into).apply(info), _ -> GOT)
+                        : small().apply(info));
         check(answer);
     }
 
@@ -110,18 +104,14 @@ public record S3BucketTarget(S3Credentials access, String name, String prefix, I
 
     private byte[] send(String method, URI uri, BodyPublisher body, String hash, Duration longest)
             throws IOException, InterruptedException {
-        HttpResponse<byte[]> answer =
-                CLIENT.send(request(method, uri, body, hash, longest), small());
+        HttpResponse<byte[]> answer = CLIENT.send(request(method, uri, body, hash, longest), small());
         check(answer);
         return answer.body();
     }
 
-    private HttpRequest request(
-            String method, URI uri, BodyPublisher body, String hash, Duration longest) {
+    private HttpRequest request(String method, URI uri, BodyPublisher body, String hash, Duration longest) {
         HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(longest);
-        new AwsRequestSigner(access, clock.instant())
-                .headers(method, uri, hash)
-                .forEach(request::header);
+        new AwsRequestSigner(access, clock.instant()).headers(method, uri, hash).forEach(request::header);
         return request.method(method, body).build();
     }
 
@@ -158,8 +148,7 @@ public record S3BucketTarget(S3Credentials access, String name, String prefix, I
 
     private static String hash(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            DigestInputStream hashed =
-                    new DigestInputStream(in, MessageDigest.getInstance("SHA-256"));
+            DigestInputStream hashed = new DigestInputStream(in, MessageDigest.getInstance("SHA-256"));
             hashed.transferTo(java.io.OutputStream.nullOutputStream());
             return HexFormat.of().formatHex(hashed.getMessageDigest().digest());
         } catch (NoSuchAlgorithmException e) {

@@ -34,20 +34,16 @@ public record StartBackup(String id, Optional<String> elsewhere) implements Comm
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        BackupSchedule schedule =
-                BackupHistory.of(context.resources())
-                        .schedule()
-                        .orElseThrow(
-                                () ->
-                                        CommandPreconditions.conflict(
-                                                "no_backup_place",
-                                                "Expected a backup destination and passphrase, but"
-                                                        + " none are configured. Run 'covey backup"
-                                                        + " schedule --to ...'."));
+        BackupSchedule schedule = BackupHistory.of(context.resources())
+                .schedule()
+                .orElseThrow(() -> CommandPreconditions.conflict(
+                        "no_backup_place",
+                        "Expected a backup destination and passphrase, but"
+                                + " none are configured. Run 'covey backup"
+                                + " schedule --to ...'."));
         Map<String, String> parameters =
                 elsewhere.map(to -> Map.of(BackupHistory.ELSEWHERE, to)).orElse(Map.of());
-        return new StartOperation(
-                        id, BackupSchedule.OPERATION, elsewhere.orElse(schedule.to()), parameters)
+        return new StartOperation(id, BackupSchedule.OPERATION, elsewhere.orElse(schedule.to()), parameters)
                 .plan(context);
     }
 }

@@ -14,8 +14,7 @@ import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreRow;
 
 /**
- * Accepts a node's next key alongside its current one. Rejected unless a key rotation was
- * requested.
+ * Accepts a node's next key alongside its current one. Rejected unless a key rotation was requested.
  *
  * @param node id
  * @param pin SHA-256 of the next public key, hex
@@ -35,18 +34,14 @@ public record AcceptKey(String node, String pin) implements Command {
     @Override
     public CommandPlan plan(CommandContext context) {
         Resource<NodeSpec, NodeStatus> its = context.resources().require(Type.NODE, node);
-        StoreRow row =
-                context.resources()
-                        .view()
-                        .get(KeyChange.row(node))
-                        .orElseThrow(
-                                () ->
-                                        CommandPreconditions.conflict(
-                                                "other_key",
-                                                "Expected a request for the pinned key of node"
-                                                        + " '%s', but it is for another key. Join"
-                                                                .formatted(its.name())
-                                                        + " the machine again."));
+        StoreRow row = context.resources()
+                .view()
+                .get(KeyChange.row(node))
+                .orElseThrow(() -> CommandPreconditions.conflict(
+                        "other_key",
+                        "Expected a request for the pinned key of node"
+                                + " '%s', but it is for another key. Join".formatted(its.name())
+                                + " the machine again."));
         TransactionBuilder builder = context.newTransaction();
         if (!KeyChange.isNext(context.resources().view(), node, pin)) {
             builder.expect(row.key(), row.modRevision()).put(new KeyChange(pin).put(node));

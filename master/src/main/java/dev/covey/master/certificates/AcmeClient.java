@@ -47,13 +47,12 @@ final class AcmeClient {
             if (!settings.email().isEmpty()) {
                 builder.addEmail(settings.email());
             }
-            var order =
-                    builder.agreeToTermsOfService()
-                            .useKeyPair(pair(account))
-                            .create(session)
-                            .newOrder()
-                            .domains(names)
-                            .create();
+            var order = builder.agreeToTermsOfService()
+                    .useKeyPair(pair(account))
+                    .create(session)
+                    .newOrder()
+                    .domains(names)
+                    .create();
             return new Order(order);
         } catch (AcmeException | IllegalArgumentException e) {
             throw failed("to accept the order", String.valueOf(e.getMessage()));
@@ -75,11 +74,8 @@ final class AcmeClient {
             for (Authorization each : order.getAuthorizations()) {
                 if (each.getStatus() == Status.PENDING) {
                     Http01Challenge challenge = challenge(each);
-                    challenges.add(
-                            new HttpChallenge(
-                                    each.getIdentifier().getDomain(),
-                                    challenge.getToken(),
-                                    challenge.getAuthorization()));
+                    challenges.add(new HttpChallenge(
+                            each.getIdentifier().getDomain(), challenge.getToken(), challenge.getAuthorization()));
                     open.add(each);
                 }
             }
@@ -88,12 +84,10 @@ final class AcmeClient {
         private Http01Challenge challenge(Authorization authorization) {
             return authorization
                     .findChallenge(Http01Challenge.class)
-                    .orElseThrow(
-                            () ->
-                                    failed(
-                                            "to offer an HTTP-01 challenge",
-                                            "it offers none for "
-                                                    + authorization.getIdentifier().getDomain()));
+                    .orElseThrow(() -> failed(
+                            "to offer an HTTP-01 challenge",
+                            "it offers none for "
+                                    + authorization.getIdentifier().getDomain()));
         }
 
         /** Returns the challenges that must be served before {@link #validate()} is called. */
@@ -147,9 +141,7 @@ final class AcmeClient {
     }
 
     private ProblemException failed(String what, String why) {
-        return new ProblemException(
-                new dev.covey.model.Problem.Failed(
-                        "acme_failed",
-                        "Expected %s %s, but: %s.".formatted(settings.directory(), what, why)));
+        return new ProblemException(new dev.covey.model.Problem.Failed(
+                "acme_failed", "Expected %s %s, but: %s.".formatted(settings.directory(), what, why)));
     }
 }

@@ -7,11 +7,7 @@ import java.util.Optional;
 
 /** The cluster's ACME settings and certificate as the API returns them. */
 public record AcmeView(
-        String directory,
-        String email,
-        List<String> names,
-        Optional<Instant> expiresAt,
-        String problem) {
+        String directory, String email, List<String> names, Optional<Instant> expiresAt, String problem) {
     /** Combines the settings with the results of past orders. */
     public static AcmeView of(AcmeSettings settings, PublicOrderHistory orders) {
         return new AcmeView(

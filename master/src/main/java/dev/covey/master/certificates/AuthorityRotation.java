@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Rotates the cluster CA. All nodes believe both before the first gets a certificate from the new
- * one, and all have one before the old one is given up. How far it has come is in the row of {@link
- * ClusterTrust}, from which the next active master goes on.
+ * Rotates the cluster CA. All nodes believe both before the first gets a certificate from the new one, and all have one
+ * before the old one is given up. How far it has come is in the row of {@link ClusterTrust}, from which the next active
+ * master goes on.
  */
 public final class AuthorityRotation implements OperationJob {
 
@@ -38,7 +38,9 @@ public final class AuthorityRotation implements OperationJob {
 
     @Override
     public List<String> stages() {
-        return Arrays.stream(CaRotationStage.values()).map(CaRotationStage::title).toList();
+        return Arrays.stream(CaRotationStage.values())
+                .map(CaRotationStage::title)
+                .toList();
     }
 
     @Override
@@ -76,9 +78,7 @@ public final class AuthorityRotation implements OperationJob {
             if (dependencies.isCancelled(context)) {
                 ClusterTrust now = trust(context).orElseThrow();
                 dependencies.undo(
-                        context,
-                        new ChangeTrust(
-                                Optional.of(now), now.with(Optional.empty()), "no heir any more"));
+                        context, new ChangeTrust(Optional.of(now), now.with(Optional.empty()), "no heir any more"));
             }
             throw e;
         }
@@ -114,17 +114,17 @@ public final class AuthorityRotation implements OperationJob {
         return ClusterTrust.of(context.resources().view());
     }
 
-    private ClusterTrust change(JobContext context, ClusterTrust next, String step)
-            throws InterruptedException {
-        dependencies.command(
-                context, step, new ChangeTrust(trust(context), next, step + " " + names(next)));
+    private ClusterTrust change(JobContext context, ClusterTrust next, String step) throws InterruptedException {
+        dependencies.command(context, step, new ChangeTrust(trust(context), next, step + " " + names(next)));
         return next;
     }
 
     private static String names(ClusterTrust trust) {
         return String.join(
                 ", ",
-                trust.authorities().certificates().stream().map(X509Fingerprint::of).toList());
+                trust.authorities().certificates().stream()
+                        .map(X509Fingerprint::of)
+                        .toList());
     }
 
     private void until(JobContext context, String what, Predicate<ObservedCertificates> done)

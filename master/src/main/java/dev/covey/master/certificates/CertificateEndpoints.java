@@ -46,10 +46,7 @@ public final class CertificateEndpoints {
      * @param time cluster time
      */
     public CertificateEndpoints(
-            CommandExecutor executor,
-            Supplier<TrustBundle> authorities,
-            InstantSource time,
-            IdGenerator ids) {
+            CommandExecutor executor, Supplier<TrustBundle> authorities, InstantSource time, IdGenerator ids) {
         this.executor = executor;
         this.authorities = authorities;
         this.time = time;
@@ -62,10 +59,7 @@ public final class CertificateEndpoints {
                 ApiEndpoint.reads(
                         ALL,
                         AccessLevel.VIEWER,
-                        EndpointDoc.reads(
-                                TAG,
-                                "Lists node, console and CA certificates.",
-                                CertificatesView.class),
+                        EndpointDoc.reads(TAG, "Lists node, console and CA certificates.", CertificatesView.class),
                         this::list),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -83,40 +77,34 @@ public final class CertificateEndpoints {
                         ALL + "/acme",
                         AccessLevel.ADMIN,
                         EndpointDoc.takes(
-                                TAG,
-                                "Enables a publicly trusted ACME certificate for the masters,"
-                                        + " renewed automatically.",
-                                SetAcmeServerRequest.class,
-                                ClusterSpec.class).conditional(),
+                                        TAG,
+                                        "Enables a publicly trusted ACME certificate for the masters,"
+                                                + " renewed automatically.",
+                                        SetAcmeServerRequest.class,
+                                        ClusterSpec.class)
+                                .conditional(),
                         this::choose),
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
                         ALL + "/acme",
                         AccessLevel.ADMIN,
                         EndpointDoc.noContent(
-                                TAG,
-                                "Disables ACME. Masters serve the cluster's own certificate"
-                                        + " again.").conditional(),
-                        call ->
-                                executor.finish(
-                                        call,
-                                        new ConfigureAcme(Optional.empty(), call.ifMatch()))));
+                                        TAG, "Disables ACME. Masters serve the cluster's own certificate" + " again.")
+                                .conditional(),
+                        call -> executor.finish(call, new ConfigureAcme(Optional.empty(), call.ifMatch()))));
     }
 
     private ApiResponse choose(ApiCall call) {
         var body = call.body(SetAcmeServerRequest.class);
-        AcmeSettings settings =
-                new AcmeSettings(
-                        body.directory().orElse(AcmeSettings.LETS_ENCRYPT),
-                        body.email().orElse(""),
-                        time.instant());
+        AcmeSettings settings = new AcmeSettings(
+                body.directory().orElse(AcmeSettings.LETS_ENCRYPT), body.email().orElse(""), time.instant());
         boolean agreed = body.agree().orElse(false);
         FieldChecks.that(agreed, "agree", "true, to accept the ACME service's terms", false);
         if (PublicOrderHistory.of(executor.reader().local()).names().isEmpty()) {
             throw CommandPreconditions.conflict(
                     "no_public_name",
                     "Expected a master with a DNS name as its public address, but none has one. Set"
-                        + " one with 'covey node update NODE --public-address vpn.example.org'.");
+                            + " one with 'covey node update NODE --public-address vpn.example.org'.");
         }
         return executor.change(call, new ConfigureAcme(Optional.of(settings), call.ifMatch()));
     }
@@ -124,9 +112,8 @@ public final class CertificateEndpoints {
     private ApiResponse list(ApiCall call) {
         ReadResult result = executor.reading(call);
         var items = new CertificateRenderer(result.resources(), time.instant()).all();
-        return result.mark(
-                ApiResponse.json(
-                        new CertificatesView(items, result.resources().view().revision())));
+        return result.mark(ApiResponse.json(
+                new CertificatesView(items, result.resources().view().revision())));
     }
 
     private ApiResponse rotate(ApiCall call) {
@@ -150,8 +137,7 @@ public final class CertificateEndpoints {
      * @param email Where the service sends notices.
      * @param agree Must be true, to accept the service's terms.
      */
-    record SetAcmeServerRequest(
-            Optional<String> directory, Optional<String> email, Optional<Boolean> agree) {}
+    record SetAcmeServerRequest(Optional<String> directory, Optional<String> email, Optional<Boolean> agree) {}
 
     /**
      * The request to start the rotation.

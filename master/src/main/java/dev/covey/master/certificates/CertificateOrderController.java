@@ -19,10 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Orders the masters' public certificate when it is due or their DNS names change. Uses a single
- * key.
- */
+/** Orders the masters' public certificate when it is due or their DNS names change. Uses a single key. */
 public final class CertificateOrderController implements Controller {
 
     private static final String SELF = "self";

@@ -12,10 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Renders the cluster's certificates as API JSON: CAs first, then console and node certificates by
- * name.
- */
+/** Renders the cluster's certificates as API JSON: CAs first, then console and node certificates by name. */
 public record CertificateRenderer(Resources resources, Instant now) {
 
     private record Shown(Item item, String node, String name, boolean revoked) {}
@@ -33,17 +30,14 @@ public record CertificateRenderer(Resources resources, Instant now) {
             String name = resources.get(Type.NODE, row.id()).map(n -> n.name()).orElse(held.name());
             for (Item item : held.items()) {
                 Shown shown =
-                        item.use() == Use.AUTHORITY
-                                ? authority(item, false)
-                                : new Shown(item, row.id(), name, gone);
+                        item.use() == Use.AUTHORITY ? authority(item, false) : new Shown(item, row.id(), name, gone);
                 byFingerprint.putIfAbsent(item.fingerprint() + key(shown), shown);
             }
         }
         List<Shown> all = new ArrayList<>(byFingerprint.values());
-        all.sort(
-                Comparator.comparing((Shown shown) -> shown.item().use())
-                        .reversed()
-                        .thenComparing(Shown::name));
+        all.sort(Comparator.comparing((Shown shown) -> shown.item().use())
+                .reversed()
+                .thenComparing(Shown::name));
         return all.stream().map(this::shape).toList();
     }
 

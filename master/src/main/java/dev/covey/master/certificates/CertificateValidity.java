@@ -32,13 +32,12 @@ public enum CertificateValidity {
     public static Instant soon(Item item) {
         Duration life = Duration.between(item.issuedAt(), item.expiresAt());
         Duration share = Duration.ofMillis((long) (life.toMillis() * LAST_SHARE));
-        Duration most =
-                switch (item.use()) {
-                    case AUTHORITY -> MONTH.multipliedBy(3);
-                    // While a clock is wrong, it starts early, but still ends a month from now.
-                    case CONSOLE -> Duration.ofDays(5);
-                    case NODE, BOUGHT -> MONTH;
-                };
+        Duration most = switch (item.use()) {
+            case AUTHORITY -> MONTH.multipliedBy(3);
+            // While a clock is wrong, it starts early, but still ends a month from now.
+            case CONSOLE -> Duration.ofDays(5);
+            case NODE, BOUGHT -> MONTH;
+        };
         return item.expiresAt().minus(share.compareTo(most) < 0 ? share : most);
     }
 }

@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Warns of certificates that expire soon. Keyed by node id. Offline nodes are ignored, because they
- * get a new certificate when they return.
+ * Warns of certificates that expire soon. Keyed by node id. Offline nodes are ignored, because they get a new
+ * certificate when they return.
  */
 public final class CertificatesController implements Controller {
 
@@ -45,7 +45,9 @@ public final class CertificatesController implements Controller {
 
     @Override
     public Collection<String> keys(StoreView view) {
-        return view.list(ObservedCertificates.PREFIX).stream().map(row -> row.id()).toList();
+        return view.list(ObservedCertificates.PREFIX).stream()
+                .map(row -> row.id())
+                .toList();
     }
 
     @Override
@@ -57,28 +59,21 @@ public final class CertificatesController implements Controller {
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
         ObservedCertificates held = ObservedCertificates.of(context.view(), key);
         Instant now = context.time();
-        boolean ready =
-                context.resources()
-                        .get(Type.NODE, key)
-                        .flatMap(node -> node.status())
-                        .filter(status -> status.state() == NodeStatus.State.READY)
-                        .isPresent();
-        List<String> warnings =
-                ready
-                        ? held.items().stream()
-                                .filter(
-                                        item ->
-                                                CertificateValidity.of(item, now)
-                                                        != CertificateValidity.VALID)
-                                .map(item -> warning(held.name(), item))
-                                .toList()
-                        : List.of();
+        boolean ready = context.resources()
+                .get(Type.NODE, key)
+                .flatMap(node -> node.status())
+                .filter(status -> status.state() == NodeStatus.State.READY)
+                .isPresent();
+        List<String> warnings = ready
+                ? held.items().stream()
+                        .filter(item -> CertificateValidity.of(item, now) != CertificateValidity.VALID)
+                        .map(item -> warning(held.name(), item))
+                        .toList()
+                : List.of();
         TransactionBuilder builder = context.newTransaction();
         write(builder, context.view(), key, warnings);
         ReconcilePlan plan =
-                builder.isEmpty()
-                        ? ReconcilePlan.NOTHING
-                        : ReconcilePlan.of(builder, warnings.size() + " warnings");
+                builder.isEmpty() ? ReconcilePlan.NOTHING : ReconcilePlan.of(builder, warnings.size() + " warnings");
         return held.items().stream()
                 .map(CertificateValidity::soon)
                 .filter(now::isBefore)
@@ -87,8 +82,7 @@ public final class CertificatesController implements Controller {
                 .orElse(plan);
     }
 
-    private static void write(
-            TransactionBuilder builder, StoreView view, String node, List<String> warnings) {
+    private static void write(TransactionBuilder builder, StoreView view, String node, List<String> warnings) {
         var row = view.get(CertificateWarnings.row(node));
         CertificateWarnings now = new CertificateWarnings(warnings);
         if (warnings.isEmpty()) {
@@ -103,17 +97,13 @@ public final class CertificatesController implements Controller {
         return CertificateWarnings.BEGINNING
                 + switch (item.use()) {
                     case NODE ->
-                            "node '%s' has not been renewed and expires at %s. See 'covey events'."
-                                    .formatted(node, end);
-                    case CONSOLE ->
-                            "the console on '%s' has not been renewed and expires at %s."
-                                    .formatted(node, end);
+                        "node '%s' has not been renewed and expires at %s. See 'covey events'.".formatted(node, end);
+                    case CONSOLE -> "the console on '%s' has not been renewed and expires at %s.".formatted(node, end);
                     case BOUGHT ->
-                            "the console on '%s' (--tls-cert) expires at %s. Renew it and replace the files."
-                                    .formatted(node, end);
+                        "the console on '%s' (--tls-cert) expires at %s. Renew it and replace the files."
+                                .formatted(node, end);
                     case AUTHORITY ->
-                            "the cluster's CA expires at %s. Run 'covey cert rotate --ca' to replace it."
-                                    .formatted(end);
+                        "the cluster's CA expires at %s. Run 'covey cert rotate --ca' to replace it.".formatted(end);
                 };
     }
 }

@@ -6,8 +6,8 @@ import dev.covey.runtime.store.StoreView;
 import java.util.Map;
 
 /**
- * Pending HTTP-01 challenge responses (RFC 8555, 8.3), in the row {@code e/acme-answers} so that
- * any master can serve them.
+ * Pending HTTP-01 challenge responses (RFC 8555, 8.3), in the row {@code e/acme-answers} so that any master can serve
+ * them.
  *
  * @param byToken what each of the service's tokens is answered with; nothing of it is secret
  */

@@ -10,8 +10,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 
 /**
- * Fetches an HTTP-01 challenge (RFC 8555, 8.3) before the ACME server does, because failed
- * validations are rate-limited.
+ * Fetches an HTTP-01 challenge (RFC 8555, 8.3) before the ACME server does, because failed validations are
+ * rate-limited.
  */
 record ChallengeSelfCheck(Clock clock) {
 
@@ -24,11 +24,10 @@ record ChallengeSelfCheck(Clock clock) {
     /** Returns whether the domain serves the expected response before the timeout. */
     boolean passes(AcmeClient.HttpChallenge challenge) throws InterruptedException {
         long since = clock.nanos();
-        try (HttpClient client =
-                HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .connectTimeout(ANSWERED_WITHIN)
-                        .build()) {
+        try (HttpClient client = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(ANSWERED_WITHIN)
+                .build()) {
             while (!isAnswered(client, challenge)) {
                 if (clock.since(since).compareTo(TIMEOUT) > 0) {
                     return false;
@@ -41,11 +40,10 @@ record ChallengeSelfCheck(Clock clock) {
 
     private static boolean isAnswered(HttpClient client, AcmeClient.HttpChallenge challenge)
             throws InterruptedException {
-        String place =
-                "http://%s/.well-known/acme-challenge/%s"
-                        .formatted(challenge.name(), challenge.token());
-        HttpRequest request =
-                HttpRequest.newBuilder(URI.create(place)).timeout(ANSWERED_WITHIN).build();
+        String place = "http://%s/.well-known/acme-challenge/%s".formatted(challenge.name(), challenge.token());
+        HttpRequest request = HttpRequest.newBuilder(URI.create(place))
+                .timeout(ANSWERED_WITHIN)
+                .build();
         try {
             return client.send(request, BodyHandlers.ofString()).body().equals(challenge.answer());
         } catch (IOException e) {

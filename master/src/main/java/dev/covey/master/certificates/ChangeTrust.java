@@ -16,8 +16,7 @@ import java.util.Optional;
  * @param before the expected current value; the command is rejected if it differs
  * @param detail for the audit log
  */
-public record ChangeTrust(Optional<ClusterTrust> before, ClusterTrust next, String detail)
-        implements Command {
+public record ChangeTrust(Optional<ClusterTrust> before, ClusterTrust next, String detail) implements Command {
 
     @Override
     public Kind kind() {

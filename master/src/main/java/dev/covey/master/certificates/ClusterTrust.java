@@ -15,18 +15,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The CAs that the cluster trusts, in the row {@code a/authorities}. There is none until the
- * authority is changed for the first time: until then it is the one that the cluster was founded
- * with.
+ * The CAs that the cluster trusts, in the row {@code a/authorities}. There is none until the authority is changed for
+ * the first time: until then it is the one that the cluster was founded with.
  *
  * @param issuing the one that issues
  * @param heir the one that is to issue next, believed already
  * @param leaving the one that issued before, believed still
- * @param former certificates, base64 of DER, of those that are believed no longer, the last one
- *     first: nodes that were away are recognised by them and their pinned keys
+ * @param former certificates, base64 of DER, of those that are believed no longer, the last one first: nodes that were
+ *     away are recognised by them and their pinned keys
  */
-public record ClusterTrust(
-        Anchor issuing, Optional<Anchor> heir, Optional<Anchor> leaving, List<String> former) {
+public record ClusterTrust(Anchor issuing, Optional<Anchor> heir, Optional<Anchor> leaving, List<String> former) {
 
     /** The key of the row. */
     public static final String ROW = "a/authorities";
@@ -38,8 +36,7 @@ public record ClusterTrust(
      * One CA.
      *
      * @param certificate base64 of DER
-     * @param key its private key in PEM; absent for the bootstrap CA, whose key is in a file on
-     *     each master
+     * @param key its private key in PEM; absent for the bootstrap CA, whose key is in a file on each master
      * @param vouchers cross-certificates from earlier CAs, newest first; base64 of DER
      */
     public record Anchor(String certificate, Optional<SealedSecret> key, List<String> vouchers) {
@@ -112,10 +109,9 @@ public record ClusterTrust(
 
     /** Returns a copy that trusts only the issuing CA. */
     public ClusterTrust settled() {
-        List<String> past =
-                Stream.concat(leaving.stream().map(Anchor::certificate), former.stream())
-                        .limit(MAX_FORMER)
-                        .toList();
+        List<String> past = Stream.concat(leaving.stream().map(Anchor::certificate), former.stream())
+                .limit(MAX_FORMER)
+                .toList();
         return new ClusterTrust(issuing, Optional.empty(), Optional.empty(), past);
     }
 

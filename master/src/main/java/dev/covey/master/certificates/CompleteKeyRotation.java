@@ -41,12 +41,11 @@ public record CompleteKeyRotation(String node) implements Command {
                 .own()
                 .map(ObservedCertificates.Item::keyPin)
                 .filter(pin -> KeyChange.isNext(view, node, pin))
-                .ifPresent(
-                        pin -> {
-                            builder.update(its, its.spec().withKeyPin(pin));
-                            builder.expect(row.orElseThrow().key(), row.get().modRevision());
-                            builder.delete(row.get().key());
-                        });
+                .ifPresent(pin -> {
+                    builder.update(its, its.spec().withKeyPin(pin));
+                    builder.expect(row.orElseThrow().key(), row.get().modRevision());
+                    builder.delete(row.get().key());
+                });
         return CommandPlan.of(builder, its.key(), "name " + its.name());
     }
 }

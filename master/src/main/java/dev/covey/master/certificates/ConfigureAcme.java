@@ -19,8 +19,7 @@ import java.util.OptionalLong;
  * @param settings empty for none: masters show the cluster's own again
  * @param revision the expected revision, if any
  */
-public record ConfigureAcme(Optional<AcmeSettings> settings, OptionalLong revision)
-        implements Command {
+public record ConfigureAcme(Optional<AcmeSettings> settings, OptionalLong revision) implements Command {
 
     @Override
     public Kind kind() {

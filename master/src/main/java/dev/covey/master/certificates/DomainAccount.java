@@ -7,8 +7,8 @@ import dev.covey.runtime.store.StoreView;
 import java.util.Optional;
 
 /**
- * The ACME account key for domain certificates, in the row {@code a/domain-account}. Load balancers
- * answer for it without being told of each question (RFC 8555, 8.3).
+ * The ACME account key for domain certificates, in the row {@code a/domain-account}. Load balancers answer for it
+ * without being told of each question (RFC 8555, 8.3).
  *
  * @param key in PEM
  * @param thumbprint of its public half (RFC 7638)

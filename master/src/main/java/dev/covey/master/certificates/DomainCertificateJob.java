@@ -22,11 +22,10 @@ import java.util.Objects;
 import org.shredzone.acme4j.toolbox.JoseUtils;
 
 /**
- * Orders an ACME certificate for a domain of an elastic cluster. Load balancers answer any
- * challenge for the account statelessly, so challenges need not be distributed.
+ * Orders an ACME certificate for a domain of an elastic cluster. Load balancers answer any challenge for the account
+ * statelessly, so challenges need not be distributed.
  */
-public record DomainCertificateJob(JobCommandRunner steps, StoreSealer seals, Clock clock)
-        implements OperationJob {
+public record DomainCertificateJob(JobCommandRunner steps, StoreSealer seals, Clock clock) implements OperationJob {
 
     private static final String LOOK = "Check DNS";
     private static final String PROVE = "Validate the domain";
@@ -50,8 +49,7 @@ public record DomainCertificateJob(JobCommandRunner steps, StoreSealer seals, Cl
     @Override
     public String run(JobContext context) throws InterruptedException {
         context.stage(LOOK);
-        String id =
-                Objects.requireNonNull(context.spec().parameters().get(DomainOrderHistory.DOMAIN));
+        String id = Objects.requireNonNull(context.spec().parameters().get(DomainOrderHistory.DOMAIN));
         Resource<DomainSpec, NoStatus> domain = context.resources().require(Type.DOMAIN, id);
         AcmeSettings settings = domain.spec().acme().orElseThrow();
         DomainAccount account = DomainAccount.of(context.resources().view()).orElseThrow();
@@ -62,9 +60,8 @@ public record DomainCertificateJob(JobCommandRunner steps, StoreSealer seals, Cl
         order.validate();
         context.stage(TAKE);
         AcmeClient.Issued issued = order.fetchCertificate();
-        DomainSpec.Certificate certificate =
-                new DomainSpec.Certificate(
-                        issued.chain(), seals.seal(domain.key().specRow(), issued.key().pem()));
+        DomainSpec.Certificate certificate = new DomainSpec.Certificate(
+                issued.chain(), seals.seal(domain.key().specRow(), issued.key().pem()));
         context.step();
         steps.run(context, "certificate", new InstallDomainCertificate(id, certificate));
         return "valid until "
@@ -103,8 +100,6 @@ public record DomainCertificateJob(JobCommandRunner steps, StoreSealer seals, Cl
         P256Key key = P256Key.generate();
         return new DomainAccount(
                 seals.seal(DomainAccount.ROW, key.pem()),
-                Base64.getUrlEncoder()
-                        .withoutPadding()
-                        .encodeToString(JoseUtils.thumbprint(key.publicKey())));
+                Base64.getUrlEncoder().withoutPadding().encodeToString(JoseUtils.thumbprint(key.publicKey())));
     }
 }

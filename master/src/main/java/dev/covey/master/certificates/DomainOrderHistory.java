@@ -22,16 +22,13 @@ public record DomainOrderHistory(Resource<DomainSpec, NoStatus> domain, Operatio
     private static final Duration AGAIN = Duration.ofMinutes(5);
 
     /** Reads the domain's order history from the store. */
-    public static DomainOrderHistory of(
-            Resources resources, Resource<DomainSpec, NoStatus> domain) {
+    public static DomainOrderHistory of(Resources resources, Resource<DomainSpec, NoStatus> domain) {
         return new DomainOrderHistory(
                 domain,
                 OperationHistory.of(
                         resources,
-                        each ->
-                                each.spec().type().equals(DomainSpec.OPERATION)
-                                        && domain.id()
-                                                .equals(each.spec().parameters().get(DOMAIN))));
+                        each -> each.spec().type().equals(DomainSpec.OPERATION)
+                                && domain.id().equals(each.spec().parameters().get(DOMAIN))));
     }
 
     /** Returns the domain's current certificate. */
@@ -45,11 +42,7 @@ public record DomainOrderHistory(Resource<DomainSpec, NoStatus> domain, Operatio
     public Optional<Instant> next() {
         return domain.spec()
                 .acme()
-                .flatMap(
-                        acme ->
-                                attempts.next(
-                                        acme.since(),
-                                        certificate().map(RenewalSchedule::at).orElse(acme.since()),
-                                        AGAIN));
+                .flatMap(acme -> attempts.next(
+                        acme.since(), certificate().map(RenewalSchedule::at).orElse(acme.since()), AGAIN));
     }
 }

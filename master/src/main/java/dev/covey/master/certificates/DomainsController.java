@@ -30,10 +30,7 @@ public final class DomainsController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(
-                Key.specPrefix(Kind.DOMAIN),
-                Key.specPrefix(Kind.OPERATION),
-                Key.statusPrefix(Kind.OPERATION));
+        return Set.of(Key.specPrefix(Kind.DOMAIN), Key.specPrefix(Kind.OPERATION), Key.statusPrefix(Kind.OPERATION));
     }
 
     @Override
@@ -71,10 +68,7 @@ public final class DomainsController implements Controller {
 
     private static TransactionBuilder order(DomainOrderHistory orders, ReconcileContext context) {
         String id = orders.domain().id();
-        return new DueOperation(
-                        DomainSpec.OPERATION,
-                        orders.domain().name(),
-                        Map.of(DomainOrderHistory.DOMAIN, id))
+        return new DueOperation(DomainSpec.OPERATION, orders.domain().name(), Map.of(DomainOrderHistory.DOMAIN, id))
                 .begin(context, id + " after " + orders.attempts().before());
     }
 }

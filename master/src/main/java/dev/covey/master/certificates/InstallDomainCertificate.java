@@ -14,8 +14,7 @@ import dev.covey.model.Type;
  *
  * @param domain id
  */
-public record InstallDomainCertificate(String domain, DomainSpec.Certificate certificate)
-        implements Command {
+public record InstallDomainCertificate(String domain, DomainSpec.Certificate certificate) implements Command {
 
     @Override
     public Kind kind() {

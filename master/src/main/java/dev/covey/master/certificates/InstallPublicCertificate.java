@@ -9,9 +9,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 
-/**
- * Stores the public certificate that all masters serve. Rejected if ACME was disabled meanwhile.
- */
+/** Stores the public certificate that all masters serve. Rejected if ACME was disabled meanwhile. */
 public record InstallPublicCertificate(PublicCertificate certificate) implements Command {
 
     @Override
@@ -30,8 +28,7 @@ public record InstallPublicCertificate(PublicCertificate certificate) implements
         if (cluster.spec().acme().isEmpty()) {
             throw CommandPreconditions.conflict(
                     "no_acme",
-                    "Expected ACME to be enabled for the masters, but it was disabled in the"
-                            + " meantime.");
+                    "Expected ACME to be enabled for the masters, but it was disabled in the" + " meantime.");
         }
         return CommandPlan.of(
                 context.newTransaction()

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Rotates node keys and certificates without downtime. Each node generates its own key, and the old
- * one stays valid until it presents the new one, so the job can stop at any point.
+ * Rotates node keys and certificates without downtime. Each node generates its own key, and the old one stays valid
+ * until it presents the new one, so the job can stop at any point.
  */
 public final class KeyRotation implements OperationJob {
 
@@ -45,14 +45,10 @@ public final class KeyRotation implements OperationJob {
     public String run(JobContext context) throws InterruptedException {
         String only = context.spec().parameters().get(StartRotation.NODE);
         context.stage(ASK);
-        List<Resource<NodeSpec, NodeStatus>> asked =
-                RotationDependencies.ready(context).stream()
-                        .filter(node -> only == null || node.id().equals(only))
-                        .filter(
-                                node ->
-                                        dependencies.allMastersOnline()
-                                                || mayRotateWithMasterOffline(context, node))
-                        .toList();
+        List<Resource<NodeSpec, NodeStatus>> asked = RotationDependencies.ready(context).stream()
+                .filter(node -> only == null || node.id().equals(only))
+                .filter(node -> dependencies.allMastersOnline() || mayRotateWithMasterOffline(context, node))
+                .toList();
         for (Resource<NodeSpec, NodeStatus> node : asked) {
             dependencies.command(context, node.id(), new RequestKeyRotation(node.id()));
         }
@@ -61,10 +57,9 @@ public final class KeyRotation implements OperationJob {
         dependencies.until(
                 context,
                 "present new certificates",
-                () ->
-                        RotationDependencies.ready(context).stream()
-                                .filter(n -> ids.contains(n.id()))
-                                .toList(),
+                () -> RotationDependencies.ready(context).stream()
+                        .filter(n -> ids.contains(n.id()))
+                        .toList(),
                 node -> KeyChange.of(context.resources().view(), node.id()).isEmpty());
         return asked.size() == 1
                 ? "'%s' has a new key".formatted(asked.getFirst().name())
@@ -72,15 +67,13 @@ public final class KeyRotation implements OperationJob {
     }
 
     /**
-     * Returns whether a node may rotate while a master is offline. Only workers may: the returning
-     * master would reject its peers' new keys.
+     * Returns whether a node may rotate while a master is offline. Only workers may: the returning master would reject
+     * its peers' new keys.
      */
-    private static boolean mayRotateWithMasterOffline(
-            JobContext context, Resource<NodeSpec, NodeStatus> node) {
+    private static boolean mayRotateWithMasterOffline(JobContext context, Resource<NodeSpec, NodeStatus> node) {
         if (node.spec().mayVote()) {
             context.log(
-                    "'%s' keeps its key: masters rotate keys only while all of them are online"
-                            .formatted(node.name()));
+                    "'%s' keeps its key: masters rotate keys only while all of them are online".formatted(node.name()));
         }
         return !node.spec().mayVote();
     }

@@ -21,9 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Registers a node's next key before it is certified. A master's must be on the disks of all
- * masters first: one that comes back must recognise whoever leads by then. Safe from any thread;
- * does not block.
+ * Registers a node's next key before it is certified. A master's must be on the disks of all masters first: one that
+ * comes back must recognise whoever leads by then. Safe from any thread; does not block.
  */
 public final class NextKeys {
 
@@ -37,12 +36,10 @@ public final class NextKeys {
     private final QuorumMembership quorum;
     private final IdGenerator ids;
     private final TaskRunner tasks;
-    private final ConcurrentHashMap<String, CompletableFuture<Void>> waiting =
-            new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<String, CompletableFuture<Void>> waiting = new ConcurrentHashMap<>();
 
     /** Creates an instance that records keys through these commands. */
-    public NextKeys(
-            CommandRunner commands, QuorumMembership quorum, IdGenerator ids, TaskRunner tasks) {
+    public NextKeys(CommandRunner commands, QuorumMembership quorum, IdGenerator ids, TaskRunner tasks) {
         this.commands = commands;
         this.quorum = quorum;
         this.ids = ids;
@@ -52,21 +49,16 @@ public final class NextKeys {
     /** Completes once a node's new key may be certified; fails if no rotation was requested. */
     public CompletionStage<Void> accept(Resource<NodeSpec, NodeStatus> node, String pin) {
         CompletionStage<?> accepted = run(new AcceptKey(node.id(), pin));
-        return node.spec().mayVote()
-                ? accepted.thenCompose(_ -> known(node.id()))
-                : accepted.thenAccept(_ -> {});
+        return node.spec().mayVote() ? accepted.thenCompose(_ -> known(node.id())) : accepted.thenAccept(_ -> {});
     }
 
     /** Completes the rotation of a node that has presented its new key. */
     public void replaced(String node) {
-        var _ =
-                run(new CompleteKeyRotation(node))
-                        .whenComplete(
-                                (_, failure) -> {
-                                    if (failure != null) {
-                                        LOG.info("node {} keeps both keys for now", node, failure);
-                                    }
-                                });
+        var _ = run(new CompleteKeyRotation(node)).whenComplete((_, failure) -> {
+            if (failure != null) {
+                LOG.info("node {} keeps both keys for now", node, failure);
+            }
+        });
     }
 
     private CompletionStage<?> run(Command command) {
@@ -79,24 +71,20 @@ public final class NextKeys {
 
     /** Waits for replication to all members. Concurrent callers share one poll. */
     private CompletableFuture<Void> known(String node) {
-        return waiting.computeIfAbsent(
-                node,
-                _ -> {
-                    CompletableFuture<Void> known = new CompletableFuture<>();
-                    long entry = quorum.view().committed();
-                    tasks.execute(() -> look(node, entry, known));
-                    return known;
-                });
+        return waiting.computeIfAbsent(node, _ -> {
+            CompletableFuture<Void> known = new CompletableFuture<>();
+            long entry = quorum.view().committed();
+            tasks.execute(() -> look(node, entry, known));
+            return known;
+        });
     }
 
     private void look(String node, long entry, CompletableFuture<Void> known) {
         if (allHave(entry, quorum.view())) {
-            tasks.after(
-                    NOTED,
-                    () -> {
-                        waiting.remove(node);
-                        known.complete(null);
-                    });
+            tasks.after(NOTED, () -> {
+                waiting.remove(node);
+                known.complete(null);
+            });
         } else {
             tasks.after(LOOK_AGAIN, () -> look(node, entry, known));
         }
@@ -107,11 +95,8 @@ public final class NextKeys {
         return view.leader().filter(view.self()::equals).isPresent()
                 && view.members().stream()
                         .filter(member -> !member.leads())
-                        .allMatch(
-                                member ->
-                                        view.isReachable(member)
-                                                && member.lag().isPresent()
-                                                && view.committed() - member.lag().getAsLong()
-                                                        >= entry);
+                        .allMatch(member -> view.isReachable(member)
+                                && member.lag().isPresent()
+                                && view.committed() - member.lag().getAsLong() >= entry);
     }
 }

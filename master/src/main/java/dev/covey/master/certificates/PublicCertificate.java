@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The certificate that an ACME service issued for the cluster, in the row {@code
- * a/public-certificate}: all masters show the same one.
+ * The certificate that an ACME service issued for the cluster, in the row {@code a/public-certificate}: all masters
+ * show the same one.
  *
  * @param directory of the service
  * @param names that it was ordered for
@@ -23,11 +23,7 @@ import java.util.Optional;
  * @param account key of the account at the service, in PEM
  */
 public record PublicCertificate(
-        String directory,
-        List<String> names,
-        String chain,
-        SealedSecret key,
-        SealedSecret account) {
+        String directory, List<String> names, String chain, SealedSecret key, SealedSecret account) {
 
     /** The key of the row. */
     public static final String ROW = "a/public-certificate";

@@ -16,8 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Orders the masters' public certificate from an ACME server. An interrupted order starts over. */
-public record PublicCertificateJob(JobCommandRunner steps, StoreSealer seals, Clock clock)
-        implements OperationJob {
+public record PublicCertificateJob(JobCommandRunner steps, StoreSealer seals, Clock clock) implements OperationJob {
 
     private static final String ASK = "Request a certificate";
     private static final String PROVE = "Validate the names";
@@ -52,13 +51,8 @@ public record PublicCertificateJob(JobCommandRunner steps, StoreSealer seals, Cl
             order.validate();
             context.stage(TAKE);
             AcmeClient.Issued issued = order.fetchCertificate();
-            PublicCertificate certificate =
-                    new PublicCertificate(
-                            settings.directory(),
-                            wanted.names(),
-                            issued.chain(),
-                            sealed(issued.key()),
-                            sealed(account));
+            PublicCertificate certificate = new PublicCertificate(
+                    settings.directory(), wanted.names(), issued.chain(), sealed(issued.key()), sealed(account));
             context.step();
             steps.run(context, "certificate", new InstallPublicCertificate(certificate));
             return "valid until " + certificate.certificate().getNotAfter().toInstant();
@@ -67,22 +61,17 @@ public record PublicCertificateJob(JobCommandRunner steps, StoreSealer seals, Cl
         }
     }
 
-    private void prepare(JobContext context, List<AcmeClient.HttpChallenge> questions)
-            throws InterruptedException {
+    private void prepare(JobContext context, List<AcmeClient.HttpChallenge> questions) throws InterruptedException {
         answer(
                 context,
                 "answers",
                 questions.stream()
-                        .collect(
-                                Collectors.toMap(
-                                        AcmeClient.HttpChallenge::token,
-                                        AcmeClient.HttpChallenge::answer)));
+                        .collect(Collectors.toMap(AcmeClient.HttpChallenge::token, AcmeClient.HttpChallenge::answer)));
         ChallengeSelfCheck check = new ChallengeSelfCheck(clock);
         for (AcmeClient.HttpChallenge challenge : questions) {
             if (!check.passes(challenge)) {
-                context.log(
-                        "this master cannot fetch the challenge from http://%s/; requesting validation anyway"
-                                .formatted(challenge.name()));
+                context.log("this master cannot fetch the challenge from http://%s/; requesting validation anyway"
+                        .formatted(challenge.name()));
             }
         }
     }
@@ -98,10 +87,9 @@ public record PublicCertificateJob(JobCommandRunner steps, StoreSealer seals, Cl
 
     /** Returns the account key already used with this ACME server, or a new one. */
     private P256Key account(PublicOrderHistory wanted, AcmeSettings settings) {
-        Optional<SealedSecret> known =
-                wanted.held()
-                        .filter(held -> held.directory().equals(settings.directory()))
-                        .map(PublicCertificate::account);
+        Optional<SealedSecret> known = wanted.held()
+                .filter(held -> held.directory().equals(settings.directory()))
+                .map(PublicCertificate::account);
         return known.map(key -> P256Key.readPem(seals.open(PublicCertificate.ROW, key)))
                 .orElseGet(P256Key::generate);
     }
@@ -110,16 +98,13 @@ public record PublicCertificateJob(JobCommandRunner steps, StoreSealer seals, Cl
         return seals.seal(PublicCertificate.ROW, key.pem());
     }
 
-    private void answer(JobContext context, String step, Map<String, String> answers)
-            throws InterruptedException {
+    private void answer(JobContext context, String step, Map<String, String> answers) throws InterruptedException {
         steps.run(context, step, new AnswerChallenges(new ChallengeAnswers(answers)));
     }
 
     private static ProblemException notWanted() {
-        return new ProblemException(
-                new Problem.Conflict(
-                        "no_acme",
-                        "Expected an ACME server to be configured, but none is. Run 'covey cert"
-                                + " acme --agree'."));
+        return new ProblemException(new Problem.Conflict(
+                "no_acme",
+                "Expected an ACME server to be configured, but none is. Run 'covey cert" + " acme --agree'."));
     }
 }

@@ -43,20 +43,16 @@ public record PublicOrderHistory(
                 resources.list(Type.OWN_CLUSTER).stream().map(Resource::spec).findFirst();
         return new PublicOrderHistory(
                 cluster.flatMap(OwnClusterSpec::acme),
-                names(
-                        resources,
-                        cluster.map(OwnClusterSpec::stableAddress).orElse(StableAddress.NONE)),
+                names(resources, cluster.map(OwnClusterSpec::stableAddress).orElse(StableAddress.NONE)),
                 PublicCertificate.of(resources.view()),
-                OperationHistory.of(
-                        resources, each -> each.spec().type().equals(AcmeSettings.OPERATION)));
+                OperationHistory.of(resources, each -> each.spec().type().equals(AcmeSettings.OPERATION)));
     }
 
     private static List<String> names(Resources resources, StableAddress reached) {
-        Stream<String> masters =
-                resources.list(Type.NODE).stream()
-                        .map(Resource::spec)
-                        .filter(NodeSpec::master)
-                        .map(NodeSpec::publicAddress);
+        Stream<String> masters = resources.list(Type.NODE).stream()
+                .map(Resource::spec)
+                .filter(NodeSpec::master)
+                .map(NodeSpec::publicAddress);
         return Stream.concat(masters, reached.direct().stream())
                 .filter(host -> host.contains(".") && !IpAddress.is(host))
                 .distinct()
@@ -70,10 +66,9 @@ public record PublicOrderHistory(
             return Optional.empty();
         }
         Instant since = settings.get().since();
-        Instant due =
-                held.filter(certificate -> certificate.isFor(settings.get(), names))
-                        .map(PublicCertificate::renewal)
-                        .orElse(since);
+        Instant due = held.filter(certificate -> certificate.isFor(settings.get(), names))
+                .map(PublicCertificate::renewal)
+                .orElse(since);
         return attempts.next(since, due, AGAIN);
     }
 }

@@ -89,8 +89,10 @@ public record RotationDependencies(
         long since = clock.nanos();
         while (true) {
             context.step();
-            List<String> missing =
-                    nodes.get().stream().filter(done.negate()).map(Resource::name).toList();
+            List<String> missing = nodes.get().stream()
+                    .filter(done.negate())
+                    .map(Resource::name)
+                    .toList();
             if (missing.isEmpty()) {
                 return;
             }
@@ -103,14 +105,10 @@ public record RotationDependencies(
 
     private static ProblemException stuck(String what, List<String> missing) {
         String names = String.join(", ", missing.subList(0, Math.min(MAX_NAMES, missing.size())));
-        String others =
-                missing.size() > MAX_NAMES
-                        ? " and %d more".formatted(missing.size() - MAX_NAMES)
-                        : "";
-        return new ProblemException(
-                new Problem.Failed(
-                        "rotation_stuck",
-                        "Expected all nodes to %s within %d s, but these have not: %s%s. See 'covey events'; a retry resumes from this step."
-                                .formatted(what, WITHIN.toSeconds(), names, others)));
+        String others = missing.size() > MAX_NAMES ? " and %d more".formatted(missing.size() - MAX_NAMES) : "";
+        return new ProblemException(new Problem.Failed(
+                "rotation_stuck",
+                "Expected all nodes to %s within %d s, but these have not: %s%s. See 'covey events'; a retry resumes from this step."
+                        .formatted(what, WITHIN.toSeconds(), names, others)));
     }
 }

@@ -15,8 +15,7 @@ public record StandaloneOrder(AcmeSettings settings, P256Key account, String nam
      */
     public String run(BiConsumer<String, String> publish) throws InterruptedException {
         AcmeClient.Order order = new AcmeClient(settings, account).order(List.of(name));
-        order.challenges()
-                .forEach(challenge -> publish.accept(challenge.token(), challenge.answer()));
+        order.challenges().forEach(challenge -> publish.accept(challenge.token(), challenge.answer()));
         order.validate();
         AcmeClient.Issued issued = order.fetchCertificate();
         return issued.chain() + issued.key().pem();

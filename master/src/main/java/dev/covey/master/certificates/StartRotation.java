@@ -24,8 +24,7 @@ import java.util.Optional;
  * @param node id or name of a single node; empty for all
  * @param from hex SHA-256 of the current CA, used to detect that it has been replaced
  */
-public record StartRotation(String id, String type, Optional<String> node, String from)
-        implements Command {
+public record StartRotation(String id, String type, Optional<String> node, String from) implements Command {
 
     /** The type of operation that replaces keys and certificates of nodes. */
     public static final String KEYS = "key-rotation";
@@ -56,24 +55,20 @@ public record StartRotation(String id, String type, Optional<String> node, Strin
                 .filter(o -> isRotation(o.spec()))
                 .filter(o -> o.status().map(s -> !s.state().ended()).orElse(true))
                 .findFirst()
-                .ifPresent(
-                        other -> {
-                            throw CommandPreconditions.conflict(
-                                    "rotation_under_way",
-                                    "Expected no other rotation to be under way, but '%s' is. Wait until it has ended, or cancel it."
-                                            .formatted(other.name()));
-                        });
-        Optional<Resource<NodeSpec, NodeStatus>> only =
-                node.map(each -> resources.find(Type.NODE, each));
+                .ifPresent(other -> {
+                    throw CommandPreconditions.conflict(
+                            "rotation_under_way",
+                            "Expected no other rotation to be under way, but '%s' is. Wait until it has ended, or cancel it."
+                                    .formatted(other.name()));
+                });
+        Optional<Resource<NodeSpec, NodeStatus>> only = node.map(each -> resources.find(Type.NODE, each));
         only.ifPresent(StartRotation::mustBeReady);
-        CommandPlan started =
-                new StartOperation(
-                                id,
-                                type,
-                                subject(only),
-                                only.map(each -> Map.of(FROM, from, NODE, each.id()))
-                                        .orElse(Map.of(FROM, from)))
-                        .plan(context);
+        CommandPlan started = new StartOperation(
+                        id,
+                        type,
+                        subject(only),
+                        only.map(each -> Map.of(FROM, from, NODE, each.id())).orElse(Map.of(FROM, from)))
+                .plan(context);
         started.builder().expectUnchanged(Key.specPrefix(Kind.OPERATION));
         return started;
     }

@@ -10,17 +10,14 @@ import java.time.InstantSource;
 import java.util.function.Supplier;
 
 /**
- * Creates the next cluster CA for a rotation. Their keys are sealed for masters and go into the
- * database: so all masters have them at the same moment, and so has the next active one.
+ * Creates the next cluster CA for a rotation. Their keys are sealed for masters and go into the database: so all
+ * masters have them at the same moment, and so has the next active one.
  *
  * @param issuing the authority that issues now
  * @param time cluster time
  */
 public record SuccessorCaFactory(
-        Supplier<CertificateAuthority> issuing,
-        StoreSealer seals,
-        InstantSource time,
-        RandomSource random) {
+        Supplier<CertificateAuthority> issuing, StoreSealer seals, InstantSource time, RandomSource random) {
 
     /** Returns the trust state before any rotation. */
     ClusterTrust initialTrust() {
@@ -33,7 +30,6 @@ public record SuccessorCaFactory(
         Instant at = time.instant();
         CertificateAuthority next = CertificateAuthority.create(old.clusterId(), at, random);
         X509Certificate its = next.certificate();
-        return now.next(
-                its, seals.seal(ClusterTrust.ROW, next.keyPem()), old.crossSign(its, at, random));
+        return now.next(its, seals.seal(ClusterTrust.ROW, next.keyPem()), old.crossSign(its, at, random));
     }
 }

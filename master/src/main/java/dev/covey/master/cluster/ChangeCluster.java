@@ -47,20 +47,18 @@ public record ChangeCluster(
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<ClusterSpec, ClusterStatus> old =
-                context.resources().require(Type.CLUSTER, cluster);
+        Resource<ClusterSpec, ClusterStatus> old = context.resources().require(Type.CLUSTER, cluster);
         CommandPreconditions.revision(old, revision);
         ClusterSpec was = old.spec();
-        ClusterSpec spec =
-                switch (was) {
-                    case OwnClusterSpec own ->
-                            own.withSettings(
-                                    profileTitle.orElse(own.profileTitle()),
-                                    supportUrl.orElse(own.supportUrl()),
-                                    electionTimeoutMillis.or(own::electionTimeoutMillis),
-                                    nodeTimeoutMillis.or(own::nodeTimeoutMillis));
-                    case LinkedClusterSpec _, ElasticClusterSpec _ -> was;
-                };
+        ClusterSpec spec = switch (was) {
+            case OwnClusterSpec own ->
+                own.withSettings(
+                        profileTitle.orElse(own.profileTitle()),
+                        supportUrl.orElse(own.supportUrl()),
+                        electionTimeoutMillis.or(own::electionTimeoutMillis),
+                        nodeTimeoutMillis.or(own::nodeTimeoutMillis));
+            case LinkedClusterSpec _, ElasticClusterSpec _ -> was;
+        };
         ResourceMeta next = labels.of(old.meta().named(name.orElse(old.name())));
         TransactionBuilder builder = context.newTransaction();
         if (!spec.equals(was) || !next.equals(old.meta())) {

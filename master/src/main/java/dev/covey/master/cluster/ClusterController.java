@@ -84,11 +84,9 @@ public final class ClusterController implements Controller {
                 .orElse(ReconcilePlan.later(OFTEN));
     }
 
-    private ReconcilePlan plan(
-            Resource<OwnClusterSpec, ClusterStatus> cluster, ReconcileContext context) {
+    private ReconcilePlan plan(Resource<OwnClusterSpec, ClusterStatus> cluster, ReconcileContext context) {
         List<Resource<NodeSpec, NodeStatus>> nodes = context.resources().list(Type.NODE);
-        List<String> warnings =
-                new ArrayList<>(ClusterWarnings.of(nodes, health, cluster.status()));
+        List<String> warnings = new ArrayList<>(ClusterWarnings.of(nodes, health, cluster.status()));
         List<String> known = cluster.status().map(ClusterStatus::warnings).orElse(List.of());
         warnings.addAll(links.warnings(nodes, health.metrics(), known, context.nanos()));
         // Operations change constantly, so read them without adding commit conditions.
@@ -99,15 +97,13 @@ public final class ClusterController implements Controller {
         RivalIncarnation.warning(context.untrackedView(), context.time()).ifPresent(warnings::add);
         InboundProblems inbounds = new InboundProblems(glance.list(Type.INBOUND));
         inbounds.warning().ifPresent(warnings::add);
-        ClusterStatus now =
-                fullDisk(nodes, context.untrackedView())
-                        .map(why -> new ClusterStatus(State.DEGRADED, why, warnings))
-                        .orElseGet(() -> computeStatus(nodes, inbounds, warnings));
+        ClusterStatus now = fullDisk(nodes, context.untrackedView())
+                .map(why -> new ClusterStatus(State.DEGRADED, why, warnings))
+                .orElseGet(() -> computeStatus(nodes, inbounds, warnings));
         TransactionBuilder builder = context.newTransaction();
         builder.status(cluster.key(), now);
         emitEvents(context, builder, cluster, now);
-        linkEvents(cluster.key().toString(), known, warnings)
-                .forEach(event -> context.event(builder, event));
+        linkEvents(cluster.key().toString(), known, warnings).forEach(event -> context.event(builder, event));
         String why = now.why().isEmpty() ? "" : ": " + now.why();
         return ReconcilePlan.of(builder, "the cluster is " + EnumNames.of(now.state()) + why);
     }
@@ -120,33 +116,19 @@ public final class ClusterController implements Controller {
                 now.stream().flatMap(text -> LinkMonitor.link(text).stream()).toList();
         return Stream.concat(
                         now.stream()
-                                .filter(
-                                        text ->
-                                                LinkMonitor.link(text)
-                                                        .filter(link -> !wereDown.contains(link))
-                                                        .isPresent())
-                                .map(
-                                        text ->
-                                                new EventSpec(
-                                                        Severity.ALARM,
-                                                        "link_down",
-                                                        subject,
-                                                        text)),
+                                .filter(text -> LinkMonitor.link(text)
+                                        .filter(link -> !wereDown.contains(link))
+                                        .isPresent())
+                                .map(text -> new EventSpec(Severity.ALARM, "link_down", subject, text)),
                         wereDown.stream()
                                 .filter(link -> !areDown.contains(link) && links.isUp(link))
-                                .map(
-                                        link ->
-                                                new EventSpec(
-                                                        Severity.NOTICE,
-                                                        "link_up",
-                                                        subject,
-                                                        "link%d is up again.".formatted(link))))
+                                .map(link -> new EventSpec(
+                                        Severity.NOTICE, "link_up", subject, "link%d is up again.".formatted(link))))
                 .toList();
     }
 
     /** Names a node that holds the database and has reported that it cannot write. */
-    private static Optional<String> fullDisk(
-            List<Resource<NodeSpec, NodeStatus>> nodes, StoreView view) {
+    private static Optional<String> fullDisk(List<Resource<NodeSpec, NodeStatus>> nodes, StoreView view) {
         return nodes.stream()
                 .filter(node -> node.spec().mayVote() && !is(node, NodeStatus.State.LOST))
                 .filter(node -> hasFullDisk(ObservedNode.of(view, node.id())))
@@ -159,22 +141,18 @@ public final class ClusterController implements Controller {
     }
 
     private static ClusterStatus computeStatus(
-            List<Resource<NodeSpec, NodeStatus>> nodes,
-            InboundProblems inbounds,
-            List<String> warnings) {
+            List<Resource<NodeSpec, NodeStatus>> nodes, InboundProblems inbounds, List<String> warnings) {
         if (warnings.stream().anyMatch(RivalIncarnation::isWarning)) {
             return new ClusterStatus(State.DEGRADED, "The cluster runs twice.", warnings);
         }
-        List<String> lost =
-                nodes.stream()
-                        .filter(n -> is(n, NodeStatus.State.LOST))
-                        .map(Resource::name)
-                        .sorted()
-                        .toList();
+        List<String> lost = nodes.stream()
+                .filter(n -> is(n, NodeStatus.State.LOST))
+                .map(Resource::name)
+                .sorted()
+                .toList();
         if (!lost.isEmpty()) {
             String why = lost.size() == 1 ? "Node '%s' is lost." : "%2$d nodes are lost.";
-            return new ClusterStatus(
-                    State.DEGRADED, why.formatted(lost.getFirst(), lost.size()), warnings);
+            return new ClusterStatus(State.DEGRADED, why.formatted(lost.getFirst(), lost.size()), warnings);
         }
         if (nodes.stream().noneMatch(n -> is(n, NodeStatus.State.READY))) {
             return new ClusterStatus(State.PROVISIONING, "No node is ready yet.", warnings);
@@ -203,18 +181,15 @@ public final class ClusterController implements Controller {
         if (before.filter(s -> s.state() == now.state()).isEmpty()) {
             boolean bad = now.state() == State.DEGRADED;
             Severity severity = bad ? Severity.WARNING : Severity.NOTICE;
-            String text =
-                    "The cluster is %s. %s".formatted(EnumNames.of(now.state()), now.why()).strip();
+            String text = "The cluster is %s. %s"
+                    .formatted(EnumNames.of(now.state()), now.why())
+                    .strip();
             context.event(builder, new EventSpec(severity, "cluster_state", subject, text));
         }
         List<String> known = before.map(ClusterStatus::warnings).orElse(List.of());
         now.warnings().stream()
                 .filter(w -> !known.contains(w) && !ClusterWarnings.hasOwnEvent(w))
-                .forEach(
-                        w ->
-                                context.event(
-                                        builder,
-                                        new EventSpec(severity(w), "cluster_warning", subject, w)));
+                .forEach(w -> context.event(builder, new EventSpec(severity(w), "cluster_warning", subject, w)));
     }
 
     private static Severity severity(String warning) {

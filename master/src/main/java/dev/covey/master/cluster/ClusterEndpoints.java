@@ -25,7 +25,8 @@ public final class ClusterEndpoints {
 
     private static final String TAG = "clusters";
     private static final String USUAL_KINDS = "clusters,nodes,inbounds,routes,operations,metrics";
-    private static final QueryParameter KINDS = QueryParameter.text("kinds", "Kinds in the plural, separated by commas. Default: " + USUAL_KINDS + ".");
+    private static final QueryParameter KINDS =
+            QueryParameter.text("kinds", "Kinds in the plural, separated by commas. Default: " + USUAL_KINDS + ".");
 
     /** Kinds that only administrators may watch. */
     private static final List<Kind> ACCOUNTS = List.of(Kind.ADMIN, Kind.TOKEN, Kind.AUDIT);
@@ -57,18 +58,14 @@ public final class ClusterEndpoints {
                         SELF,
                         AccessLevel.ADMIN,
                         EndpointDoc.takes(
-                                TAG,
-                                "Updates this cluster.",
-                                UpdateOwnClusterRequest.class,
-                                ClusterView.class).conditional(),
+                                        TAG, "Updates this cluster.", UpdateOwnClusterRequest.class, ClusterView.class)
+                                .conditional(),
                         this::change),
                 ApiEndpoint.live(
                         SELF + "/watch",
                         AccessLevel.VIEWER,
-                        EndpointDoc.reads(
-                                TAG,
-                                "Watches several resource kinds in one stream.",
-                                "text/event-stream").with(KINDS),
+                        EndpointDoc.reads(TAG, "Watches several resource kinds in one stream.", "text/event-stream")
+                                .with(KINDS),
                         this::watch));
     }
 
@@ -79,16 +76,15 @@ public final class ClusterEndpoints {
 
     private ApiResponse change(ApiCall call) {
         var body = call.body(UpdateOwnClusterRequest.class);
-        ChangeCluster change =
-                new ChangeCluster(
-                        executor.reader().local().needOwnCluster().id(),
-                        call.ifMatch(),
-                        body.name(),
-                        body.profileTitle(),
-                        body.supportUrl(),
-                        body.electionTimeoutMillis(),
-                        body.nodeTimeoutMillis(),
-                        new LabelPatch(body.labels()));
+        ChangeCluster change = new ChangeCluster(
+                executor.reader().local().needOwnCluster().id(),
+                call.ifMatch(),
+                body.name(),
+                body.profileTitle(),
+                body.supportUrl(),
+                body.electionTimeoutMillis(),
+                body.nodeTimeoutMillis(),
+                new LabelPatch(body.labels()));
         return executor.change(call, change);
     }
 
@@ -108,8 +104,10 @@ public final class ClusterEndpoints {
      * @param name A new name.
      * @param profileTitle The title that users' apps show.
      * @param supportUrl Where users are sent for help; empty for none.
-     * @param electionTimeoutMillis How long the active master may be silent before the others elect a new one: 500 to 30000.
-     * @param nodeTimeoutMillis How long a node may be silent before it is lost: 12000 to 300000. A slow node gets five times as long.
+     * @param electionTimeoutMillis How long the active master may be silent before the others elect a new one: 500 to
+     *     30000.
+     * @param nodeTimeoutMillis How long a node may be silent before it is lost: 12000 to 300000. A slow node gets five
+     *     times as long.
      * @param labels Labels to set; null removes one.
      */
     record UpdateOwnClusterRequest(

@@ -36,10 +36,10 @@ import java.util.Optional;
 /**
  * This cluster, a linked cluster or an elastic cluster as the API returns it.
  *
- * @param electionTimeoutMillis How long the active master may be silent before the others elect a
- *     new one: 500 to 30000.
- * @param nodeTimeoutMillis How long a node may be silent before it is lost: 12000 to 300000. A slow
- *     node gets five times as long.
+ * @param electionTimeoutMillis How long the active master may be silent before the others elect a new one: 500 to
+ *     30000.
+ * @param nodeTimeoutMillis How long a node may be silent before it is lost: 12000 to 300000. A slow node gets five
+ *     times as long.
  */
 public record ClusterView(
         @JsonUnwrapped ResourceHeader header,
@@ -74,33 +74,20 @@ public record ClusterView(
      * @param health the last poll of a linked cluster
      */
     public static ClusterView of(
-            Resource<?, ?> resource,
-            ClusterSpec spec,
-            ViewContext context,
-            Optional<LinkedClusterHealth> health) {
+            Resource<?, ?> resource, ClusterSpec spec, ViewContext context, Optional<LinkedClusterHealth> health) {
         boolean self = spec instanceof OwnClusterSpec;
-        OwnClusterSpec settings =
-                spec instanceof OwnClusterSpec own ? own : OwnClusterSpec.initial("");
+        OwnClusterSpec settings = spec instanceof OwnClusterSpec own ? own : OwnClusterSpec.initial("");
         StoreView view = context.resources().view();
-        Optional<ElasticState> state =
-                spec.elastic()
-                        .map(
-                                elastic ->
-                                        ElasticState.of(view, resource.id())
-                                                .orElseGet(
-                                                        () ->
-                                                                ElasticState.first(
-                                                                        elastic.scale().least())));
-        Summary summary =
-                switch (spec) {
-                    case OwnClusterSpec _ -> summarize(resource, context);
-                    case LinkedClusterSpec _ -> summarize(spec.remote().orElseThrow(), health);
-                    case ElasticClusterSpec _ -> summarize(state.orElseThrow());
-                };
+        Optional<ElasticState> state = spec.elastic()
+                .map(elastic -> ElasticState.of(view, resource.id())
+                        .orElseGet(() -> ElasticState.first(elastic.scale().least())));
+        Summary summary = switch (spec) {
+            case OwnClusterSpec _ -> summarize(resource, context);
+            case LinkedClusterSpec _ -> summarize(spec.remote().orElseThrow(), health);
+            case ElasticClusterSpec _ -> summarize(state.orElseThrow());
+        };
         Optional<ClusterTombstone> tombstone =
-                self
-                        ? DeletionRecord.committed(view)
-                        : spec.remote().flatMap(RemoteCluster::tombstone);
+                self ? DeletionRecord.committed(view) : spec.remote().flatMap(RemoteCluster::tombstone);
         return new ClusterView(
                 ResourceHeader.of(resource),
                 self,
@@ -113,27 +100,14 @@ public record ClusterView(
                 settings.mail().map(MailView::of),
                 settings.webhook().map(hook -> new WebhookView(hook.host(), hook.severity())),
                 settings.address().map(address -> AddressView.of(address, view)),
-                settings.acme()
-                        .map(acme -> AcmeView.of(acme, PublicOrderHistory.of(context.resources()))),
+                settings.acme().map(acme -> AcmeView.of(acme, PublicOrderHistory.of(context.resources()))),
                 tombstone
-                        .map(
-                                deleted ->
-                                        new ClusterStatus(
-                                                ClusterStatus.State.ARCHIVED,
-                                                deleted.summary(),
-                                                List.of()))
+                        .map(deleted -> new ClusterStatus(ClusterStatus.State.ARCHIVED, deleted.summary(), List.of()))
                         .orElse(summary.status()),
                 summary.counts(),
                 spec.remote().map(remote -> LinkOfClusterView.of(remote, health)),
                 tombstone.map(deleted -> new DeletionView(deleted, deleted.restoreCommand())),
-                spec.elastic()
-                        .map(
-                                elastic ->
-                                        ElasticView.of(
-                                                resource.id(),
-                                                elastic,
-                                                state.orElseThrow(),
-                                                context)));
+                spec.elastic().map(elastic -> ElasticView.of(resource.id(), elastic, state.orElseThrow(), context)));
     }
 
     private static Summary summarize(RemoteCluster remote, Optional<LinkedClusterHealth> health) {
@@ -145,29 +119,31 @@ public record ClusterView(
     }
 
     private static Summary summarize(ElasticState state) {
-        return new Summary(
-                state.status(), new LinkedClusterSnapshot.Counts(0, state.answering(), 0, 0, 0, 0));
+        return new Summary(state.status(), new LinkedClusterSnapshot.Counts(0, state.answering(), 0, 0, 0, 0));
     }
 
     private static Summary summarize(Resource<?, ?> resource, ViewContext context) {
         Resources resources = context.resources();
         var nodes = resources.list(Type.NODE);
-        ClusterStatus stored =
-                resource.status()
-                        .map(ClusterStatus.class::cast)
-                        .orElse(
-                                new ClusterStatus(
-                                        ClusterStatus.State.PROVISIONING,
-                                        "The cluster was just created.",
-                                        List.of()));
+        ClusterStatus stored = resource.status()
+                .map(ClusterStatus.class::cast)
+                .orElse(new ClusterStatus(
+                        ClusterStatus.State.PROVISIONING, "The cluster was just created.", List.of()));
         return new Summary(
                 context.quorum()
                         .correct(
                                 stored,
-                                id -> resources.get(Type.NODE, id).map(Resource::name).orElse(id)),
+                                id -> resources
+                                        .get(Type.NODE, id)
+                                        .map(Resource::name)
+                                        .orElse(id)),
                 new LinkedClusterSnapshot.Counts(
-                        (int) nodes.stream().filter(node -> node.spec().master()).count(),
-                        (int) nodes.stream().filter(node -> node.spec().worker()).count(),
+                        (int) nodes.stream()
+                                .filter(node -> node.spec().master())
+                                .count(),
+                        (int) nodes.stream()
+                                .filter(node -> node.spec().worker())
+                                .count(),
                         count(resources, Kind.INBOUND),
                         count(resources, Kind.ROUTE),
                         count(resources, Kind.USER),
@@ -175,6 +151,10 @@ public record ClusterView(
     }
 
     private static int count(Resources resources, Kind kind) {
-        return resources.view().keys().list(KeyRange.prefix(Bytes.of(Key.specPrefix(kind)))).size();
+        return resources
+                .view()
+                .keys()
+                .list(KeyRange.prefix(Bytes.of(Key.specPrefix(kind))))
+                .size();
     }
 }

@@ -24,9 +24,7 @@ final class ClusterWarnings {
 
     /** Returns the clock and quorum warnings. An existing clock warning keeps its text. */
     static List<String> of(
-            List<Resource<NodeSpec, NodeStatus>> nodes,
-            LeaderHealth health,
-            Optional<ClusterStatus> before) {
+            List<Resource<NodeSpec, NodeStatus>> nodes, LeaderHealth health, Optional<ClusterStatus> before) {
         List<String> warnings = new ArrayList<>();
         health.jump().ifPresent(jump -> warnings.add(clock(jump, before)));
         QuorumView quorum = health.quorum();
@@ -34,9 +32,8 @@ final class ClusterWarnings {
         if (voters == 1 && nodes.stream().filter(ClusterWarnings::awaitsVote).count() == 2) {
             warnings.add(singleVoterWarning(nodes));
         } else if (voters > 1 && voters % 2 == 0) {
-            warnings.add(
-                    "There are %d votes, which is an even number: one fewer would tolerate as many failures."
-                            .formatted(voters));
+            warnings.add("There are %d votes, which is an even number: one fewer would tolerate as many failures."
+                    .formatted(voters));
         }
         FaultTolerance tolerance = tolerance(nodes, quorum);
         tolerance.warning().ifPresent(warnings::add);
@@ -46,19 +43,13 @@ final class ClusterWarnings {
     }
 
     private static Optional<String> slowNodes(List<Resource<NodeSpec, NodeStatus>> nodes) {
-        List<String> slow =
-                nodes.stream()
-                        .filter(node -> node.status().flatMap(NodeStatus::slowness).isPresent())
-                        .map(Resource::name)
-                        .toList();
+        List<String> slow = nodes.stream()
+                .filter(node -> node.status().flatMap(NodeStatus::slowness).isPresent())
+                .map(Resource::name)
+                .toList();
         return slow.stream()
                 .findFirst()
-                .map(
-                        first ->
-                                (slow.size() == 1
-                                                ? "Node '" + first + "' is"
-                                                : slow.size() + " nodes are")
-                                        + SLOW);
+                .map(first -> (slow.size() == 1 ? "Node '" + first + "' is" : slow.size() + " nodes are") + SLOW);
     }
 
     /** Returns whether another event already announces this warning. */
@@ -72,8 +63,7 @@ final class ClusterWarnings {
 
     private static String singleVoterWarning(List<Resource<NodeSpec, NodeStatus>> nodes) {
         return nodes.stream().anyMatch(n -> n.spec().witness())
-                ? "The witness has no vote yet: add a second master, so that the cluster survives"
-                        + " the loss of one."
+                ? "The witness has no vote yet: add a second master, so that the cluster survives" + " the loss of one."
                 : "The second master stands by without a vote: add a third master or a witness,"
                         + " so that the cluster survives the loss of one.";
     }
@@ -83,18 +73,13 @@ final class ClusterWarnings {
         return warning.startsWith(CLOCK);
     }
 
-    /**
-     * Returns warnings about failed or overdue backups, worded the same until the cause changes.
-     */
+    /** Returns warnings about failed or overdue backups, worded the same until the cause changes. */
     static List<String> of(BackupHistory saved, Instant now) {
         List<String> warnings = new ArrayList<>();
         saved.failure().ifPresent(why -> warnings.add("The last backup failed. " + why));
         saved.overdue(now)
-                .ifPresent(
-                        since ->
-                                warnings.add(
-                                        "No backup has succeeded since %s."
-                                                .formatted(since.truncatedTo(ChronoUnit.SECONDS))));
+                .ifPresent(since -> warnings.add(
+                        "No backup has succeeded since %s.".formatted(since.truncatedTo(ChronoUnit.SECONDS))));
         return warnings;
     }
 
@@ -111,17 +96,15 @@ final class ClusterWarnings {
                 .flatMap(s -> s.warnings().stream())
                 .filter(warning -> warning.startsWith(cause))
                 .findFirst()
-                .orElse(
-                        CLOCK
-                                + jump.why()
-                                + ". Cluster time does not follow it. If the clock is right, run"
-                                + " 'covey time set'.");
+                .orElse(CLOCK
+                        + jump.why()
+                        + ". Cluster time does not follow it. If the clock is right, run"
+                        + " 'covey time set'.");
     }
 
-    private static FaultTolerance tolerance(
-            List<Resource<NodeSpec, NodeStatus>> nodes, QuorumView quorum) {
-        Map<String, String> zones =
-                nodes.stream().collect(Collectors.toMap(Resource::id, node -> node.spec().zone()));
+    private static FaultTolerance tolerance(List<Resource<NodeSpec, NodeStatus>> nodes, QuorumView quorum) {
+        Map<String, String> zones = nodes.stream()
+                .collect(Collectors.toMap(Resource::id, node -> node.spec().zone()));
         return quorum.tolerance(node -> zones.getOrDefault(node, ""));
     }
 

@@ -39,9 +39,12 @@ public final class FleetEndpoints {
     private static final String TAG = "clusters";
     private static final String ALL = "/v1/clusters";
     private static final String ONE = ALL + "/{name}/{id}";
-    private static final QueryParameter UNLINK = QueryParameter.flag("unlink", "Leaves a linked cluster running, and archives it here.");
-    private static final QueryParameter FORGET = QueryParameter.flag("forget", "Leaves a linked cluster running, and removes its entry here.");
-    private static final QueryParameter FORCE = QueryParameter.flag("force", "Lets a linked cluster delete itself despite unreachable nodes and clouds.");
+    private static final QueryParameter UNLINK =
+            QueryParameter.flag("unlink", "Leaves a linked cluster running, and archives it here.");
+    private static final QueryParameter FORGET =
+            QueryParameter.flag("forget", "Leaves a linked cluster running, and removes its entry here.");
+    private static final QueryParameter FORCE =
+            QueryParameter.flag("force", "Lets a linked cluster delete itself despite unreachable nodes and clouds.");
 
     private final CommandExecutor executor;
     private final ClusterLinkHandler handler;
@@ -89,12 +92,13 @@ public final class FleetEndpoints {
                         ONE,
                         AccessLevel.ADMIN,
                         EndpointDoc.takes(
-                                TAG,
-                                "Updates an elastic cluster, or the name and labels of a linked"
-                                    + " one. Returns 202 and an operation if the change starts a"
-                                    + " rollout.",
-                                UpdateClusterRequest.class,
-                                ClusterView.class).conditional(),
+                                        TAG,
+                                        "Updates an elastic cluster, or the name and labels of a linked"
+                                                + " one. Returns 202 and an operation if the change starts a"
+                                                + " rollout.",
+                                        UpdateClusterRequest.class,
+                                        ClusterView.class)
+                                .conditional(),
                         this::change),
                 ApiEndpoint.queries(
                         ONE + ":simulate",
@@ -103,8 +107,7 @@ public final class FleetEndpoints {
                                 TAG,
                                 "Simulates autoscaling of an elastic cluster under a given load,"
                                         + " optionally with different settings.",
-                                EndpointDoc.Payload.of(
-                                        ElasticClusterHandler.SimulateScalingRequest.class),
+                                EndpointDoc.Payload.of(ElasticClusterHandler.SimulateScalingRequest.class),
                                 200,
                                 EndpointDoc.Payload.of(ElasticClusterHandler.SimulationView.class)),
                         this::simulate),
@@ -114,7 +117,9 @@ public final class FleetEndpoints {
                         AccessLevel.ADMIN,
                         EndpointDoc.noContent(
                                         TAG,
-                                        "Deletes an elastic cluster, or asks a linked cluster to delete itself (202 and its operation).").with(UNLINK, FORGET, FORCE).conditional()
+                                        "Deletes an elastic cluster, or asks a linked cluster to delete itself (202 and its operation).")
+                                .with(UNLINK, FORGET, FORCE)
+                                .conditional()
                                 .withOwnPlan(),
                         this::delete));
     }
@@ -148,16 +153,15 @@ public final class FleetEndpoints {
             return elastic.change(call, id(call));
         }
         var body = call.body(UpdateLinkedClusterRequest.class);
-        ChangeCluster change =
-                new ChangeCluster(
-                        id(call),
-                        call.ifMatch(),
-                        body.name(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        new LabelPatch(body.labels()));
+        ChangeCluster change = new ChangeCluster(
+                id(call),
+                call.ifMatch(),
+                body.name(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                new LabelPatch(body.labels()));
         return executor.change(call, change);
     }
 
@@ -167,12 +171,10 @@ public final class FleetEndpoints {
         }
         boolean forget = FORGET.isSet(call);
         if (!forget && !UNLINK.isSet(call)) {
-            return forwarder.forward(
-                    call, executor.reader().local().require(Type.CLUSTER, id(call)));
+            return forwarder.forward(call, executor.reader().local().require(Type.CLUSTER, id(call)));
         }
         if (call.isDryRun()) {
-            return ApiResponse.json(
-                    plan(executor.reader().local().require(Type.CLUSTER, id(call)), forget));
+            return ApiResponse.json(plan(executor.reader().local().require(Type.CLUSTER, id(call)), forget));
         }
         return executor.finish(call, new UnlinkCluster(id(call), call.ifMatch(), forget));
     }
@@ -196,20 +198,15 @@ public final class FleetEndpoints {
                     .put("name", cluster.name());
         }
         ArrayNode effects = plan.putArray("effects");
-        effects.add(
-                UnlinkCluster.linked(cluster)
-                        .tombstone()
-                        .map(ClusterTombstone::notice)
-                        .orElse("Its nodes, users and console keep running unchanged."));
+        effects.add(UnlinkCluster.linked(cluster)
+                .tombstone()
+                .map(ClusterTombstone::notice)
+                .orElse("Its nodes, users and console keep running unchanged."));
         if (!archived) {
-            effects.add(
-                    "This console discards its token and disconnects from it. Also delete the token"
-                            + " on that cluster with 'covey token delete'.");
+            effects.add("This console discards its token and disconnects from it. Also delete the token"
+                    + " on that cluster with 'covey token delete'.");
         }
-        effects.add(
-                forget
-                        ? "It is removed from the cluster list."
-                        : "It stays in the cluster list as archived.");
+        effects.add(forget ? "It is removed from the cluster list." : "It stays in the cluster list as archived.");
         return plan;
     }
 
@@ -222,8 +219,7 @@ public final class FleetEndpoints {
     }
 
     /** The request to update the linked cluster. */
-    record UpdateLinkedClusterRequest(
-            Optional<String> name, Map<String, Optional<String>> labels) {}
+    record UpdateLinkedClusterRequest(Optional<String> name, Map<String, Optional<String>> labels) {}
 
     /** Documents the three ways to add a cluster: with an image, a server or a link. */
     @MergePatch

@@ -18,23 +18,23 @@ record InboundProblems(List<Resource<InboundSpec, InboundStatus>> inbounds) {
     /** A warning, if probes fail without enough witnesses. */
     Optional<String> warning() {
         return describe(
-                status -> status.reason().equals(Optional.of(InboundStatus.Reason.SUSPECT)),
-                "possibly unreachable");
+                status -> status.reason().equals(Optional.of(InboundStatus.Reason.SUSPECT)), "possibly unreachable");
     }
 
     private Optional<String> describe(Predicate<InboundStatus> affected, String condition) {
-        var found =
-                inbounds.stream()
-                        .filter(inbound -> inbound.status().filter(affected).isPresent())
-                        .toList();
+        var found = inbounds.stream()
+                .filter(inbound -> inbound.status().filter(affected).isPresent())
+                .toList();
         if (found.isEmpty()) {
             return Optional.empty();
         }
         var first = found.getFirst();
         String verb = found.size() == 1 ? "is" : "and %d more are".formatted(found.size() - 1);
-        return Optional.of(
-                "Inbound '%s' %s %s. %s"
-                        .formatted(
-                                first.name(), verb, condition, first.status().orElseThrow().why()));
+        return Optional.of("Inbound '%s' %s %s. %s"
+                .formatted(
+                        first.name(),
+                        verb,
+                        condition,
+                        first.status().orElseThrow().why()));
     }
 }

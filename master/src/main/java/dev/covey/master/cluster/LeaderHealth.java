@@ -6,10 +6,7 @@ import dev.covey.runtime.quorum.QuorumView;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Health information about the active master that is not in the store. Safe for use by many
- * threads.
- */
+/** Health information about the active master that is not in the store. Safe for use by many threads. */
 public interface LeaderHealth {
     /** Returns the current state of the Raft group. */
     QuorumView quorum();

@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Turns what all agents report about the masters' links into one warning for each link number that
- * is down while another is in use. For one thread and one leader term.
+ * Turns what all agents report about the masters' links into one warning for each link number that is down while
+ * another is in use. For one thread and one leader term.
  */
 final class LinkMonitor {
 
@@ -36,8 +36,7 @@ final class LinkMonitor {
     private static final Pattern WARNING = Pattern.compile("link([0-7]) is down, .*");
 
     /** One node's view of one link of a master; {@code inUse} is the link that works instead. */
-    private record LinkPath(
-            String observer, String master, int link, boolean answers, Optional<Integer> inUse) {
+    private record LinkPath(String observer, String master, int link, boolean answers, Optional<Integer> inUse) {
         boolean isDown() {
             return !answers && inUse.isPresent();
         }
@@ -50,17 +49,12 @@ final class LinkMonitor {
     /** Returns the link number that a warning is about, if it is one of these warnings. */
     static Optional<Integer> link(String warning) {
         Matcher matcher = WARNING.matcher(warning);
-        return matcher.matches()
-                ? Optional.of(Integer.parseInt(matcher.group(1)))
-                : Optional.empty();
+        return matcher.matches() ? Optional.of(Integer.parseInt(matcher.group(1))) : Optional.empty();
     }
 
     /** Returns the warnings, given the cluster's previous ones. */
     List<String> warnings(
-            List<Resource<NodeSpec, NodeStatus>> nodes,
-            List<NodeMetrics> reports,
-            List<String> before,
-            long now) {
+            List<Resource<NodeSpec, NodeStatus>> nodes, List<NodeMetrics> reports, List<String> before, long now) {
         since = OptionalLong.of(reports.isEmpty() ? now : since.orElse(now));
         Map<String, Resource<NodeSpec, NodeStatus>> byId =
                 nodes.stream().collect(Collectors.toMap(Resource::id, Function.identity()));
@@ -97,24 +91,21 @@ final class LinkMonitor {
     }
 
     private String text(int link) {
-        int inUse =
-                down(link)
-                        .flatMap(path -> path.inUse().stream())
-                        .min(Integer::compare)
-                        .orElseThrow();
-        String masters =
-                down(link)
-                        .map(path -> "'" + path.master() + "'")
-                        .distinct()
-                        .sorted()
-                        .collect(Collectors.joining(", "));
+        int inUse = down(link)
+                .flatMap(path -> path.inUse().stream())
+                .min(Integer::compare)
+                .orElseThrow();
+        String masters = down(link)
+                .map(path -> "'" + path.master() + "'")
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
         return "link%d is down, link%d is in use to reach %s. Check that network; 'covey links' has details."
                 .formatted(link, inUse, masters);
     }
 
     /** A node that has no link with a number is not expected to reach that network. */
-    private static Stream<LinkPath> paths(
-            NodeMetrics report, Map<String, Resource<NodeSpec, NodeStatus>> nodes) {
+    private static Stream<LinkPath> paths(NodeMetrics report, Map<String, Resource<NodeSpec, NodeStatus>> nodes) {
         Resource<NodeSpec, NodeStatus> observer = nodes.get(report.node());
         if (observer == null) {
             return Stream.empty();
@@ -127,26 +118,14 @@ final class LinkMonitor {
             if (master == null) {
                 continue;
             }
-            Optional<Integer> inUse =
-                    report.links().stream()
-                            .filter(
-                                    other ->
-                                            other.master().equals(seen.master())
-                                                    && other.answers()
-                                                    && other.carries())
-                            .findFirst()
-                            .flatMap(other -> number(master.spec(), other));
+            Optional<Integer> inUse = report.links().stream()
+                    .filter(other -> other.master().equals(seen.master()) && other.answers() && other.carries())
+                    .findFirst()
+                    .flatMap(other -> number(master.spec(), other));
             number(master.spec(), seen)
                     .filter(own::contains)
                     .ifPresent(
-                            link ->
-                                    paths.add(
-                                            new LinkPath(
-                                                    report.node(),
-                                                    master.name(),
-                                                    link,
-                                                    seen.answers(),
-                                                    inUse)));
+                            link -> paths.add(new LinkPath(report.node(), master.name(), link, seen.answers(), inUse)));
         }
         return paths.stream();
     }

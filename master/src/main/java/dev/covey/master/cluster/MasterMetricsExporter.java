@@ -21,8 +21,7 @@ public final class MasterMetricsExporter {
     /** The media type of the text. */
     static final String TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
-    private final PrometheusMeterRegistry registry =
-            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final StoreReader reader;
     private final LiveState live;
     private final MultiGauge cpu;
@@ -63,19 +62,13 @@ public final class MasterMetricsExporter {
     String text() {
         var resources = reader.local();
         var figures = live.metrics().latest();
-        cpu.register(figures.stream().map(f -> row(resources, f.node(), f.cpu())).toList(), true);
+        cpu.register(
+                figures.stream().map(f -> row(resources, f.node(), f.cpu())).toList(), true);
         online.register(
                 figures.stream().map(f -> row(resources, f.node(), f.online())).toList(), true);
         traffic.register(
                 figures.stream()
-                        .map(
-                                f ->
-                                        row(
-                                                resources,
-                                                f.node(),
-                                                (double)
-                                                        (f.rxBytesPerSecond()
-                                                                + f.txBytesPerSecond())))
+                        .map(f -> row(resources, f.node(), (double) (f.rxBytesPerSecond() + f.txBytesPerSecond())))
                         .toList(),
                 true);
         return registry.scrape();

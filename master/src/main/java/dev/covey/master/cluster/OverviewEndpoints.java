@@ -49,10 +49,7 @@ public final class OverviewEndpoints {
                 ApiEndpoint.live(
                         SELF + "/metrics",
                         AccessLevel.VIEWER,
-                        EndpointDoc.lists(
-                                "overview",
-                                "Returns the latest metrics of all nodes.",
-                                NodeMetrics.class),
+                        EndpointDoc.lists("overview", "Returns the latest metrics of all nodes.", NodeMetrics.class),
                         this::metrics));
     }
 
@@ -66,22 +63,20 @@ public final class OverviewEndpoints {
             inbounds.add(InboundView.of(inbound, inbound.spec(), views));
             edges.add(new Edge("node/" + inbound.spec().node(), inbound.key().toString()));
             if (!inbound.spec().route().isEmpty()) {
-                edges.add(new Edge(inbound.key().toString(), "route/" + inbound.spec().route()));
+                edges.add(new Edge(
+                        inbound.key().toString(), "route/" + inbound.spec().route()));
             }
         }
-        var routes =
-                resources.list(Type.ROUTE).stream()
-                        .map(route -> RouteView.of(route, route.spec(), views))
-                        .toList();
-        return result.mark(
-                ApiResponse.json(
-                        new TopologyView(
-                                nodes(views, NodeSpec::mayVote),
-                                nodes(views, NodeSpec::worker),
-                                inbounds,
-                                routes,
-                                edges,
-                                resources.view().revision())));
+        var routes = resources.list(Type.ROUTE).stream()
+                .map(route -> RouteView.of(route, route.spec(), views))
+                .toList();
+        return result.mark(ApiResponse.json(new TopologyView(
+                nodes(views, NodeSpec::mayVote),
+                nodes(views, NodeSpec::worker),
+                inbounds,
+                routes,
+                edges,
+                resources.view().revision())));
     }
 
     private static List<NodeView> nodes(ViewContext views, Predicate<NodeSpec> which) {
@@ -93,11 +88,8 @@ public final class OverviewEndpoints {
 
     private ApiResponse metrics(ApiCall call) {
         ReadResult result = executor.reading(call);
-        return result.mark(
-                ApiResponse.json(
-                        new ResourceList<>(
-                                executor.live().metrics().latest(),
-                                result.resources().view().revision())));
+        return result.mark(ApiResponse.json(new ResourceList<>(
+                executor.live().metrics().latest(), result.resources().view().revision())));
     }
 
     /** The cluster's nodes, inbounds and routes as a graph. */

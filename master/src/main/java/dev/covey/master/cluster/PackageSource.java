@@ -3,9 +3,7 @@ package dev.covey.master.cluster;
 import dev.covey.master.upgrade.ReleaseRepository;
 import java.nio.file.Path;
 
-/**
- * Provides Covey's installation package to new servers. Thread-safe; the first call may be slow.
- */
+/** Provides Covey's installation package to new servers. Thread-safe; the first call may be slow. */
 public interface PackageSource {
 
     /**

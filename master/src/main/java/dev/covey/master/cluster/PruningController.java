@@ -35,8 +35,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Deletes expired resources and old history. Its keys are the words of kinds. Asserts what it
- * deletes and nothing else, so that steady writes do not hold it up.
+ * Deletes expired resources and old history. Its keys are the words of kinds. Asserts what it deletes and nothing else,
+ * so that steady writes do not hold it up.
  */
 public final class PruningController implements Controller {
     private static final int MAX_AT_ONCE = 30;
@@ -44,8 +44,8 @@ public final class PruningController implements Controller {
     private static final Duration KEPT_AFTER_EXPIRY = Duration.ofDays(1);
 
     /**
-     * A token that is overdue for longer was skipped by a jump in time, which may yet be undone. It
-     * stays until an administrator deletes it.
+     * A token that is overdue for longer was skipped by a jump in time, which may yet be undone. It stays until an
+     * administrator deletes it.
      */
     private static final Duration MAX_OVERDUE = Duration.ofDays(7);
 
@@ -56,18 +56,11 @@ public final class PruningController implements Controller {
     /** Retention limits, by count and age, for kinds with time-ordered ids. */
     private record Retention(int rows, Duration time) {}
 
-    private static final Map<Kind, Retention> TIMED =
-            Map.of(
-                    Kind.EVENT, new Retention(2_000, Duration.ofDays(30)),
-                    Kind.AUDIT, new Retention(10_000, Duration.ofDays(400)));
+    private static final Map<Kind, Retention> TIMED = Map.of(
+            Kind.EVENT, new Retention(2_000, Duration.ofDays(30)),
+            Kind.AUDIT, new Retention(10_000, Duration.ofDays(400)));
     private static final Set<Kind> PRUNED =
-            Set.of(
-                    Kind.EVENT,
-                    Kind.AUDIT,
-                    Kind.SESSION,
-                    Kind.TOKEN,
-                    Kind.JOIN_STRING,
-                    Kind.OPERATION);
+            Set.of(Kind.EVENT, Kind.AUDIT, Kind.SESSION, Kind.TOKEN, Kind.JOIN_STRING, Kind.OPERATION);
 
     @Override
     public String name() {
@@ -102,10 +95,7 @@ public final class PruningController implements Controller {
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
         Kind kind = Kind.valueOf(key);
         TransactionBuilder builder = context.newTransaction();
-        long gone =
-                TIMED.containsKey(kind)
-                        ? oldRows(kind, context, builder)
-                        : over(kind, context, builder);
+        long gone = TIMED.containsKey(kind) ? oldRows(kind, context, builder) : over(kind, context, builder);
         String why = "%d %s expired".formatted(gone, kind.plural());
         return gone < MAX_AT_ONCE
                 ? ReconcilePlan.of(builder, why).withRequeueAfter(OFTEN)
@@ -114,22 +104,14 @@ public final class PruningController implements Controller {
 
     private static long oldRows(Kind kind, ReconcileContext context, TransactionBuilder builder) {
         Retention retention = TIMED.getOrDefault(kind, new Retention(0, Duration.ZERO));
-        Map<Boolean, List<StoreRow>> byAnonymous =
-                context.untrackedView().list(Key.specPrefix(kind)).stream()
-                        .collect(Collectors.partitioningBy(PruningController::isAnonymous));
+        Map<Boolean, List<StoreRow>> byAnonymous = context.untrackedView().list(Key.specPrefix(kind)).stream()
+                .collect(Collectors.partitioningBy(PruningController::isAnonymous));
         String oldest = Key.specPrefix(kind) + id(context.time().minus(retention.time()));
-        List<StoreRow> gone =
-                Stream.concat(
-                                expired(
-                                        byAnonymous.getOrDefault(false, List.of()),
-                                        retention.rows(),
-                                        oldest),
-                                expired(
-                                        byAnonymous.getOrDefault(true, List.of()),
-                                        MAX_ANONYMOUS_ROWS,
-                                        oldest))
-                        .limit(MAX_AT_ONCE)
-                        .toList();
+        List<StoreRow> gone = Stream.concat(
+                        expired(byAnonymous.getOrDefault(false, List.of()), retention.rows(), oldest),
+                        expired(byAnonymous.getOrDefault(true, List.of()), MAX_ANONYMOUS_ROWS, oldest))
+                .limit(MAX_AT_ONCE)
+                .toList();
         gone.forEach(row -> builder.expect(row.key(), row.modRevision()).delete(row.key()));
         return gone.size();
     }
@@ -156,10 +138,9 @@ public final class PruningController implements Controller {
         Instant past = now.minus(KEPT_AFTER_EXPIRY);
         return switch (kind) {
             case SESSION ->
-                    delete(builder, context, Type.SESSION, s -> s.spec().expiresAt().isBefore(now));
+                delete(builder, context, Type.SESSION, s -> s.spec().expiresAt().isBefore(now));
             case TOKEN -> tokens(builder, context, past);
-            case JOIN_STRING ->
-                    delete(builder, context, Type.JOIN_STRING, j -> isOver(j.spec(), past));
+            case JOIN_STRING -> delete(builder, context, Type.JOIN_STRING, j -> isOver(j.spec(), past));
             case OPERATION -> operations(builder, context);
             default -> 0;
         };
@@ -170,25 +151,21 @@ public final class PruningController implements Controller {
     }
 
     private static long tokens(TransactionBuilder builder, ReconcileContext context, Instant past) {
-        List<Resource<TokenSpec, NoStatus>> gone =
-                over(
-                        context,
-                        Type.TOKEN,
-                        t ->
-                                t.spec()
-                                        .expiresAt()
-                                        .filter(past::isAfter)
-                                        .filter(past.minus(MAX_OVERDUE)::isBefore)
-                                        .isPresent());
-        gone.forEach(t -> builder.delete(t).delete(SecretIndex.TOKEN.row(t.spec().tokenHash())));
+        List<Resource<TokenSpec, NoStatus>> gone = over(
+                context,
+                Type.TOKEN,
+                t -> t.spec()
+                        .expiresAt()
+                        .filter(past::isAfter)
+                        .filter(past.minus(MAX_OVERDUE)::isBefore)
+                        .isPresent());
+        gone.forEach(
+                t -> builder.delete(t).delete(SecretIndex.TOKEN.row(t.spec().tokenHash())));
         return gone.size();
     }
 
     private static <S extends ResourceSpec, T extends ResourceStatus> long delete(
-            TransactionBuilder builder,
-            ReconcileContext context,
-            Type<S, T> type,
-            Predicate<Resource<S, T>> over) {
+            TransactionBuilder builder, ReconcileContext context, Type<S, T> type, Predicate<Resource<S, T>> over) {
         List<Resource<S, T>> gone = over(context, type, over);
         gone.forEach(builder::delete);
         return gone.size();
@@ -206,20 +183,18 @@ public final class PruningController implements Controller {
 
     private static long operations(TransactionBuilder builder, ReconcileContext context) {
         Instant past = context.time().minus(OPERATIONS_LAST);
-        List<Resource<OperationSpec, OperationStatus>> ended =
-                list(context, Type.OPERATION).stream()
-                        .filter(o -> o.status().filter(s -> s.state().ended()).isPresent())
-                        .sorted(Comparator.comparing(o -> o.meta().createdAt()))
-                        .toList();
+        List<Resource<OperationSpec, OperationStatus>> ended = list(context, Type.OPERATION).stream()
+                .filter(o -> o.status().filter(s -> s.state().ended()).isPresent())
+                .sorted(Comparator.comparing(o -> o.meta().createdAt()))
+                .toList();
         int surplus = Math.max(0, ended.size() - MAX_OPERATIONS);
-        List<Resource<OperationSpec, OperationStatus>> gone =
-                Stream.concat(
-                                ended.stream().limit(surplus),
-                                ended.stream()
-                                        .skip(surplus)
-                                        .filter(o -> o.meta().createdAt().isBefore(past)))
-                        .limit(MAX_AT_ONCE)
-                        .toList();
+        List<Resource<OperationSpec, OperationStatus>> gone = Stream.concat(
+                        ended.stream().limit(surplus),
+                        ended.stream()
+                                .skip(surplus)
+                                .filter(o -> o.meta().createdAt().isBefore(past)))
+                .limit(MAX_AT_ONCE)
+                .toList();
         gone.forEach(builder::delete);
         return gone.size();
     }

@@ -31,14 +31,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * {@code GET /v1/status}: cluster, quorum and nodes as this master sees them at one moment. It is
- * never forwarded, so it answers in time without quorum. Thread-safe.
+ * {@code GET /v1/status}: cluster, quorum and nodes as this master sees them at one moment. It is never forwarded, so
+ * it answers in time without quorum. Thread-safe.
  */
 public final class StatusEndpoint {
 
     private static final int MAX_WAIT_MILLIS = 3000;
     private static final QueryParameter PROBE = QueryParameter.flag("probe", "Also tests the other members' ports.");
-    private static final QueryParameter WAIT = QueryParameter.number("waitMillis", "How long to wait for a quorum and the probes, from 200 to 3000. Default: 400.");
+    private static final QueryParameter WAIT = QueryParameter.number(
+            "waitMillis", "How long to wait for a quorum and the probes, from 200 to 3000. Default: 400.");
 
     private final CommandExecutor commandExecutor;
     private final MasterEndpoints masters;
@@ -46,11 +47,7 @@ public final class StatusEndpoint {
     private final Clock clock;
 
     /** Probes other members when a request asks for that. */
-    public StatusEndpoint(
-            CommandExecutor commandExecutor,
-            MasterEndpoints masters,
-            MemberProber prober,
-            Clock clock) {
+    public StatusEndpoint(CommandExecutor commandExecutor, MasterEndpoints masters, MemberProber prober, Clock clock) {
         this.commandExecutor = commandExecutor;
         this.masters = masters;
         this.prober = prober;
@@ -60,21 +57,19 @@ public final class StatusEndpoint {
     /** Returns the endpoint. */
     public List<ApiEndpoint> endpoints() {
         String summary = "Returns the cluster, quorum and nodes as this master sees them.";
-        return List.of(
-                ApiEndpoint.reads(
-                        "/v1/status",
-                        AccessLevel.MEMBER,
-                        EndpointDoc.reads("system", summary, StatusView.class).with(PROBE, WAIT),
-                        this::show));
+        return List.of(ApiEndpoint.reads(
+                "/v1/status",
+                AccessLevel.MEMBER,
+                EndpointDoc.reads("system", summary, StatusView.class).with(PROBE, WAIT),
+                this::show));
     }
 
     private ApiResponse show(ApiCall call) {
         Duration wait = waitOf(call);
         String self = commandExecutor.live().quorum().view().self();
-        Optional<ProbeRound> probes =
-                PROBE.isSet(call)
-                        ? Optional.of(prober.start(self, commandExecutor.reader().local(), wait))
-                        : Optional.empty();
+        Optional<ProbeRound> probes = PROBE.isSet(call)
+                ? Optional.of(prober.start(self, commandExecutor.reader().local(), wait))
+                : Optional.empty();
         ReadResult readResult = commandExecutor.reader().within(wait);
         ObjectNode answer = Json.tree(document(readResult, probes));
         if (call.authenticatedCaller().isEmpty()
@@ -90,39 +85,35 @@ public final class StatusEndpoint {
     private static Duration waitOf(ApiCall call) {
         String millis = WAIT.of(call).orElse("400");
         if (!millis.matches("[0-9]{1,9}")) {
-            throw HttpErrors.malformed(
-                    "malformed_parameter", "Expected waitMillis to be a number of milliseconds.");
+            throw HttpErrors.malformed("malformed_parameter", "Expected waitMillis to be a number of milliseconds.");
         }
         return Duration.ofMillis(Math.clamp(Long.parseLong(millis), 200, MAX_WAIT_MILLIS));
     }
 
     private StatusView document(ReadResult readResult, Optional<ProbeRound> probes) {
         Resources resources = readResult.resources();
-        QuorumState quorum =
-                new QuorumState(commandExecutor.live().quorum().view(), readResult.confirmed());
+        QuorumState quorum = new QuorumState(commandExecutor.live().quorum().view(), readResult.confirmed());
         ViewContext views = new ViewContext(resources, commandExecutor.live(), () -> quorum);
         var self = resources.needOwnCluster();
-        var nodes =
-                resources.list(Type.NODE).stream()
-                        .sorted(Comparator.comparing(Resource::name))
-                        .map(node -> NodeView.of(node, node.spec(), views))
-                        .toList();
+        var nodes = resources.list(Type.NODE).stream()
+                .sorted(Comparator.comparing(Resource::name))
+                .map(node -> NodeView.of(node, node.spec(), views))
+                .toList();
         return new StatusView(
                 quorum.view().self(),
-                quorum.ok() && commandExecutor.live().leadership().leadershipState().isActive(),
+                quorum.ok()
+                        && commandExecutor.live().leadership().leadershipState().isActive(),
                 quorum.view().leader().orElse(""),
                 ClusterView.of(self, self.spec(), views, Optional.empty()),
                 masters.document(readResult, quorum),
                 new ResourceList<>(nodes, resources.view().revision()),
                 probes.stream()
                         .flatMap(round -> round.results().stream())
-                        .map(
-                                probe ->
-                                        new ProbeResult(
-                                                probe.node(),
-                                                probe.address().host(),
-                                                probe.address().port(),
-                                                probe.result()))
+                        .map(probe -> new ProbeResult(
+                                probe.node(),
+                                probe.address().host(),
+                                probe.address().port(),
+                                probe.result()))
                         .toList(),
                 clock.millis());
     }

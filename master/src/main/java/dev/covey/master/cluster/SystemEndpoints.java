@@ -26,7 +26,8 @@ public final class SystemEndpoints {
 
     private static final String TAG = "system";
     private static final String PACKAGES = "/package";
-    private static final QueryParameter ACTIVE = QueryParameter.flag("active", "Answers 200 only on the active master.");
+    private static final QueryParameter ACTIVE =
+            QueryParameter.flag("active", "Answers 200 only on the active master.");
 
     private static final String TEXT = "text/plain; charset=utf-8";
 
@@ -60,33 +61,27 @@ public final class SystemEndpoints {
                 ApiEndpoint.reads(
                         "/healthz",
                         AccessLevel.PUBLIC,
-                        EndpointDoc.reads(
-                                TAG, "Reports whether this process is alive.", HealthView.class),
+                        EndpointDoc.reads(TAG, "Reports whether this process is alive.", HealthView.class),
                         call -> ApiResponse.json(new HealthView("ok"))),
                 ApiEndpoint.reads(
                         "/readyz",
                         AccessLevel.PUBLIC,
                         EndpointDoc.reads(
-                                TAG,
-                                "Reports whether this master is ready to serve requests.",
-                                ReadinessView.class).with(ACTIVE),
+                                        TAG,
+                                        "Reports whether this master is ready to serve requests.",
+                                        ReadinessView.class)
+                                .with(ACTIVE),
                         this::ready),
                 ApiEndpoint.reads(
                         "/metrics",
                         AccessLevel.NEARBY,
                         EndpointDoc.reads(TAG, "Returns metrics in Prometheus format.", TEXT),
-                        call ->
-                                ApiResponse.of(
-                                        200,
-                                        MasterMetricsExporter.TYPE,
-                                        exporter.text().getBytes(StandardCharsets.UTF_8))),
+                        call -> ApiResponse.of(
+                                200, MasterMetricsExporter.TYPE, exporter.text().getBytes(StandardCharsets.UTF_8))),
                 ApiEndpoint.reads(
                         "/install.sh",
                         AccessLevel.PUBLIC,
-                        EndpointDoc.reads(
-                                TAG,
-                                "Returns the script that installs Covey on a new server.",
-                                TEXT),
+                        EndpointDoc.reads(TAG, "Returns the script that installs Covey on a new server.", TEXT),
                         this::script),
                 archive("amd64"),
                 archive("arm64"));
@@ -105,14 +100,12 @@ public final class SystemEndpoints {
         LeadershipState state = live.leadership().leadershipState();
         QuorumView view = live.quorum().view();
         boolean quorum = reader.fresh().isPresent();
-        boolean ready =
-                ACTIVE.isSet(call) ? quorum && state.isActive() : quorum;
-        var body =
-                new ReadinessView(
-                        state.isActive() ? "active" : "standby",
-                        view.leader().orElse(""),
-                        quorum,
-                        state.role().name().toLowerCase(Locale.ROOT));
+        boolean ready = ACTIVE.isSet(call) ? quorum && state.isActive() : quorum;
+        var body = new ReadinessView(
+                state.isActive() ? "active" : "standby",
+                view.leader().orElse(""),
+                quorum,
+                state.role().name().toLowerCase(Locale.ROOT));
         return ApiResponse.json(ready ? 200 : 503, body);
     }
 
@@ -120,11 +113,10 @@ public final class SystemEndpoints {
         // The caller may reach only the address that it used. The header itself is never echoed.
         List<HostPort> addresses = here.get();
         String asked = call.request().header("Host").orElse("");
-        HostPort reached =
-                addresses.stream()
-                        .filter(address -> address.toString().equals(asked))
-                        .findFirst()
-                        .orElse(addresses.getFirst());
+        HostPort reached = addresses.stream()
+                .filter(address -> address.toString().equals(asked))
+                .findFirst()
+                .orElse(addresses.getFirst());
         String script = packages.installScript("https://" + reached + PACKAGES);
         return ApiResponse.of(200, TEXT, script.getBytes(StandardCharsets.UTF_8));
     }
@@ -136,11 +128,9 @@ public final class SystemEndpoints {
                     .with("Content-Length", String.valueOf(size))
                     .with("ETag", "\"" + archive.sha256() + "\"");
         } catch (IOException e) {
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "package_missing",
-                            "Expected the Covey package, but it cannot be read. Check this master's"
-                                    + " disk."));
+            throw new ProblemException(new Problem.Failed(
+                    "package_missing",
+                    "Expected the Covey package, but it cannot be read. Check this master's" + " disk."));
         }
     }
 

@@ -27,18 +27,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Deletes this cluster. Nothing is touched before the final backup is stored and verified. The next
- * active master resumes the job from its {@link DeletionRecord}.
+ * Deletes this cluster. Nothing is touched before the final backup is stored and verified. The next active master
+ * resumes the job from its {@link DeletionRecord}.
  *
  * @param metrics tells which nodes are still connected
  * @param pause sleeps between checks
  */
 public record ClusterDeletionJob(
-        JobCommandRunner commands,
-        BackupJob backups,
-        ClusterMetrics metrics,
-        Clock clock,
-        Consumer<Duration> pause)
+        JobCommandRunner commands, BackupJob backups, ClusterMetrics metrics, Clock clock, Consumer<Duration> pause)
         implements OperationJob {
 
     private static final String BACKUP = "Write the final backup";
@@ -65,13 +61,11 @@ public record ClusterDeletionJob(
 
     @Override
     public String run(JobContext context) throws InterruptedException {
-        boolean force =
-                Boolean.parseBoolean(context.spec().parameters().get(StartClusterDeletion.FORCE));
-        Optional<DeletionRecord> progress =
-                DeletionRecord.of(context.resources().view())
-                        .filter(record -> record.operation().equals(context.operation()));
-        ClusterTombstone tombstone =
-                progress.isPresent() ? progress.get().tombstone() : backUp(context, force);
+        boolean force = Boolean.parseBoolean(context.spec().parameters().get(StartClusterDeletion.FORCE));
+        Optional<DeletionRecord> progress = DeletionRecord.of(
+                        context.resources().view())
+                .filter(record -> record.operation().equals(context.operation()));
+        ClusterTombstone tombstone = progress.isPresent() ? progress.get().tombstone() : backUp(context, force);
         if (progress.filter(record -> record.committed()).isEmpty()) {
             deleteCloudClusters(context, force);
             commit(context, tombstone);
@@ -89,47 +83,37 @@ public record ClusterDeletionJob(
         CommandPreconditions.unlocked(context.resources());
         StartClusterDeletion.checkNodesReady(context.resources(), force);
         BackupJob.VerifiedBackup backup = backups.saveVerified(context.resources());
-        ClusterTombstone tombstone =
-                new ClusterTombstone(
-                        backup.origin().savedAt(),
-                        context.spec().actor(),
-                        backup.location(),
-                        context.resources().require(Type.NODE, backup.origin().node()).name(),
-                        backup.bucket().map(BucketAccess::endpoint).orElse(""),
-                        backup.bucket().map(BucketAccess::region).orElse(""));
+        ClusterTombstone tombstone = new ClusterTombstone(
+                backup.origin().savedAt(),
+                context.spec().actor(),
+                backup.location(),
+                context.resources().require(Type.NODE, backup.origin().node()).name(),
+                backup.bucket().map(BucketAccess::endpoint).orElse(""),
+                backup.bucket().map(BucketAccess::region).orElse(""));
         commands.run(context, "backup", new RecordDeletion(context.operation(), tombstone, false));
         context.log("Saved %s from node '%s'.".formatted(tombstone.backup(), tombstone.node()));
         return tombstone;
     }
 
     /** Stacks that outlived the cluster would keep costing money with nothing to manage them. */
-    private void deleteCloudClusters(JobContext context, boolean force)
-            throws InterruptedException {
+    private void deleteCloudClusters(JobContext context, boolean force) throws InterruptedException {
         context.stage(CLOUDS);
         for (var cluster : cloudClusters(context.resources())) {
             context.step();
-            commands.run(
-                    context,
-                    cluster.id(),
-                    new DeleteElasticCluster(cluster.id(), OptionalLong.empty()));
+            commands.run(context, cluster.id(), new DeleteElasticCluster(cluster.id(), OptionalLong.empty()));
         }
         if (!await(context, CLOUD_TIMEOUT, () -> stacks(context).isEmpty())) {
-            String left =
-                    "OpenStack has not deleted these stacks: %s."
-                            .formatted(String.join(", ", stacks(context)));
+            String left = "OpenStack has not deleted these stacks: %s.".formatted(String.join(", ", stacks(context)));
             if (!force) {
                 throw CommandPreconditions.conflict(
                         "stacks_remain",
-                        left
-                                + " The nodes keep running. Delete the cluster again later, or use"
-                                + " --force.");
+                        left + " The nodes keep running. Delete the cluster again later, or use" + " --force.");
             }
             context.log(left + " Delete them there.");
         }
     }
 
-    private void commit(JobContext context, ClusterTombstone tombstone)
-            throws InterruptedException {
+    private void commit(JobContext context, ClusterTombstone tombstone) throws InterruptedException {
         context.stage(NODES);
         context.resources().list(Type.NODE).stream()
                 .filter(node -> metrics.latest(node.id()).isEmpty())
@@ -139,13 +123,13 @@ public record ClusterDeletionJob(
 
     private static void logUnreached(JobContext context, String node) {
         context.log(
-                "Node '%s' does not respond. If Covey still runs there, run 'covey uninstall' on it."
-                        .formatted(node));
+                "Node '%s' does not respond. If Covey still runs there, run 'covey uninstall' on it.".formatted(node));
     }
 
     private List<String> connectedWorkers(JobContext context) {
         return context.resources().list(Type.NODE).stream()
-                .filter(node -> !node.spec().mayVote() && metrics.latest(node.id()).isPresent())
+                .filter(node ->
+                        !node.spec().mayVote() && metrics.latest(node.id()).isPresent())
                 .map(Resource::name)
                 .toList();
     }
@@ -160,17 +144,14 @@ public record ClusterDeletionJob(
 
     static List<Resource<ClusterSpec, ClusterStatus>> cloudClusters(Resources resources) {
         return resources.list(Type.CLUSTER).stream()
-                .filter(
-                        cluster ->
-                                cluster.spec()
-                                        .elastic()
-                                        .filter(ElasticSpec::runsInCloud)
-                                        .isPresent())
+                .filter(cluster -> cluster.spec()
+                        .elastic()
+                        .filter(ElasticSpec::runsInCloud)
+                        .isPresent())
                 .toList();
     }
 
-    private boolean await(JobContext context, Duration timeout, BooleanSupplier condition)
-            throws InterruptedException {
+    private boolean await(JobContext context, Duration timeout, BooleanSupplier condition) throws InterruptedException {
         long start = clock.nanos();
         while (!condition.getAsBoolean()) {
             if (clock.since(start).compareTo(timeout) > 0) {

@@ -36,33 +36,24 @@ record ClusterDeletionPlanView(
         var users = resources.list(Type.USER);
         var instances = resources.list(Type.INSTANCE);
         var inClouds = ClusterDeletionJob.cloudClusters(resources);
-        List<AffectedResource> removes =
-                Stream.of(nodes, inbounds, users, instances, inClouds)
-                        .flatMap(all -> all.stream().limit(MAX_LISTED))
-                        .map(
-                                each ->
-                                        new AffectedResource(
-                                                each.kind().word(), each.id(), each.name()))
-                        .toList();
+        List<AffectedResource> removes = Stream.of(nodes, inbounds, users, instances, inClouds)
+                .flatMap(all -> all.stream().limit(MAX_LISTED))
+                .map(each -> new AffectedResource(each.kind().word(), each.id(), each.name()))
+                .toList();
         List<String> effects = new ArrayList<>();
         resources
                 .needOwnCluster()
                 .spec()
                 .backups()
-                .ifPresent(
-                        schedule ->
-                                effects.add(
-                                        "A final backup is written to %s. You need its passphrase to restore the cluster."
-                                                .formatted(schedule.to())));
+                .ifPresent(schedule ->
+                        effects.add("A final backup is written to %s. You need its passphrase to restore the cluster."
+                                .formatted(schedule.to())));
         if (!inClouds.isEmpty()) {
             effects.add(
-                    "Clusters in OpenStack (%d) are deleted with their servers and disks."
-                            .formatted(inClouds.size()));
+                    "Clusters in OpenStack (%d) are deleted with their servers and disks.".formatted(inClouds.size()));
         }
         if (!users.isEmpty() || !inbounds.isEmpty()) {
-            effects.add(
-                    "Inbounds (%d) close, and users (%d) lose access."
-                            .formatted(inbounds.size(), users.size()));
+            effects.add("Inbounds (%d) close, and users (%d) lose access.".formatted(inbounds.size(), users.size()));
         }
         if (!instances.isEmpty()) {
             effects.add(
@@ -70,8 +61,7 @@ record ClusterDeletionPlanView(
                             .formatted(instances.size()));
         }
         if (StoredFirewall.read(resources.view()).isEnabled()) {
-            effects.add(
-                    "The firewall is removed, so other services on the machines become reachable.");
+            effects.add("The firewall is removed, so other services on the machines become reachable.");
         }
         effects.add(
                 "Nodes (%d) stop Covey, unmount the configuration files and delete their certificates. The machines keep running, and so do linked clusters."

@@ -7,15 +7,14 @@ import dev.covey.runtime.store.StoreView;
 import java.util.Optional;
 
 /**
- * The stored progress of a deletion. It is written once the final backup exists, so that the next
- * active master does not back up a half-deleted cluster.
+ * The stored progress of a deletion. It is written once the final backup exists, so that the next active master does
+ * not back up a half-deleted cluster.
  *
  * @param incarnation of the database; a restore starts a new one, which voids the record
  * @param operation id of the operation that deletes the cluster
  * @param committed true from the point of no return, when the nodes start to stop
  */
-public record DeletionRecord(
-        long incarnation, String operation, ClusterTombstone tombstone, boolean committed) {
+public record DeletionRecord(long incarnation, String operation, ClusterTombstone tombstone, boolean committed) {
 
     static final String ROW = "a/deletion";
 

@@ -13,8 +13,7 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 
 /** Stores a deletion's progress, unless its operation was cancelled first. */
-record RecordDeletion(String operation, ClusterTombstone tombstone, boolean committed)
-        implements Command {
+record RecordDeletion(String operation, ClusterTombstone tombstone, boolean committed) implements Command {
 
     @Override
     public Kind kind() {
@@ -32,12 +31,10 @@ record RecordDeletion(String operation, ClusterTombstone tombstone, boolean comm
         if (resources.require(Type.OPERATION, operation).spec().cancelled()) {
             throw CommandPreconditions.conflict("cancelled", "The operation was cancelled.");
         }
-        var record =
-                new DeletionRecord(resources.view().incarnation(), operation, tombstone, committed);
-        TransactionBuilder builder =
-                context.newTransaction()
-                        .expectUnchanged(Key.specPrefix(Kind.OPERATION))
-                        .put(DeletionRecord.ROW, Json.bytes(record));
+        var record = new DeletionRecord(resources.view().incarnation(), operation, tombstone, committed);
+        TransactionBuilder builder = context.newTransaction()
+                .expectUnchanged(Key.specPrefix(Kind.OPERATION))
+                .put(DeletionRecord.ROW, Json.bytes(record));
         return CommandPlan.of(builder, resources.needOwnCluster().key(), "operation " + operation);
     }
 }

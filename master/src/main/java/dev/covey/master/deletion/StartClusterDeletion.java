@@ -42,29 +42,18 @@ record StartClusterDeletion(String id, boolean force, StoreSealer seals) impleme
     public CommandPlan plan(CommandContext context) {
         check(context.resources(), force);
         String name = context.resources().needOwnCluster().name();
-        return new StartOperation(
-                        id,
-                        OperationSpec.CLUSTER_DELETE,
-                        name,
-                        Map.of(FORCE, String.valueOf(force)))
-                .planWithCode(
-                        context,
-                        seals,
-                        "cluster_delete",
-                        "The deletion of this cluster was requested.");
+        return new StartOperation(id, OperationSpec.CLUSTER_DELETE, name, Map.of(FORCE, String.valueOf(force)))
+                .planWithCode(context, seals, "cluster_delete", "The deletion of this cluster was requested.");
     }
 
     /** Throws if the deletion must not start. */
     static void check(Resources resources, boolean force) {
         CommandPreconditions.unlocked(resources);
-        pending(resources)
-                .ifPresent(
-                        other -> {
-                            throw CommandPreconditions.conflict(
-                                    "deletion_pending",
-                                    "The deletion was already requested. Confirm or cancel operation '%s'."
-                                            .formatted(other.name()));
-                        });
+        pending(resources).ifPresent(other -> {
+            throw CommandPreconditions.conflict(
+                    "deletion_pending",
+                    "The deletion was already requested. Confirm or cancel operation '%s'.".formatted(other.name()));
+        });
         if (resources.needOwnCluster().spec().backups().isEmpty()) {
             throw CommandPreconditions.conflict(
                     "no_backup_place",
@@ -87,11 +76,9 @@ record StartClusterDeletion(String id, boolean force, StoreSealer seals) impleme
 
     private static List<String> unreadyNodes(Resources resources) {
         return resources.list(Type.NODE).stream()
-                .filter(
-                        node ->
-                                node.status()
-                                        .filter(s -> s.state() == NodeStatus.State.READY)
-                                        .isEmpty())
+                .filter(node -> node.status()
+                        .filter(s -> s.state() == NodeStatus.State.READY)
+                        .isEmpty())
                 .map(Resource::name)
                 .sorted()
                 .toList();

@@ -34,8 +34,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages all agent sessions for one leader term. A step machine: {@link #step} is called by one
- * thread at a time; all else may be called from any thread.
+ * Manages all agent sessions for one leader term. A step machine: {@link #step} is called by one thread at a time; all
+ * else may be called from any thread.
  */
 public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor {
     private static final Logger LOG = LoggerFactory.getLogger(AgentDispatcher.class);
@@ -43,14 +43,7 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
     private static final Duration IDLE = Duration.ofSeconds(1);
 
     private static final List<Kind> FOLLOWED =
-            List.of(
-                    Kind.USER,
-                    Kind.INBOUND,
-                    Kind.INSTANCE,
-                    Kind.LOAD_BALANCER,
-                    Kind.SEGMENT,
-                    Kind.VOLUME,
-                    Kind.NODE);
+            List.of(Kind.USER, Kind.INBOUND, Kind.INSTANCE, Kind.LOAD_BALANCER, Kind.SEGMENT, Kind.VOLUME, Kind.NODE);
 
     /**
      * The dispatcher's dependencies.
@@ -97,62 +90,44 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
      * @param awake receives the id of each node whose heartbeats resume
      */
     public AgentDispatcher(
-            TermInfo info,
-            Dependencies dependencies,
-            IdGenerator ids,
-            Runnable wake,
-            Consumer<String> awake) {
+            TermInfo info, Dependencies dependencies, IdGenerator ids, Runnable wake, Consumer<String> awake) {
         this.mailbox = new DispatchMailbox(wake);
         AssignmentCatalog catalog = new AssignmentCatalog(dependencies.unsealer());
         Epoch epoch = info.epoch();
         Store store = dependencies.store();
-        this.context =
-                new DispatchContext(
-                        info,
-                        dependencies,
-                        ids,
-                        () -> now,
-                        awake,
-                        new AgentSessionRegistry(),
-                        catalog,
-                        new UsageLedger(epoch, store, ids, mailbox, catalog, this::counted),
-                        new ReportBatchWriter(epoch, store, ids, mailbox),
-                        new LeadershipBarrier(epoch, store.leadership(), mailbox),
-                        new WatchBarrier(),
-                        new HeartbeatTracker(dependencies.time()::nanos));
+        this.context = new DispatchContext(
+                info,
+                dependencies,
+                ids,
+                () -> now,
+                awake,
+                new AgentSessionRegistry(),
+                catalog,
+                new UsageLedger(epoch, store, ids, mailbox, catalog, this::counted),
+                new ReportBatchWriter(epoch, store, ids, mailbox),
+                new LeadershipBarrier(epoch, store.leadership(), mailbox),
+                new WatchBarrier(),
+                new HeartbeatTracker(dependencies.time()::nanos));
         this.updates = new AssignmentUpdater(context);
         this.reportHandler = new UsageReportHandler(context);
         this.sender = new RoleAssignmentSender(context);
         this.trusts = new TrustBundleSender(context);
         this.probes = new ProbeCoordinator(context);
         this.firewall = new FirewallAssigner(context);
-        this.handler =
-                new AgentSessionHandler(
-                        context,
-                        mailbox,
-                        reportHandler,
-                        probes,
-                        updates::masters,
-                        session -> {
-                            sender.send(session);
-                            trusts.send(session);
-                            context.reports().then("addresses", updates::refreshNodeAddresses);
-                            context.reports().then("firewall", firewall::invalidate);
-                        });
+        this.handler = new AgentSessionHandler(context, mailbox, reportHandler, probes, updates::masters, session -> {
+            sender.send(session);
+            trusts.send(session);
+            context.reports().then("addresses", updates::refreshNodeAddresses);
+            context.reports().then("firewall", firewall::invalidate);
+        });
     }
 
     /** Sends a request if the node has a session and {@code claim} then agrees. */
     public void offer(String node, NodeRequest errand, BooleanSupplier claim) {
-        mailbox.post(
-                () ->
-                        context.sessions()
-                                .of(node)
-                                .filter(_ -> claim.getAsBoolean())
-                                .ifPresent(
-                                        session ->
-                                                session.send(
-                                                        FromMaster.newBuilder()
-                                                                .setErrand(errand))));
+        mailbox.post(() -> context.sessions()
+                .of(node)
+                .filter(_ -> claim.getAsBoolean())
+                .ifPresent(session -> session.send(FromMaster.newBuilder().setErrand(errand))));
     }
 
     /** Returns the heartbeat tracker. */
@@ -163,8 +138,7 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
     @Override
     public Listener opened(AgentStream stream) {
         String id = context.ids().id();
-        AgentSession session =
-                new AgentSession(id, stream, context.term().epoch(), context.catalog());
+        AgentSession session = new AgentSession(id, stream, context.term().epoch(), context.catalog());
         mailbox.post(() -> begin(session));
         return new Listener() {
             @Override
@@ -203,10 +177,7 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
             handler.handle(session, message);
             reportHandler.applyBackPressure(session);
         } catch (RuntimeException e) {
-            LOG.error(
-                    "closing the session of node {}: its message could not be handled",
-                    session.node(),
-                    e);
+            LOG.error("closing the session of node {}: its message could not be handled", session.node(), e);
             session.end();
         }
     }
@@ -249,9 +220,7 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
         context.ledger().flush(nanos);
         context.barrier().begin(nanos);
         context.sessions().pump();
-        return mailbox.isEmpty() && context.watchBarrier().isLoaded()
-                ? pause(nanos)
-                : Duration.ZERO;
+        return mailbox.isEmpty() && context.watchBarrier().isLoaded() ? pause(nanos) : Duration.ZERO;
     }
 
     private Duration pause(long nanos) {
@@ -276,19 +245,14 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
     private void follow() {
         long seen = context.ports().store().view().revision();
         List<String> prefixes = new ArrayList<>();
-        FOLLOWED.forEach(
-                kind -> prefixes.addAll(List.of(Key.specPrefix(kind), Key.statusPrefix(kind))));
+        FOLLOWED.forEach(kind -> prefixes.addAll(List.of(Key.specPrefix(kind), Key.statusPrefix(kind))));
         prefixes.add(InstanceMigration.PREFIX);
         prefixes.addAll(FirewallAssigner.WATCHED);
         for (String prefix : prefixes) {
             int place = watches.size();
-            watches.add(
-                    context.ports()
-                            .store()
-                            .watch(
-                                    seen,
-                                    prefix,
-                                    batch -> mailbox.postChange(() -> watched(place, batch))));
+            watches.add(context.ports()
+                    .store()
+                    .watch(seen, prefix, batch -> mailbox.postChange(() -> watched(place, batch))));
         }
         context.watchBarrier().begin(watches, seen);
         updates.load();
@@ -304,8 +268,7 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
                 firewall.changed(rows);
                 context.watchBarrier().delivered(place, changes.revision());
             }
-            case WatchBatch.Bookmark(long revision) ->
-                    context.watchBarrier().delivered(place, revision);
+            case WatchBatch.Bookmark(long revision) -> context.watchBarrier().delivered(place, revision);
             case WatchBatch.CutOff _, WatchBatch.Compacted _ -> startOver();
         }
     }
@@ -324,17 +287,16 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
             handler.closeIdleSessions();
             sender.sendChanges();
             trusts.sendChanges();
-            DeletionRecord.committed(context.ports().store().view())
-                    .ifPresent(this::dismissWorkers);
+            DeletionRecord.committed(context.ports().store().view()).ifPresent(this::dismissWorkers);
         }
     }
 
-    /**
-     * Masters and witnesses stay to keep the quorum; they find the tombstone in their own replica.
-     */
+    /** Masters and witnesses stay to keep the quorum; they find the tombstone in their own replica. */
     private void dismissWorkers(ClusterTombstone tombstone) {
         for (AgentSession session : List.copyOf(context.sessions().open())) {
-            if (context.member(session.node()).filter(node -> node.spec().mayVote()).isEmpty()) {
+            if (context.member(session.node())
+                    .filter(node -> node.spec().mayVote())
+                    .isEmpty()) {
                 session.refuse(RefusalCodes.CLUSTER_DELETED, tombstone.notice(), true, null);
             }
         }
@@ -359,11 +321,7 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
 
     private void refuse(AgentSession session) {
         if (session.state != AgentSession.State.CLOSED) {
-            session.refuse(
-                    "not_active",
-                    "This master is no longer the active one.",
-                    false,
-                    updates.masters());
+            session.refuse("not_active", "This master is no longer the active one.", false, updates.masters());
         }
     }
 

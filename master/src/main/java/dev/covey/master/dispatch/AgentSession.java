@@ -16,10 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The active master's state for one agent connection. Any error closes the whole session. Not
- * thread-safe.
- */
+/** The active master's state for one agent connection. Any error closes the whole session. Not thread-safe. */
 final class AgentSession {
     private static final int MAX_RIVALS = 64;
 
@@ -52,7 +49,8 @@ final class AgentSession {
     private final LinkedHashMap<String, Long> rivals = new LinkedHashMap<>();
 
     /** The role assignment last sent to the node. */
-    @Nullable RoleAssignment office;
+    @Nullable
+    RoleAssignment office;
 
     /** The trusted CAs and key rotation request last sent to the node. */
     Trust trust = Trust.getDefaultInstance();

@@ -98,19 +98,15 @@ final class AgentSessionHandler {
     }
 
     private void closeIfIdle(AgentSession session) {
-        boolean slow =
-                context.heartbeats().isLate(session.node())
-                        || session.alerts.stream().anyMatch(alert -> alert.cause().slowsNode());
-        Duration limit =
-                nodeTimeout
-                        .multipliedBy(slow ? OwnClusterSpec.SLOW_NODE_FACTOR : 1)
-                        .plus(session.isOpen() ? CLOSE_AFTER_LOSS : Duration.ZERO);
-        long since =
-                Math.max(
-                        session.isOpen() ? session.heard : session.opened,
-                        context.heartbeats().resumedAt());
-        if (session.state != AgentSession.State.CLOSED
-                && context.now().getAsLong() - since > limit.toNanos()) {
+        boolean slow = context.heartbeats().isLate(session.node())
+                || session.alerts.stream().anyMatch(alert -> alert.cause().slowsNode());
+        Duration limit = nodeTimeout
+                .multipliedBy(slow ? OwnClusterSpec.SLOW_NODE_FACTOR : 1)
+                .plus(session.isOpen() ? CLOSE_AFTER_LOSS : Duration.ZERO);
+        long since = Math.max(
+                session.isOpen() ? session.heard : session.opened,
+                context.heartbeats().resumedAt());
+        if (session.state != AgentSession.State.CLOSED && context.now().getAsLong() - since > limit.toNanos()) {
             session.end();
         }
     }
@@ -120,11 +116,7 @@ final class AgentSessionHandler {
         session.heard = context.now().getAsLong();
         boolean greeting = message.getMessageCase() == FromAgent.MessageCase.REGISTER;
         if (greeting == session.isOpen()) {
-            session.refuse(
-                    "malformed",
-                    "Expected exactly one registration, as the first message.",
-                    false,
-                    null);
+            session.refuse("malformed", "Expected exactly one registration, as the first message.", false, null);
             return;
         }
         switch (message.getMessageCase()) {
@@ -142,14 +134,11 @@ final class AgentSessionHandler {
 
     /** Confirms leadership first: a deposed master must not admit or permanently reject a node. */
     private void register(AgentSession session, Register register) {
-        context.barrier()
-                .then(
-                        session.key("register"),
-                        () -> {
-                            if (session.state == AgentSession.State.GREETING) {
-                                admit(session, register);
-                            }
-                        });
+        context.barrier().then(session.key("register"), () -> {
+            if (session.state == AgentSession.State.GREETING) {
+                admit(session, register);
+            }
+        });
     }
 
     private void admit(AgentSession session, Register register) {
@@ -168,22 +157,16 @@ final class AgentSessionHandler {
         }
     }
 
-    private void refuseAhead(
-            AgentSession session, Epoch seen, Optional<Resource<NodeSpec, NodeStatus>> node) {
+    private void refuseAhead(AgentSession session, Epoch seen, Optional<Resource<NodeSpec, NodeStatus>> node) {
         Epoch own = context.term().epoch();
         session.refuse(
-                "epoch_behind",
-                "This master is in epoch " + own + ", but the node has seen a later one.",
-                false,
-                null);
+                "epoch_behind", "This master is in epoch " + own + ", but the node has seen a later one.", false, null);
         if (seen.incarnation() != own.incarnation()) {
             node.filter(member -> isPinned(member, session.caller().keyPin()))
-                    .map(
-                            member ->
-                                    new RivalIncarnation(
-                                            seen.incarnation(),
-                                            member.name(),
-                                            context.ports().time().now()))
+                    .map(member -> new RivalIncarnation(
+                            seen.incarnation(),
+                            member.name(),
+                            context.ports().time().now()))
                     .flatMap(rival -> rival.put(context.ports().store().view()))
                     .ifPresent(context.reports()::write);
         }
@@ -194,29 +177,23 @@ final class AgentSessionHandler {
     }
 
     /**
-     * Sends an unknown node away. It erases its instances if it was removed, so that is said only
-     * if no recovery can have lost its row.
+     * Sends an unknown node away. It erases its instances if it was removed, so that is said only if no recovery can
+     * have lost its row.
      */
     private void dismiss(AgentSession session, Epoch seen) {
         StoreView view = context.ports().store().view();
         String node = session.node();
         Optional<RecoveryRecord> excluding = RecoveryRecord.without(view, node);
-        boolean sameIncarnation =
-                seen.equals(Epoch.NONE)
-                        || seen.incarnation() == context.term().epoch().incarnation();
+        boolean sameIncarnation = seen.equals(Epoch.NONE)
+                || seen.incarnation() == context.term().epoch().incarnation();
         if (excluding.isEmpty() && sameIncarnation) {
-            session.refuse(
-                    RefusalCodes.REMOVED,
-                    "This node was removed from the cluster.",
-                    true,
-                    masters.get());
+            session.refuse(RefusalCodes.REMOVED, "This node was removed from the cluster.", true, masters.get());
             return;
         }
-        String why =
-                excluding
-                        .or(() -> RecoveryRecord.all(view).reversed().stream().findFirst())
-                        .map(recovery -> recovery.explanation(node))
-                        .orElse("The cluster was restored to a state without this node.");
+        String why = excluding
+                .or(() -> RecoveryRecord.all(view).reversed().stream().findFirst())
+                .map(recovery -> recovery.explanation(node))
+                .orElse("The cluster was restored to a state without this node.");
         session.refuse(RefusalCodes.LEFT_OUTSIDE, why, true, masters.get());
     }
 
@@ -228,8 +205,7 @@ final class AgentSessionHandler {
 
         context.sessions().open(session).ifPresent(AgentSessionHandler::replace);
         session.send(FromMaster.newBuilder().setWelcome(welcome(session)));
-        context.reports()
-                .write(ObservedAddresses.update(session.node(), register.getAddressesList()));
+        context.reports().write(ObservedAddresses.update(session.node(), register.getAddressesList()));
         session.probes = register.getProbes();
         forgetWithdrawnBalancers(session.node());
         welcomed.accept(session);
@@ -237,13 +213,8 @@ final class AgentSessionHandler {
         ObservedNode before = ObservedNode.of(context.ports().store().view(), session.node());
         session.alerts = before.alerts();
         context.reports()
-                .write(
-                        new ObservedNode(
-                                        register.getVersion(),
-                                        before.warnings(),
-                                        before.capacity(),
-                                        before.alerts())
-                                .put(session.node()));
+                .write(new ObservedNode(register.getVersion(), before.warnings(), before.capacity(), before.alerts())
+                        .put(session.node()));
         beat(session, false, register.getClockMillis());
     }
 
@@ -256,15 +227,11 @@ final class AgentSessionHandler {
                         () -> begin.accept(context.sessions().touch(session)));
     }
 
-    /**
-     * The worker may have rebooted, so its load balancers must report before they are offered
-     * again.
-     */
+    /** The worker may have rebooted, so its load balancers must report before they are offered again. */
     private void forgetWithdrawnBalancers(String node) {
         for (var balancer : context.resources().list(Type.LOAD_BALANCER)) {
             if (balancer.spec().node().equals(node) && balancer.spec().drain().isPresent()) {
-                context.reports()
-                        .write(new RowMutation.Delete(ObservedBalancer.row(balancer.id())));
+                context.reports().write(new RowMutation.Delete(ObservedBalancer.row(balancer.id())));
             }
         }
     }
@@ -280,17 +247,16 @@ final class AgentSessionHandler {
 
     private Welcome welcome(AgentSession session) {
         Epoch epoch = context.term().epoch();
-        Welcome.Builder welcome =
-                Welcome.newBuilder()
-                        .setEpoch(
-                                EpochMark.newBuilder()
-                                        .setIncarnation(epoch.incarnation())
-                                        .setTerm(epoch.term()))
-                        .setSession(session.id)
-                        .setHeartbeatMillis(HEARTBEAT_MILLIS)
-                        .setClusterMillis(context.ports().time().now().toEpochMilli())
-                        .setMasters(masters.get());
-        List<UsageMark.Last> newestFirst = context.ledger().committed(session.node()).all();
+        Welcome.Builder welcome = Welcome.newBuilder()
+                .setEpoch(EpochMark.newBuilder()
+                        .setIncarnation(epoch.incarnation())
+                        .setTerm(epoch.term()))
+                .setSession(session.id)
+                .setHeartbeatMillis(HEARTBEAT_MILLIS)
+                .setClusterMillis(context.ports().time().now().toEpochMilli())
+                .setMasters(masters.get());
+        List<UsageMark.Last> newestFirst =
+                context.ledger().committed(session.node()).all();
         newestFirst.reversed().forEach(last -> welcome.addCommitted(UsageReportHandler.mark(last)));
         return welcome.build();
     }
@@ -300,35 +266,27 @@ final class AgentSessionHandler {
         context.heartbeats().recordTwoWayContact(session.node());
         context.ports()
                 .metrics()
-                .update(
-                        HeartbeatMetricsParser.of(
-                                session.node(),
-                                heartbeat.getMetrics(),
-                                new HeartbeatMetricsParser.Arrival(
-                                        context.ports().time().now(),
-                                        ahead(Instant.ofEpochMilli(heartbeat.getClockMillis()))),
-                                inbound ->
-                                        context.catalog()
-                                                .nodeOf(new Key(Kind.INBOUND, inbound))
-                                                .equals(Optional.of(session.node()))));
+                .update(HeartbeatMetricsParser.of(
+                        session.node(),
+                        heartbeat.getMetrics(),
+                        new HeartbeatMetricsParser.Arrival(
+                                context.ports().time().now(), ahead(Instant.ofEpochMilli(heartbeat.getClockMillis()))),
+                        inbound -> context.catalog()
+                                .nodeOf(new Key(Kind.INBOUND, inbound))
+                                .equals(Optional.of(session.node()))));
         context.barrier()
                 .then(
                         session.key("heartbeat"),
-                        () ->
-                                session.send(
-                                        FromMaster.newBuilder()
-                                                .setHeartbeat(seen(session, heartbeat))));
+                        () -> session.send(FromMaster.newBuilder().setHeartbeat(seen(session, heartbeat))));
     }
 
     private HeartbeatSeen seen(AgentSession session, Heartbeat heartbeat) {
         return HeartbeatSeen.newBuilder()
                 .setSeq(heartbeat.getSeq())
                 .setNodeTimeoutMillis(nodeTimeout.toMillis())
-                .setConfigRevision(
-                        new ConfigTree(context.ports().store().view()).revisionFor(session.node()))
+                .setConfigRevision(new ConfigTree(context.ports().store().view()).revisionFor(session.node()))
                 .setClusterMillis(context.ports().time().now().toEpochMilli())
-                .addAllSingletons(
-                        context.renewableLeases(session.node(), heartbeat.getSingletonsList()))
+                .addAllSingletons(context.renewableLeases(session.node(), heartbeat.getSingletonsList()))
                 .build();
     }
 
@@ -364,69 +322,48 @@ final class AgentSessionHandler {
         alerts.update(session, report);
         ObservedNode node = ObservedNode.of(context.ports().store().view(), session.node());
         context.reports()
-                .write(
-                        new ObservedNode(
-                                        node.version(),
-                                        report.getWarningsList(),
-                                        capacity(report),
-                                        session.alerts)
-                                .put(session.node()));
+                .write(new ObservedNode(node.version(), report.getWarningsList(), capacity(report), session.alerts)
+                        .put(session.node()));
         context.reports()
                 .then(
                         session.key("report"),
-                        () ->
-                                session.send(
-                                        FromMaster.newBuilder()
-                                                .setReport(
-                                                        ReportSeen.newBuilder()
-                                                                .setSeq(report.getSeq()))));
+                        () -> session.send(FromMaster.newBuilder()
+                                .setReport(ReportSeen.newBuilder().setSeq(report.getSeq()))));
     }
 
     private static Optional<ObservedNode.Capacity> capacity(StatusReport report) {
         Capacity said = report.getCapacity();
         return report.hasCapacity()
-                ? Optional.of(
-                        new ObservedNode.Capacity(
-                                said.getCpuMillis(),
-                                said.getMemoryBytes(),
-                                said.getDiskBytes(),
-                                said.getContainers(),
-                                said.getLeash(),
-                                said.getBalancer(),
-                                said.getTunnelKey(),
-                                Optional.of(said.getMachines())
-                                        .filter(_ -> said.hasMachines())
-                                        .map(
-                                                machines ->
-                                                        new ObservedNode.Machines(
-                                                                machines.getAccelerator(),
-                                                                machines.getVersion(),
-                                                                machines.getCpuModel(),
-                                                                machines.getUefi(),
-                                                                machines.getBridgesList()))))
+                ? Optional.of(new ObservedNode.Capacity(
+                        said.getCpuMillis(),
+                        said.getMemoryBytes(),
+                        said.getDiskBytes(),
+                        said.getContainers(),
+                        said.getLeash(),
+                        said.getBalancer(),
+                        said.getTunnelKey(),
+                        Optional.of(said.getMachines())
+                                .filter(_ -> said.hasMachines())
+                                .map(machines -> new ObservedNode.Machines(
+                                        machines.getAccelerator(),
+                                        machines.getVersion(),
+                                        machines.getCpuModel(),
+                                        machines.getUefi(),
+                                        machines.getBridgesList()))))
                 : Optional.empty();
     }
 
     private void noted(AgentSession session, ItemStatus item) {
         if (context.catalog().nodeOf(item.getKey()).equals(Optional.of(session.node()))) {
             ObservedStatusRows.row(item.getKey())
-                    .ifPresent(
-                            row ->
-                                    context.reports()
-                                            .write(
-                                                    ObservedStatusRows.put(
-                                                            session.node(), row, item)));
+                    .ifPresent(row -> context.reports().write(ObservedStatusRows.put(session.node(), row, item)));
         }
     }
 
     private void askFull(AgentSession session, AskFull ask) {
         long nanos = context.now().getAsLong();
-        LOG.info(
-                "node {} requested a full set, its hash is {}",
-                session.node(),
-                hex(ask.getAppliedHash()));
-        if (session.asked != Long.MIN_VALUE
-                && nanos - session.asked < BETWEEN_FULL_SETS.toNanos()) {
+        LOG.info("node {} requested a full set, its hash is {}", session.node(), hex(ask.getAppliedHash()));
+        if (session.asked != Long.MIN_VALUE && nanos - session.asked < BETWEEN_FULL_SETS.toNanos()) {
             session.refuse("too_often", "Expected at most one full set a second.", false, null);
             return;
         }

@@ -32,10 +32,7 @@ final class AlertEvents {
         Map<Cause, HostAlert> current = new EnumMap<>(Cause.class);
         report.getAlertsList().stream()
                 .limit(16)
-                .flatMap(
-                        alert ->
-                                HostAlert.parse(alert.getKind(), ObservedNode.cut(alert.getText()))
-                                        .stream())
+                .flatMap(alert -> HostAlert.parse(alert.getKind(), ObservedNode.cut(alert.getText())).stream())
                 .forEach(alert -> current.put(alert.cause(), alert));
         List<HostAlert> before = session.alerts;
         session.alerts = List.copyOf(current.values());
@@ -44,21 +41,13 @@ final class AlertEvents {
         }
     }
 
-    private void changed(
-            Resource<NodeSpec, NodeStatus> node,
-            List<HostAlert> before,
-            Map<Cause, HostAlert> current) {
+    private void changed(Resource<NodeSpec, NodeStatus> node, List<HostAlert> before, Map<Cause, HostAlert> current) {
         for (HostAlert alert : before) {
             boolean worse = alert.cause() == Cause.DISK_LOW && current.containsKey(Cause.DISK_FULL);
             if (!current.containsKey(alert.cause()) && !worse) {
                 cleared(alert.cause())
-                        .ifPresent(
-                                text ->
-                                        write(
-                                                node,
-                                                Severity.NOTICE,
-                                                alert.cause().code() + "_cleared",
-                                                text));
+                        .ifPresent(text ->
+                                write(node, Severity.NOTICE, alert.cause().code() + "_cleared", text));
             }
         }
         for (HostAlert alert : current.values()) {
@@ -83,10 +72,6 @@ final class AlertEvents {
 
     private void write(Resource<?, ?> node, Severity severity, String reason, String text) {
         events.write(
-                new EventSpec(
-                        severity,
-                        reason,
-                        node.key().toString(),
-                        "Node '%s': %s".formatted(node.name(), text)));
+                new EventSpec(severity, reason, node.key().toString(), "Node '%s': %s".formatted(node.name(), text)));
     }
 }

@@ -39,8 +39,7 @@ record AssignmentBuilder(SecretUnsealer unsealer, List<NodeAddress> nodeAddresse
     private static final Logger LOG = LoggerFactory.getLogger(AssignmentBuilder.class);
 
     /** The resource kinds that are assigned to nodes. */
-    static final List<Kind> KINDS =
-            List.of(Kind.INBOUND, Kind.INSTANCE, Kind.LOAD_BALANCER, Kind.SEGMENT, Kind.VOLUME);
+    static final List<Kind> KINDS = List.of(Kind.INBOUND, Kind.INSTANCE, Kind.LOAD_BALANCER, Kind.SEGMENT, Kind.VOLUME);
 
     /** An assignment and its node. */
     record Placed(String node, Item item) {}
@@ -60,30 +59,28 @@ record AssignmentBuilder(SecretUnsealer unsealer, List<NodeAddress> nodeAddresse
         try {
             return switch (key.kind()) {
                 case INBOUND ->
-                        resources.get(Type.INBOUND, key.id()).map(this::inbound).stream().toList();
+                    resources.get(Type.INBOUND, key.id()).map(this::inbound).stream()
+                            .toList();
                 case LOAD_BALANCER ->
-                        resources
-                                .get(Type.LOAD_BALANCER, key.id())
-                                .filter(balancer -> !balancer.spec().isIn(Phase.STOPPED))
-                                .map(balancer -> balancer(balancer, resources))
-                                .stream()
-                                .toList();
+                    resources
+                            .get(Type.LOAD_BALANCER, key.id())
+                            .filter(balancer -> !balancer.spec().isIn(Phase.STOPPED))
+                            .map(balancer -> balancer(balancer, resources))
+                            .stream()
+                            .toList();
                 case SEGMENT ->
-                        resources
-                                .get(Type.SEGMENT, key.id())
-                                .map(AssignmentBuilder::segment)
-                                .stream()
-                                .toList();
+                    resources.get(Type.SEGMENT, key.id()).map(AssignmentBuilder::segment).stream()
+                            .toList();
                 case VOLUME ->
-                        resources
-                                .get(Type.VOLUME, key.id())
-                                .map(volume -> guests.volume(PlacedVolume.of(resources, volume)))
-                                .orElse(List.of());
+                    resources
+                            .get(Type.VOLUME, key.id())
+                            .map(volume -> guests.volume(PlacedVolume.of(resources, volume)))
+                            .orElse(List.of());
                 default ->
-                        resources
-                                .get(Type.WORKER_INSTANCE, key.id())
-                                .map(guests::instance)
-                                .orElse(List.of());
+                    resources
+                            .get(Type.WORKER_INSTANCE, key.id())
+                            .map(guests::instance)
+                            .orElse(List.of());
             };
         } catch (ProblemException e) {
             LOG.error("{} is left out: {}", key, e.problem().message());
@@ -94,74 +91,71 @@ record AssignmentBuilder(SecretUnsealer unsealer, List<NodeAddress> nodeAddresse
     private Placed inbound(Resource<InboundSpec, InboundStatus> inbound) {
         InboundSpec spec = inbound.spec();
         String privateKey = unsealer.open(inbound.key().specRow(), spec.privateKey());
-        InboundItem.Builder item =
-                InboundItem.newBuilder()
-                        .setId(inbound.id())
-                        .setGeneration(inbound.meta().generation())
-                        .setProtocol(EnumNames.of(spec.protocol()))
-                        .setPort(spec.port())
-                        .setMasqueradeHost(spec.site().host())
-                        .setMasqueradePort(spec.site().port())
-                        .setBlockTorrents(spec.blockTorrents())
-                        .setEgress(
-                                EgressItem.newBuilder()
-                                        .addAllAllowedNetworks(spec.allowedNetworks())
-                                        .addAllNodes(nodeAddresses))
-                        .setPrivateKey(privateKey)
-                        .setProbeCredential(ProbeCoordinator.credential(privateKey))
-                        .addAllShortIds(spec.shortIds())
-                        .setRoute(spec.route());
+        InboundItem.Builder item = InboundItem.newBuilder()
+                .setId(inbound.id())
+                .setGeneration(inbound.meta().generation())
+                .setProtocol(EnumNames.of(spec.protocol()))
+                .setPort(spec.port())
+                .setMasqueradeHost(spec.site().host())
+                .setMasqueradePort(spec.site().port())
+                .setBlockTorrents(spec.blockTorrents())
+                .setEgress(EgressItem.newBuilder()
+                        .addAllAllowedNetworks(spec.allowedNetworks())
+                        .addAllNodes(nodeAddresses))
+                .setPrivateKey(privateKey)
+                .setProbeCredential(ProbeCoordinator.credential(privateKey))
+                .addAllShortIds(spec.shortIds())
+                .setRoute(spec.route());
         return new Placed(
                 spec.node(),
-                Item.newBuilder().setKey(inbound.key().toString()).setInbound(item).build());
+                Item.newBuilder()
+                        .setKey(inbound.key().toString())
+                        .setInbound(item)
+                        .build());
     }
 
     private Placed balancer(Resource<LoadBalancerSpec, NoStatus> balancer, Resources resources) {
         LoadBalancerSpec spec = balancer.spec();
         ClientPolicy clients = spec.entrance().clients();
-        BalancerItem.Builder item =
-                BalancerItem.newBuilder()
-                        .setId(balancer.id())
-                        .setGeneration(balancer.meta().generation())
-                        .setPort(spec.entrance().port().orElseThrow())
-                        .setHttp(spec.entrance().protocol() == Protocol.HTTP)
-                        .setHealthPath(spec.entrance().healthPath())
-                        .setRequestTimeoutSeconds(clients.requestTimeoutSeconds())
-                        .setMaxConnectionsPerClient(clients.maxConnectionsPerClient())
-                        .addAllTrustedProxies(clients.trustedProxies())
-                        .setClosing(spec.isIn(Phase.CLOSING))
-                        .setAccount(spec.account());
+        BalancerItem.Builder item = BalancerItem.newBuilder()
+                .setId(balancer.id())
+                .setGeneration(balancer.meta().generation())
+                .setPort(spec.entrance().port().orElseThrow())
+                .setHttp(spec.entrance().protocol() == Protocol.HTTP)
+                .setHealthPath(spec.entrance().healthPath())
+                .setRequestTimeoutSeconds(clients.requestTimeoutSeconds())
+                .setMaxConnectionsPerClient(clients.maxConnectionsPerClient())
+                .addAllTrustedProxies(clients.trustedProxies())
+                .setClosing(spec.isIn(Phase.CLOSING))
+                .setAccount(spec.account());
         if (!spec.domains().isEmpty()) {
-            item.setTlsPort(spec.entrance().tlsPort()).setOnlyTls(spec.entrance().onlyTls());
-            spec.domains()
-                    .forEach(servedDomain -> certificate(item, servedDomain.domain(), resources));
+            item.setTlsPort(spec.entrance().tlsPort())
+                    .setOnlyTls(spec.entrance().onlyTls());
+            spec.domains().forEach(servedDomain -> certificate(item, servedDomain.domain(), resources));
         }
         spec.members()
-                .forEach(
-                        member ->
-                                item.addMembers(
-                                        MemberItem.newBuilder()
-                                                .setInstance(member.instance())
-                                                .setHost(member.at().host())
-                                                .setPort(member.at().port())
-                                                .setLeaving(member.leaving())));
+                .forEach(member -> item.addMembers(MemberItem.newBuilder()
+                        .setInstance(member.instance())
+                        .setHost(member.at().host())
+                        .setPort(member.at().port())
+                        .setLeaving(member.leaving())));
         return new Placed(
                 spec.node(),
-                Item.newBuilder().setKey(balancer.key().toString()).setBalancer(item).build());
+                Item.newBuilder()
+                        .setKey(balancer.key().toString())
+                        .setBalancer(item)
+                        .build());
     }
 
     private void certificate(BalancerItem.Builder item, String domain, Resources resources) {
         Optional<Resource<DomainSpec, NoStatus>> of = resources.get(Type.DOMAIN, domain);
-        of.flatMap(found -> found.spec().certificate())
-                .ifPresent(
-                        held -> {
-                            String row = new Key(Kind.DOMAIN, domain).specRow();
-                            item.addCertificates(
-                                    CertificateItem.newBuilder()
-                                            .setId(domain)
-                                            .setChain(held.chain())
-                                            .setKey(unsealer.open(row, held.key())));
-                        });
+        of.flatMap(found -> found.spec().certificate()).ifPresent(held -> {
+            String row = new Key(Kind.DOMAIN, domain).specRow();
+            item.addCertificates(CertificateItem.newBuilder()
+                    .setId(domain)
+                    .setChain(held.chain())
+                    .setKey(unsealer.open(row, held.key())));
+        });
     }
 
     private static Placed segment(Resource<SegmentSpec, NoStatus> segment) {
@@ -169,19 +163,20 @@ record AssignmentBuilder(SecretUnsealer unsealer, List<NodeAddress> nodeAddresse
         SegmentItem.Builder item =
                 SegmentItem.newBuilder().setNetwork(spec.network()).setRange(spec.range());
         for (SegmentSpec.Peer peer : spec.peers()) {
-            item.addPeers(
-                    PeerItem.newBuilder()
-                            .setKey(peer.key())
-                            .setHost(peer.at().host())
-                            .setPort(peer.at().port())
-                            .addAllAddresses(peer.addresses()));
+            item.addPeers(PeerItem.newBuilder()
+                    .setKey(peer.key())
+                    .setHost(peer.at().host())
+                    .setPort(peer.at().port())
+                    .addAllAddresses(peer.addresses()));
         }
         for (SegmentSpec.Neighbour each : spec.neighbours()) {
-            item.addNeighbours(
-                    NeighbourItem.newBuilder().setName(each.name()).setAddress(each.address()));
+            item.addNeighbours(NeighbourItem.newBuilder().setName(each.name()).setAddress(each.address()));
         }
         return new Placed(
                 spec.node(),
-                Item.newBuilder().setKey(segment.key().toString()).setSegment(item).build());
+                Item.newBuilder()
+                        .setKey(segment.key().toString())
+                        .setSegment(item)
+                        .build());
     }
 }

@@ -125,7 +125,8 @@ final class AssignmentCatalog {
      */
     Changed<UserAssignment> user(Resources resources, String id) {
         UserAssignment before = known(id);
-        UserAssignment now = resources.get(Type.USER, id).map(u -> account(u, before)).orElse(null);
+        UserAssignment now =
+                resources.get(Type.USER, id).map(u -> account(u, before)).orElse(null);
         replace(id, now);
         return new Changed<>(before, now);
     }
@@ -152,10 +153,7 @@ final class AssignmentCatalog {
         }
     }
 
-    /**
-     * Toggles an allowed user's group membership; with XOR hashes, adding and removing are the
-     * same.
-     */
+    /** Toggles an allowed user's group membership; with XOR hashes, adding and removing are the same. */
     private void count(UserAssignment assignment) {
         if (!assignment.allowed()) {
             return;
@@ -170,14 +168,12 @@ final class AssignmentCatalog {
         }
     }
 
-    private UserAssignment account(
-            Resource<UserSpec, UserStatus> user, @Nullable UserAssignment before) {
+    private UserAssignment account(Resource<UserSpec, UserStatus> user, @Nullable UserAssignment before) {
         UserSpec spec = user.spec();
-        boolean allowed =
-                spec.enabled()
-                        && user.status()
-                                .filter(s -> s.state() == UserStatus.State.ACTIVE)
-                                .isPresent();
+        boolean allowed = spec.enabled()
+                && user.status()
+                        .filter(s -> s.state() == UserStatus.State.ACTIVE)
+                        .isPresent();
         if (before != null && before.specRevision() == user.revision()) {
             return before.allowed(allowed && before.hasCredential());
         }
@@ -208,9 +204,7 @@ final class AssignmentCatalog {
 
     private static long limit(UserSpec spec) {
         long room = Long.MAX_VALUE - spec.usedOffsetBytes();
-        return spec.dataLimitBytes() == 0
-                ? 0
-                : spec.usedOffsetBytes() + Math.min(room, spec.dataLimitBytes());
+        return spec.dataLimitBytes() == 0 ? 0 : spec.usedOffsetBytes() + Math.min(room, spec.dataLimitBytes());
     }
 
     /** Returns a resource's current assignments by their keys, without applying them. */

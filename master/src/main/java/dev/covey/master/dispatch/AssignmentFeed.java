@@ -14,10 +14,9 @@ import java.util.Map;
 /**
  * Streams assignments to one agent: a full set first, then deltas. For one thread.
  *
- * <p>A full set is walked through in order of user numbers while the catalog goes on changing: a
- * change behind the cursor is remembered and sent as a delta after the walk, one before it is met
- * on the way. So nothing is copied, and no more is in memory than one chunk and the keys that
- * changed.
+ * <p>A full set is walked through in order of user numbers while the catalog goes on changing: a change behind the
+ * cursor is remembered and sent as a delta after the walk, one before it is met on the way. So nothing is copied, and
+ * no more is in memory than one chunk and the keys that changed.
  */
 final class AssignmentFeed {
     private static final int CHUNK = 500;
@@ -45,11 +44,10 @@ final class AssignmentFeed {
         this.node = node;
         this.catalog = catalog;
         this.stream = stream;
-        this.epoch =
-                EpochMark.newBuilder()
-                        .setIncarnation(epoch.incarnation())
-                        .setTerm(epoch.term())
-                        .build();
+        this.epoch = EpochMark.newBuilder()
+                .setIncarnation(epoch.incarnation())
+                .setTerm(epoch.term())
+                .build();
     }
 
     /** Starts from the agent's reported set hash, which is empty if it has no assignments. */
@@ -107,7 +105,8 @@ final class AssignmentFeed {
             set.items().values().forEach(t -> give(chunk, t.item(), t.hash()));
             cursor = 0;
         }
-        for (UserAssignment assignment : catalog.accounts().tailMap(cursor, false).values()) {
+        for (UserAssignment assignment :
+                catalog.accounts().tailMap(cursor, false).values()) {
             if (chunk.getSetCount() >= CHUNK) {
                 return chunk.setMore(true).build();
             }
@@ -127,8 +126,7 @@ final class AssignmentFeed {
     }
 
     private Assignments delta() {
-        Assignments.Builder delta =
-                Assignments.newBuilder().setEpoch(epoch).setAppliesTo(sent.bytes());
+        Assignments.Builder delta = Assignments.newBuilder().setEpoch(epoch).setAppliesTo(sent.bytes());
         NodeAssignments set = catalog.node(node);
         for (Map.Entry<String, SetHash> changed : changedItems.entrySet()) {
             NodeAssignments.AssignedItem now = set.items().get(changed.getKey());
@@ -143,8 +141,7 @@ final class AssignmentFeed {
             Map.Entry<Long, SetHash> changed = left.next();
             UserAssignment now = catalog.accounts().get(changed.getKey());
             SetHash hash = now == null ? SetHash.EMPTY : now.shareOf(set);
-            if (change(delta, UserAssignment.key(changed.getKey()), changed.getValue(), hash)
-                    && now != null) {
+            if (change(delta, UserAssignment.key(changed.getKey()), changed.getValue(), hash) && now != null) {
                 delta.addSet(now.item());
             }
             left.remove();

@@ -27,16 +27,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies store changes to the assignment catalog and notifies the affected agents. */
 final class AssignmentUpdater {
-    private static final List<Kind> FOLLOWED =
-            List.of(
-                    Kind.USER,
-                    Kind.INBOUND,
-                    Kind.INSTANCE,
-                    Kind.LOAD_BALANCER,
-                    Kind.SEGMENT,
-                    Kind.VOLUME,
-                    Kind.NODE,
-                    Kind.CLUSTER);
+    private static final List<Kind> FOLLOWED = List.of(
+            Kind.USER,
+            Kind.INBOUND,
+            Kind.INSTANCE,
+            Kind.LOAD_BALANCER,
+            Kind.SEGMENT,
+            Kind.VOLUME,
+            Kind.NODE,
+            Kind.CLUSTER);
 
     private final DispatchContext context;
     private Masters masters = Masters.getDefaultInstance();
@@ -50,12 +49,11 @@ final class AssignmentUpdater {
 
     /** Returns the signed master list sent to nodes. */
     Masters masters() {
-        long written =
-                context.resources()
-                        .view()
-                        .get(ClusterTrust.ROW)
-                        .map(StoreRow::modRevision)
-                        .orElse(0L);
+        long written = context.resources()
+                .view()
+                .get(ClusterTrust.ROW)
+                .map(StoreRow::modRevision)
+                .orElse(0L);
         if (written != signedUnder) {
             signedUnder = written; // re-sign for nodes that trust only the new CA
             masters = MasterListBuilder.signed(masters, context.ports().signer());
@@ -152,21 +150,12 @@ final class AssignmentUpdater {
         }
     }
 
-    /**
-     * Tells the workers with inbounds or replicated volumes if the addresses or public ports of
-     * nodes have changed.
-     */
+    /** Tells the workers with inbounds or replicated volumes if the addresses or public ports of nodes have changed. */
     void refreshNodeAddresses() {
         Resources resources = context.resources();
         if (context.catalog().refreshNodeAddresses(resources)) {
-            resources
-                    .view()
-                    .ids(Kind.INBOUND)
-                    .forEach(id -> reloadItem(resources, new Key(Kind.INBOUND, id)));
-            resources
-                    .view()
-                    .ids(Kind.VOLUME)
-                    .forEach(id -> reloadItem(resources, new Key(Kind.VOLUME, id)));
+            resources.view().ids(Kind.INBOUND).forEach(id -> reloadItem(resources, new Key(Kind.INBOUND, id)));
+            resources.view().ids(Kind.VOLUME).forEach(id -> reloadItem(resources, new Key(Kind.VOLUME, id)));
         }
     }
 
@@ -189,10 +178,7 @@ final class AssignmentUpdater {
                 tell(session, before.number(), before.shareOf(set), SetHash.EMPTY);
             }
             if (now != null) {
-                SetHash had =
-                        before != null && before.number() == now.number()
-                                ? before.shareOf(set)
-                                : SetHash.EMPTY;
+                SetHash had = before != null && before.number() == now.number() ? before.shareOf(set) : SetHash.EMPTY;
                 tell(session, now.number(), had, now.shareOf(set));
             }
         }
@@ -212,18 +198,10 @@ final class AssignmentUpdater {
         reloadItem(resources, new Key(Kind.INSTANCE, id));
         resources
                 .get(Type.WORKER_INSTANCE, id)
-                .ifPresent(
-                        instance ->
-                                instance.spec()
-                                        .options()
-                                        .volumes()
-                                        .forEach(
-                                                mount ->
-                                                        reloadItem(
-                                                                resources,
-                                                                new Key(
-                                                                        Kind.VOLUME,
-                                                                        mount.volume()))));
+                .ifPresent(instance -> instance.spec()
+                        .options()
+                        .volumes()
+                        .forEach(mount -> reloadItem(resources, new Key(Kind.VOLUME, mount.volume()))));
     }
 
     private void reloadItem(Resources resources, Key key) {
@@ -241,8 +219,7 @@ final class AssignmentUpdater {
         is.filter(node -> !was.equals(Optional.of(node)))
                 .ifPresent(node -> itemChanged(node, name, catalog.node(node).with(name, null)));
         if (was.isPresent() && is.isEmpty()) {
-            ObservedStatusRows.row(name)
-                    .ifPresent(row -> context.reports().write(new RowMutation.Delete(row)));
+            ObservedStatusRows.row(name).ifPresent(row -> context.reports().write(new RowMutation.Delete(row)));
         }
     }
 
@@ -252,8 +229,7 @@ final class AssignmentUpdater {
         context.sessions().of(node).ifPresent(s -> itemChanged(s, name, before, now));
     }
 
-    private void itemChanged(
-            AgentSession session, String name, NodeAssignments before, NodeAssignments now) {
+    private void itemChanged(AgentSession session, String name, NodeAssignments before, NodeAssignments now) {
         context.sessions().touch(session).itemChanged(name, before.hash(name));
         for (Map.Entry<AccessGroupKey, AssignmentCatalog.Group> group :
                 context.catalog().groups().entrySet()) {
@@ -268,9 +244,7 @@ final class AssignmentUpdater {
         for (long number : group.users) {
             UserAssignment assignment = context.catalog().accounts().get(number);
             if (assignment != null) {
-                context.sessions()
-                        .touch(session)
-                        .userChanged(number, had ? assignment.hash() : SetHash.EMPTY);
+                context.sessions().touch(session).userChanged(number, had ? assignment.hash() : SetHash.EMPTY);
             }
         }
     }
@@ -280,17 +254,11 @@ final class AssignmentUpdater {
             return;
         }
         Optional<AgentSession> session = context.sessions().of(id);
-        session.ifPresent(
-                s ->
-                        context.barrier()
-                                .then(
-                                        s.key("removed"),
-                                        () ->
-                                                s.refuse(
-                                                        RefusalCodes.REMOVED,
-                                                        "This node was removed from the cluster.",
-                                                        true,
-                                                        masters)));
+        session.ifPresent(s -> context.barrier()
+                .then(
+                        s.key("removed"),
+                        () -> s.refuse(
+                                RefusalCodes.REMOVED, "This node was removed from the cluster.", true, masters)));
         context.heartbeats().forget(id);
         context.ports().metrics().remove(id);
         if (context.resources().get(Type.NODE, id).isEmpty()) {
@@ -304,7 +272,8 @@ final class AssignmentUpdater {
     }
 
     private void listMasters() {
-        Masters now = MasterListBuilder.of(context.resources(), Optional.of(context.term().self()));
+        Masters now = MasterListBuilder.of(
+                context.resources(), Optional.of(context.term().self()));
         if (!MasterListBuilder.same(now, masters)) {
             masters = MasterListBuilder.signed(now, context.ports().signer());
             context.sessions()

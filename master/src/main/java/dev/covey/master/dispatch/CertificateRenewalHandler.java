@@ -13,10 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Handles nodes' certificate renewal requests and records the certificates they hold. Not
- * thread-safe.
- */
+/** Handles nodes' certificate renewal requests and records the certificates they hold. Not thread-safe. */
 final class CertificateRenewalHandler {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateRenewalHandler.class);
 
@@ -38,51 +35,37 @@ final class CertificateRenewalHandler {
         ReportedCertificates.read(node, name.get(), held)
                 .ifPresentOrElse(
                         shown -> context.reports().write(shown.put(node)),
-                        () ->
-                                session.refuse(
-                                        "malformed",
-                                        "Expected the report to include this node's certificate.",
-                                        false,
-                                        null));
+                        () -> session.refuse(
+                                "malformed", "Expected the report to include this node's certificate.", false, null));
     }
 
     /** Handles a renewal request after confirming leadership. */
     void asked(AgentSession session, Renewal renewal) {
-        context.barrier()
-                .then(
-                        session.key("renewal"),
-                        () -> {
-                            if (session.isOpen() && context.member(session.node()).isPresent()) {
-                                renew(session, renewal);
-                            }
-                        });
+        context.barrier().then(session.key("renewal"), () -> {
+            if (session.isOpen() && context.member(session.node()).isPresent()) {
+                renew(session, renewal);
+            }
+        });
     }
 
     private void renew(AgentSession session, Renewal asked) {
         context.ports()
                 .issuer()
-                .renew(
-                        session.node(),
-                        asked.getSigningRequest().toByteArray(),
-                        asked.getMasterKeys())
-                .whenComplete(
-                        (renewed, failure) ->
-                                mailbox.post(() -> renewed(session, renewed, failure)));
+                .renew(session.node(), asked.getSigningRequest().toByteArray(), asked.getMasterKeys())
+                .whenComplete((renewed, failure) -> mailbox.post(() -> renewed(session, renewed, failure)));
     }
 
-    private void renewed(
-            AgentSession session, @Nullable Renewed renewed, @Nullable Throwable failure) {
+    private void renewed(AgentSession session, @Nullable Renewed renewed, @Nullable Throwable failure) {
         if (renewed != null) {
             session.send(FromMaster.newBuilder().setRenewed(renewed));
         } else if (failure != null) {
             String why = EffectExecutor.problem(failure).message();
             LOG.warn("cannot renew the certificate of node {}: {}", session.node(), why);
-            context.event(
-                    AgentSessionHandler.nodeEvent(
-                            Severity.ALARM,
-                            "certificate_refused",
-                            session.node(),
-                            "The certificate was not renewed. " + ObservedNode.cut(why)));
+            context.event(AgentSessionHandler.nodeEvent(
+                    Severity.ALARM,
+                    "certificate_refused",
+                    session.node(),
+                    "The certificate was not renewed. " + ObservedNode.cut(why)));
         }
     }
 }

@@ -50,16 +50,14 @@ record DispatchContext(
     Optional<Resource<NodeSpec, NodeStatus>> member(String node) {
         return resources()
                 .get(Type.NODE, node)
-                .filter(
-                        n ->
-                                n.status()
-                                        .filter(s -> s.state() == NodeStatus.State.REMOVED)
-                                        .isEmpty());
+                .filter(n -> n.status()
+                        .filter(s -> s.state() == NodeStatus.State.REMOVED)
+                        .isEmpty());
     }
 
     /**
-     * Returns the singletons whose leases may be renewed on this node. Reads the store because the
-     * catalog may lag, and a revoked lease must never be renewed.
+     * Returns the singletons whose leases may be renewed on this node. Reads the store because the catalog may lag, and
+     * a revoked lease must never be renewed.
      */
     List<String> renewableLeases(String node, List<String> singletons) {
         if (singletons.isEmpty()) {
@@ -68,23 +66,15 @@ record DispatchContext(
         Resources resources = resources();
         return singletons.stream()
                 .limit(MAX_SINGLETONS)
-                .filter(
-                        id ->
-                                resources
-                                        .get(Type.INSTANCE, id)
-                                        .flatMap(Resource::status)
-                                        .filter(
-                                                s ->
-                                                        s.node().equals(node)
-                                                                ? !s.state().isWithdrawn()
-                                                                : isStandby(resources, id, node))
-                                        .isPresent())
+                .filter(id -> resources
+                        .get(Type.INSTANCE, id)
+                        .flatMap(Resource::status)
+                        .filter(s -> s.node().equals(node) ? !s.state().isWithdrawn() : isStandby(resources, id, node))
+                        .isPresent())
                 .toList();
     }
 
-    /**
-     * A migration's other worker holds a lease so as not to lengthen the pause. It runs nothing.
-     */
+    /** A migration's other worker holds a lease so as not to lengthen the pause. It runs nothing. */
     private static boolean isStandby(Resources resources, String instance, String node) {
         return InstanceMigration.active(resources.view(), instance)
                 .filter(migration -> migration.standby().equals(node))

@@ -4,9 +4,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Queues work from other threads for the dispatcher's thread. Bounded by those who post: one
- * message of an agent at a time, one commit of a kind at a time; only changes of the store are
- * dropped beyond a bound, and then everything is read again. Safe for use by many threads.
+ * Queues work from other threads for the dispatcher's thread. Bounded by those who post: one message of an agent at a
+ * time, one commit of a kind at a time; only changes of the store are dropped beyond a bound, and then everything is
+ * read again. Safe for use by many threads.
  */
 final class DispatchMailbox {
     private static final int MAX_CHANGES = 10_000;
@@ -34,11 +34,10 @@ final class DispatchMailbox {
             return;
         }
         changes.incrementAndGet();
-        post(
-                () -> {
-                    changes.decrementAndGet();
-                    what.run();
-                });
+        post(() -> {
+            changes.decrementAndGet();
+            what.run();
+        });
     }
 
     /** Whether changes were dropped since this was last asked. */

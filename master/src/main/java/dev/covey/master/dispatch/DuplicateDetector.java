@@ -13,9 +13,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Arbitrates between two agent processes that claim to be the same node. The second is a restart if
- * the first goes silent, and a cloned disk if it does not. The machine with the node's address
- * wins; otherwise the first one does. Not thread-safe.
+ * Arbitrates between two agent processes that claim to be the same node. The second is a restart if the first goes
+ * silent, and a cloned disk if it does not. The machine with the node's address wins; otherwise the first one does. Not
+ * thread-safe.
  */
 final class DuplicateDetector {
 
@@ -34,11 +34,11 @@ final class DuplicateDetector {
 
     /** Returns whether a new session may open; otherwise it refuses the session. */
     boolean admit(AgentSession session, Register register, Resource<NodeSpec, NodeStatus> node) {
-        List<String> addresses = register.getAddressesList().stream().limit(MAX_ADDRESSES).toList();
+        List<String> addresses =
+                register.getAddressesList().stream().limit(MAX_ADDRESSES).toList();
         session.bootId = register.getBootId();
         session.hasNodeAddress =
-                node.spec().links().stream()
-                        .anyMatch(link -> addresses.contains(canonical(link.interfaceAddress())));
+                node.spec().links().stream().anyMatch(link -> addresses.contains(canonical(link.interfaceAddress())));
         AgentSession first =
                 context.sessions().of(node.id()).filter(AgentSession::isOpen).orElse(null);
         if (first == null || first.bootId.equals(session.bootId) || yields(first, session)) {
@@ -49,16 +49,9 @@ final class DuplicateDetector {
             refuseCopy(
                     session,
                     node,
-                    ObservedNode.cut(
-                            addresses.isEmpty()
-                                    ? session.caller().address()
-                                    : String.join(", ", addresses)));
+                    ObservedNode.cut(addresses.isEmpty() ? session.caller().address() : String.join(", ", addresses)));
         } else {
-            session.refuse(
-                    "session_exists",
-                    "Another process of this node still has a session.",
-                    false,
-                    null);
+            session.refuse("session_exists", "Another process of this node still has a session.", false, null);
         }
         return false;
     }
@@ -73,20 +66,17 @@ final class DuplicateDetector {
         return IpAddress.is(host) ? InetAddress.ofLiteral(host).getHostAddress() : host;
     }
 
-    private void refuseCopy(
-            AgentSession copy, Resource<NodeSpec, NodeStatus> node, String address) {
+    private void refuseCopy(AgentSession copy, Resource<NodeSpec, NodeStatus> node, String address) {
         String message =
-                "Node '%s' already runs on another machine; this one has a copy of its disk."
-                        .formatted(node.name());
+                "Node '%s' already runs on another machine; this one has a copy of its disk.".formatted(node.name());
         copy.refuse(RefusalCodes.DUPLICATE_NODE, message, false, null);
         String text =
                 "A copy of the disk of node '%s' runs on %s and is refused. Run 'covey doctor' there to learn how to make it a separate node."
                         .formatted(node.name(), address);
-        events.write(
-                new EventSpec(
-                        EventSpec.Severity.WARNING,
-                        RefusalCodes.DUPLICATE_NODE,
-                        node.key().toString(),
-                        text));
+        events.write(new EventSpec(
+                EventSpec.Severity.WARNING,
+                RefusalCodes.DUPLICATE_NODE,
+                node.key().toString(),
+                text));
     }
 }

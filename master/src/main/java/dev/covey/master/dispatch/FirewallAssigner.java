@@ -17,10 +17,7 @@ import java.util.Set;
 final class FirewallAssigner {
     /** The inputs that the dispatcher does not watch for other reasons. */
     static final List<String> WATCHED =
-            List.of(
-                    StoredFirewall.ROW,
-                    Key.specPrefix(Kind.JOIN_STRING),
-                    Key.specPrefix(Kind.CLUSTER));
+            List.of(StoredFirewall.ROW, Key.specPrefix(Kind.JOIN_STRING), Key.specPrefix(Kind.CLUSTER));
 
     private final DispatchContext context;
     private Set<String> assigned = Set.of();
@@ -32,10 +29,8 @@ final class FirewallAssigner {
 
     void changed(List<String> rows) {
         if (!rows.stream()
-                .allMatch(
-                        row ->
-                                row.startsWith(Key.specPrefix(Kind.USER))
-                                        || row.startsWith(Key.statusPrefix(Kind.USER)))) {
+                .allMatch(row ->
+                        row.startsWith(Key.specPrefix(Kind.USER)) || row.startsWith(Key.statusPrefix(Kind.USER)))) {
             invalidate();
         }
     }
@@ -51,7 +46,8 @@ final class FirewallAssigner {
                 || context.ports().time().now().isBefore(validUntil)) {
             return;
         }
-        FirewallSnapshot snapshot = FirewallSnapshot.read(resources, context.ports().time().now());
+        FirewallSnapshot snapshot =
+                FirewallSnapshot.read(resources, context.ports().time().now());
         validUntil = snapshot.validUntil();
         Map<String, FirewallItem> items = snapshot.assignments();
         assigned.stream()
@@ -68,7 +64,11 @@ final class FirewallAssigner {
                 .place(
                         key,
                         new AssignmentBuilder.Placed(
-                                node, Item.newBuilder().setKey(key).setFirewall(firewall).build()));
+                                node,
+                                Item.newBuilder()
+                                        .setKey(key)
+                                        .setFirewall(firewall)
+                                        .build()));
         context.sessions()
                 .of(node)
                 .ifPresent(session -> context.sessions().touch(session).itemChanged(key, before));

@@ -63,15 +63,9 @@ record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
         if (node.isEmpty()) {
             return List.of();
         }
-        Stream<AssignmentBuilder.Placed> standby =
-                InstanceMigration.active(resources.view(), instance.id())
-                        .map(
-                                migration ->
-                                        placed(
-                                                instance,
-                                                MIGRATION + instance.id(),
-                                                migration.standby()))
-                        .stream();
+        Stream<AssignmentBuilder.Placed> standby = InstanceMigration.active(resources.view(), instance.id())
+                .map(migration -> placed(instance, MIGRATION + instance.id(), migration.standby()))
+                .stream();
         return Stream.concat(Stream.of(placed(instance, instance.key().toString(), node)), standby)
                 .toList();
     }
@@ -84,82 +78,67 @@ record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
         }
         List<AssignmentBuilder.Placed> all = new ArrayList<>();
         VolumeItem.Builder item = item(volume);
-        volume.replicaNode()
-                .flatMap(replica -> endpoint(replica, node))
-                .ifPresent(
-                        target -> {
-                            item.setReplication(
-                                    ReplicationItem.newBuilder()
-                                            .setTarget(target)
-                                            .setIntervalSeconds(
-                                                    volume.spec()
-                                                                    .replication()
-                                                                    .orElseThrow()
-                                                                    .everyMinutes()
-                                                            * 60));
-                            VolumeItem.Builder replica =
-                                    blank(item(volume), volume.replicaCopy())
-                                            .clearSnapshots()
-                                            .clearInstance()
-                                            .setPrimaryNode(node);
-                            all.add(
-                                    new AssignmentBuilder.Placed(
-                                            target.getNode(),
-                                            Item.newBuilder()
-                                                    .setKey(REPLICA + volume.id())
-                                                    .setVolume(replica)
-                                                    .build()));
-                        });
-        all.add(
-                new AssignmentBuilder.Placed(
-                        node,
-                        Item.newBuilder()
-                                .setKey(volume.resource().key().toString())
-                                .setVolume(item)
-                                .build()));
+        volume.replicaNode().flatMap(replica -> endpoint(replica, node)).ifPresent(target -> {
+            item.setReplication(ReplicationItem.newBuilder()
+                    .setTarget(target)
+                    .setIntervalSeconds(
+                            volume.spec().replication().orElseThrow().everyMinutes() * 60));
+            VolumeItem.Builder replica = blank(item(volume), volume.replicaCopy())
+                    .clearSnapshots()
+                    .clearInstance()
+                    .setPrimaryNode(node);
+            all.add(new AssignmentBuilder.Placed(
+                    target.getNode(),
+                    Item.newBuilder()
+                            .setKey(REPLICA + volume.id())
+                            .setVolume(replica)
+                            .build()));
+        });
+        all.add(new AssignmentBuilder.Placed(
+                node,
+                Item.newBuilder()
+                        .setKey(volume.resource().key().toString())
+                        .setVolume(item)
+                        .build()));
         return all;
     }
 
     private VolumeItem.Builder item(PlacedVolume volume) {
         VolumeSpec spec = volume.spec();
-        VolumeItem.Builder item =
-                VolumeItem.newBuilder()
-                        .setId(volume.id())
-                        .setGeneration(volume.resource().meta().generation())
-                        .setName(volume.name())
-                        .setCopy(volume.location().copy())
-                        .setSize(spec.bytes())
-                        .setCreate(!volume.location().provisioned())
-                        .setInstance(spec.instance())
-                        .setDelete(spec.deleting());
+        VolumeItem.Builder item = VolumeItem.newBuilder()
+                .setId(volume.id())
+                .setGeneration(volume.resource().meta().generation())
+                .setName(volume.name())
+                .setCopy(volume.location().copy())
+                .setSize(spec.bytes())
+                .setCreate(!volume.location().provisioned())
+                .setInstance(spec.instance())
+                .setDelete(spec.deleting());
         volume.pool()
-                .ifPresent(
-                        pool ->
-                                item.setPool(
-                                        PoolItem.newBuilder()
-                                                .setId(spec.pool())
-                                                .setDriver(EnumNames.of(pool.driver()))
-                                                .setSource(pool.source())));
+                .ifPresent(pool -> item.setPool(PoolItem.newBuilder()
+                        .setId(spec.pool())
+                        .setDriver(EnumNames.of(pool.driver()))
+                        .setSource(pool.source())));
         volume.snapshots().forEach(snapshot -> item.addSnapshots(snapshot.id()));
         if (item.getCreate()) {
-            resources
-                    .get(Type.IMAGE, spec.origin().image())
-                    .ifPresent(image -> fill(item, image.spec()));
+            resources.get(Type.IMAGE, spec.origin().image()).ifPresent(image -> fill(item, image.spec()));
         }
         return item;
     }
 
     private static VolumeItem.Builder fill(VolumeItem.Builder item, ImageSpec image) {
         return image.layout().isDisk()
-                ? item.setImage(image.digest())
-                        .setImageLength(image.bytes())
-                        .setLayout(EnumNames.of(image.layout()))
+                ? item.setImage(image.digest()).setImageLength(image.bytes()).setLayout(EnumNames.of(image.layout()))
                 : item;
     }
 
     /** Turns the item into that of an empty copy, which another worker will fill. */
     private static VolumeItem.Builder blank(VolumeItem.Builder item, String copy) {
-        return item.setCopy(copy).setCreate(true).clearImage().clearImageLength().clearLayout();
+        return item.setCopy(copy)
+                .setCreate(true)
+                .clearImage()
+                .clearImageLength()
+                .clearLayout();
     }
 
     private Optional<TransferEndpoint> endpoint(String node, String source) {
@@ -168,18 +147,16 @@ record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
 
     private TransferEndpoint endpoint(Resource<NodeSpec, NodeStatus> node, String source) {
         NodeSpec spec = node.spec();
-        String host =
-                resources
-                        .get(Type.NODE, source)
-                        .map(from -> spec.addressFrom(from.spec()))
-                        .orElse(spec.address());
+        String host = resources
+                .get(Type.NODE, source)
+                .map(from -> spec.addressFrom(from.spec()))
+                .orElse(spec.address());
         return TransferEndpoint.newBuilder()
                 .setNode(node.id())
                 .setHost(host)
-                .addAllOtherHosts(
-                        spec.bestLink().hosts().stream()
-                                .filter(other -> !other.equals(host))
-                                .toList())
+                .addAllOtherHosts(spec.bestLink().hosts().stream()
+                        .filter(other -> !other.equals(host))
+                        .toList())
                 .setPort(NodePorts.transfers(spec.ports()))
                 .build();
     }
@@ -188,21 +165,16 @@ record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
     private AssignmentBuilder.Placed placed(
             Resource<WorkerInstanceSpec, InstanceStatus> instance, String key, String node) {
         WorkerInstanceSpec spec = instance.spec();
-        InstanceItem.Builder item =
-                InstanceItem.newBuilder()
-                        .setId(instance.id())
-                        .setGeneration(instance.meta().generation())
-                        .setName(instance.name())
-                        .setSingleton(spec.kind() == InstanceClass.SINGLETON);
+        InstanceItem.Builder item = InstanceItem.newBuilder()
+                .setId(instance.id())
+                .setGeneration(instance.meta().generation())
+                .setName(instance.name())
+                .setSingleton(spec.kind() == InstanceClass.SINGLETON);
         if (InstanceShape.isMachine(resources, spec)) {
             item.setMachine(
-                    spec.options()
-                            .machine()
-                            .map(GuestItemBuilder::machine)
-                            .orElse(MachineItem.getDefaultInstance()));
+                    spec.options().machine().map(GuestItemBuilder::machine).orElse(MachineItem.getDefaultInstance()));
         }
-        Optional<InstanceMigration> migration =
-                InstanceMigration.of(resources.view(), instance.id());
+        Optional<InstanceMigration> migration = InstanceMigration.of(resources.view(), instance.id());
         migration.ifPresent(latest -> item.setMigration(migration(latest)));
         try {
             addVolumes(item, spec, node, migration.filter(InstanceMigration::isActive));
@@ -227,10 +199,9 @@ record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
     }
 
     private MigrationItem migration(InstanceMigration migration) {
-        MigrationItem.Builder item =
-                MigrationItem.newBuilder()
-                        .setNumber(migration.number())
-                        .setAbandoned(migration.phase() == InstanceMigration.Phase.ABANDONED);
+        MigrationItem.Builder item = MigrationItem.newBuilder()
+                .setNumber(migration.number())
+                .setAbandoned(migration.phase() == InstanceMigration.Phase.ABANDONED);
         if (migration.isActive()) {
             item.setPhase(
                             migration.phase() == InstanceMigration.Phase.SWITCHED
@@ -243,14 +214,10 @@ record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
     }
 
     private void addVolumes(
-            InstanceItem.Builder item,
-            WorkerInstanceSpec spec,
-            String node,
-            Optional<InstanceMigration> migration) {
+            InstanceItem.Builder item, WorkerInstanceSpec spec, String node, Optional<InstanceMigration> migration) {
         for (VolumeMount mount : spec.options().volumes()) {
             PlacedVolume volume = PlacedVolume.find(resources, mount.volume());
-            VolumeItem.Builder disk =
-                    item(volume).setPath(mount.path()).setSerial(mount.serialOr(volume.name()));
+            VolumeItem.Builder disk = item(volume).setPath(mount.path()).setSerial(mount.serialOr(volume.name()));
             if (!volume.location().node().equals(node)) {
                 Optional<String> copy =
                         migration.map(active -> active.copiesOn(node).get(volume.id()));
@@ -267,11 +234,8 @@ record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
         }
         if (item.hasMachine() && spec.options().rootVolume().isEmpty()) {
             // Without a size, the disk is as large as its image.
-            long size =
-                    Math.ceilDiv(
-                                    InstanceShape.size(resources, spec).diskBytes(),
-                                    VolumeSpec.ALIGNMENT)
-                            * VolumeSpec.ALIGNMENT;
+            long size = Math.ceilDiv(InstanceShape.size(resources, spec).diskBytes(), VolumeSpec.ALIGNMENT)
+                    * VolumeSpec.ALIGNMENT;
             item.addVolumes(
                     0,
                     fill(
@@ -290,16 +254,13 @@ record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
     }
 
     private void addSettings(
-            InstanceItem.Builder item,
-            Resource<WorkerInstanceSpec, InstanceStatus> instance,
-            String node) {
+            InstanceItem.Builder item, Resource<WorkerInstanceSpec, InstanceStatus> instance, String node) {
         WorkerInstanceSpec spec = instance.spec();
         FlavorSpec size = InstanceShape.size(resources, spec);
         InstanceOptions options = spec.options();
-        boolean moving =
-                instance.status()
-                        .filter(status -> status.state() == InstanceStatus.State.MOVING)
-                        .isPresent();
+        boolean moving = instance.status()
+                .filter(status -> status.state() == InstanceStatus.State.MOVING)
+                .isPresent();
         item.setRunning(spec.running() && !moving)
                 .setCpuMillis(size.cpuMillis())
                 .setMemoryBytes(size.memoryBytes())
@@ -315,49 +276,38 @@ record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
         }
         if (!spec.image().isEmpty()) {
             ImageSpec image = resources.require(Type.IMAGE, spec.image()).spec();
-            item.setImage(image.digest())
-                    .setImageLength(image.bytes())
-                    .setLayout(EnumNames.of(image.layout()));
+            item.setImage(image.digest()).setImageLength(image.bytes()).setLayout(EnumNames.of(image.layout()));
         }
-        String sealedFor =
-                spec.owner()
-                        .map(owner -> new Key(Kind.CLUSTER, owner.cluster()))
-                        .orElse(instance.key())
-                        .specRow();
+        String sealedFor = spec.owner()
+                .map(owner -> new Key(Kind.CLUSTER, owner.cluster()))
+                .orElse(instance.key())
+                .specRow();
         Map<String, String> variables = new TreeMap<>();
         resources
                 .get(Type.NODE, node)
                 .ifPresent(found -> variables.put(HOST, found.spec().publicAddress()));
-        spec.environment()
-                .forEach((name, value) -> variables.put(name, unsealer.open(sealedFor, value)));
+        spec.environment().forEach((name, value) -> variables.put(name, unsealer.open(sealedFor, value)));
         variables.forEach((name, value) -> item.addEnvironment(name + "=" + value));
         spec.ports()
-                .forEach(
-                        port ->
-                                item.addPorts(
-                                        PortItem.newBuilder()
-                                                .setOutside(port.outside())
-                                                .setInside(port.inside())));
+                .forEach(port -> item.addPorts(
+                        PortItem.newBuilder().setOutside(port.outside()).setInside(port.inside())));
         addAccess(item, spec, sealedFor);
     }
 
     private void addAccess(InstanceItem.Builder item, WorkerInstanceSpec spec, String sealedFor) {
         LaunchSettings setting = spec.setting();
         if (!setting.network().isEmpty()) {
-            item.setNetwork(
-                    NetworkAttachmentItem.newBuilder()
-                            .setNetwork(setting.network())
-                            .setRange(
-                                    resources
-                                            .require(Type.NETWORK, setting.network())
-                                            .spec()
-                                            .range())
-                            .setAddress(setting.address()));
+            item.setNetwork(NetworkAttachmentItem.newBuilder()
+                    .setNetwork(setting.network())
+                    .setRange(resources
+                            .require(Type.NETWORK, setting.network())
+                            .spec()
+                            .range())
+                    .setAddress(setting.address()));
         }
-        String keypair =
-                setting.keypair().isEmpty()
-                        ? ""
-                        : resources.require(Type.KEYPAIR, setting.keypair()).spec().publicKey();
+        String keypair = setting.keypair().isEmpty()
+                ? ""
+                : resources.require(Type.KEYPAIR, setting.keypair()).spec().publicKey();
         item.setAuthorizedKey((keypair + "\n" + spec.options().sshKey()).strip());
         setting.userData().ifPresent(data -> item.setUserData(unsealer.open(sealedFor, data)));
     }

@@ -36,47 +36,45 @@ final class HeartbeatMetricsParser {
 
     /** Parses a node's metrics, ignoring inbounds that are not assigned to it. */
     static Beat of(String node, Metrics metrics, Arrival arrival, Predicate<String> own) {
-        List<Online> online =
-                metrics.getOnlineList().stream().filter(o -> own.test(o.getInbound())).toList();
+        List<Online> online = metrics.getOnlineList().stream()
+                .filter(o -> own.test(o.getInbound()))
+                .toList();
         Set<Long> users = new HashSet<>();
         online.stream()
                 .flatMap(o -> o.getUserNumbersList().stream())
                 .limit(MAX_USERS)
                 .forEach(users::add);
-        NodeMetrics figures =
-                new NodeMetrics(
-                        node,
-                        share(metrics.getCpu()),
-                        count(metrics.getMemoryUsedBytes()),
-                        count(metrics.getMemoryTotalBytes()),
-                        count(metrics.getRxBytesPerSecond()),
-                        count(metrics.getTxBytesPerSecond()),
-                        count(metrics.getDiskUsedBytes()),
-                        count(metrics.getDiskTotalBytes()),
-                        users.size(),
-                        arrival.at(),
-                        arrival.clockAhead().map(Duration::toMillis),
-                        online.stream().map(HeartbeatMetricsParser::inbound).toList(),
-                        metrics.getLinksList().stream()
-                                .limit(MAX_LINKS)
-                                .map(HeartbeatMetricsParser::link)
-                                .toList(),
-                        metrics.getInstancesList().stream()
-                                .limit(MAX_INSTANCES)
-                                .map(HeartbeatMetricsParser::instance)
-                                .toList(),
-                        metrics.getMembersList().stream()
-                                .limit(MAX_INSTANCES)
-                                .map(HeartbeatMetricsParser::member)
-                                .toList());
+        NodeMetrics figures = new NodeMetrics(
+                node,
+                share(metrics.getCpu()),
+                count(metrics.getMemoryUsedBytes()),
+                count(metrics.getMemoryTotalBytes()),
+                count(metrics.getRxBytesPerSecond()),
+                count(metrics.getTxBytesPerSecond()),
+                count(metrics.getDiskUsedBytes()),
+                count(metrics.getDiskTotalBytes()),
+                users.size(),
+                arrival.at(),
+                arrival.clockAhead().map(Duration::toMillis),
+                online.stream().map(HeartbeatMetricsParser::inbound).toList(),
+                metrics.getLinksList().stream()
+                        .limit(MAX_LINKS)
+                        .map(HeartbeatMetricsParser::link)
+                        .toList(),
+                metrics.getInstancesList().stream()
+                        .limit(MAX_INSTANCES)
+                        .map(HeartbeatMetricsParser::instance)
+                        .toList(),
+                metrics.getMembersList().stream()
+                        .limit(MAX_INSTANCES)
+                        .map(HeartbeatMetricsParser::member)
+                        .toList());
         return new Beat(figures, users);
     }
 
     private static InboundMetrics inbound(Online online) {
         return new InboundMetrics(
-                online.getInbound(),
-                Math.max(0, online.getUsers()),
-                count(online.getBytesPerSecond()));
+                online.getInbound(), Math.max(0, online.getUsers()), count(online.getBytesPerSecond()));
     }
 
     private static InstanceMetrics instance(InstanceLoad load) {

@@ -7,11 +7,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
- * Tracks each node's last heartbeat and clock offset. Kept in memory only, so a new active master
- * starts empty. Thread-safe.
+ * Tracks each node's last heartbeat and clock offset. Kept in memory only, so a new active master starts empty.
+ * Thread-safe.
  *
- * <p>Time in which this master could not answer heartbeats is nobody's silence: every time that
- * this class returns is moved forward by the stalls since then. That only delays fencing.
+ * <p>Time in which this master could not answer heartbeats is nobody's silence: every time that this class returns is
+ * moved forward by the stalls since then. That only delays fencing.
  */
 public final class HeartbeatTracker {
 
@@ -80,10 +80,7 @@ public final class HeartbeatTracker {
         return Optional.ofNullable(beats.get(node)).map(beat -> toMonotonic(beat.nanos()));
     }
 
-    /**
-     * Returns when a node last proved that it receives this master's messages. Registering does not
-     * count.
-     */
+    /** Returns when a node last proved that it receives this master's messages. Registering does not count. */
     public Optional<Long> lastTwoWayContact(String node) {
         return Optional.ofNullable(lastTwoWayContact.get(node)).map(this::toMonotonic);
     }
@@ -95,8 +92,8 @@ public final class HeartbeatTracker {
     }
 
     /**
-     * How far a node's wall clock was ahead of cluster time when it was last heard from; absent if
-     * cluster time was not settled then.
+     * How far a node's wall clock was ahead of cluster time when it was last heard from; absent if cluster time was not
+     * settled then.
      */
     public Optional<Duration> ahead(String node) {
         return Optional.ofNullable(beats.get(node)).flatMap(Beat::ahead);

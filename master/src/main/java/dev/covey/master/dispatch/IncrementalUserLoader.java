@@ -8,9 +8,8 @@ import dev.covey.runtime.store.StoreRow;
 import java.util.List;
 
 /**
- * Loads users in small batches at the start of a leader term, so that agents can connect meanwhile.
- * It reads what the store has by then; what changes where it has been comes by the watches. For one
- * thread.
+ * Loads users in small batches at the start of a leader term, so that agents can connect meanwhile. It reads what the
+ * store has by then; what changes where it has been comes by the watches. For one thread.
  */
 final class IncrementalUserLoader {
     private static final int USERS_A_STEP = 25;
@@ -43,8 +42,7 @@ final class IncrementalUserLoader {
 
     /** Deletes orphaned counters in one batch; returns whether it was the last. */
     private boolean judgeCounters() {
-        List<StoreRow> rows =
-                context.ports().store().view().list(UsageCounter.PREFIX, counter, COUNTERS_A_STEP);
+        List<StoreRow> rows = context.ports().store().view().list(UsageCounter.PREFIX, counter, COUNTERS_A_STEP);
         for (StoreRow row : rows) {
             context.ledger().forgetOrphan(row);
             counter = row.key();

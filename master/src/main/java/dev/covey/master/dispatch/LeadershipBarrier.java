@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delays an action until a quorum has confirmed that this master still leads. One confirmation
- * serves all that wait. For one thread.
+ * Delays an action until a quorum has confirmed that this master still leads. One confirmation serves all that wait.
+ * For one thread.
  */
 final class LeadershipBarrier {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipBarrier.class);
@@ -57,10 +57,7 @@ final class LeadershipBarrier {
         notBefore = nanos + APART.toNanos();
         Map<String, Runnable> asked = new LinkedHashMap<>(waiting);
         waiting.clear();
-        leadership
-                .confirm()
-                .whenComplete(
-                        (ok, failure) -> mailbox.post(() -> ended(asked, failure == null, nanos)));
+        leadership.confirm().whenComplete((ok, failure) -> mailbox.post(() -> ended(asked, failure == null, nanos)));
     }
 
     /** After a failure it asks again even if all agents have left, to learn when that is over. */
@@ -90,14 +87,11 @@ final class LeadershipBarrier {
 
     /** Returns whether the quorum has failed to confirm the leadership for more than a second. */
     boolean isOverdue(long nanos) {
-        return unconfirmedSince.isPresent()
-                && nanos - unconfirmedSince.getAsLong() > OVERDUE.toNanos();
+        return unconfirmedSince.isPresent() && nanos - unconfirmedSince.getAsLong() > OVERDUE.toNanos();
     }
 
     /** How long until a confirmation can begin; empty if nothing waits or one is under way. */
     Optional<Duration> due(long nanos) {
-        return asking || isIdle()
-                ? Optional.empty()
-                : Optional.of(Duration.ofNanos(Math.max(0, notBefore - nanos)));
+        return asking || isIdle() ? Optional.empty() : Optional.of(Duration.ofNanos(Math.max(0, notBefore - nanos)));
     }
 }

@@ -17,39 +17,34 @@ import java.util.stream.Stream;
 /** Builds the list of masters that nodes may connect to. */
 public final class MasterListBuilder {
     /**
-     * Builds the unsigned list. It carries the view's revision, which rises with each new active
-     * master's claim. The stable addresses follow each master's own.
+     * Builds the unsigned list. It carries the view's revision, which rises with each new active master's claim. The
+     * stable addresses follow each master's own.
      */
     public static Masters of(Resources resources, Optional<String> active) {
-        List<String> stable =
-                resources.ownCluster().stream()
-                        .flatMap(c -> c.spec().stableAddress().direct().stream())
-                        .toList();
+        List<String> stable = resources.ownCluster().stream()
+                .flatMap(c -> c.spec().stableAddress().direct().stream())
+                .toList();
         return Masters.newBuilder()
                 .setRevision(resources.view().revision())
-                .addAllMasters(
-                        resources.list(Type.NODE).stream()
-                                .filter(n -> n.spec().master())
-                                .map(n -> master(n, active, stable))
-                                .toList())
+                .addAllMasters(resources.list(Type.NODE).stream()
+                        .filter(n -> n.spec().master())
+                        .map(n -> master(n, active, stable))
+                        .toList())
                 .build();
     }
 
-    private static Master master(
-            Resource<NodeSpec, NodeStatus> node, Optional<String> active, List<String> stable) {
-        List<String> hosts =
-                node.spec().links().stream()
-                        .sorted(NodeLink.BEST_FIRST)
-                        .map(NodeLink::address)
-                        .distinct()
-                        .toList();
+    private static Master master(Resource<NodeSpec, NodeStatus> node, Optional<String> active, List<String> stable) {
+        List<String> hosts = node.spec().links().stream()
+                .sorted(NodeLink.BEST_FIRST)
+                .map(NodeLink::address)
+                .distinct()
+                .toList();
         return Master.newBuilder()
                 .setId(node.id())
-                .addAllAddresses(
-                        Stream.concat(hosts.stream(), stable.stream())
-                                .map(h -> at(h, node.spec().ports().agents()))
-                                .distinct()
-                                .toList())
+                .addAllAddresses(Stream.concat(hosts.stream(), stable.stream())
+                        .map(h -> at(h, node.spec().ports().agents()))
+                        .distinct()
+                        .toList())
                 .setHttps(at(hosts.getFirst(), node.spec().ports().https()))
                 .addAllAlternatives(MastersList.alternatives(node.spec().links()))
                 .setActive(active.equals(Optional.of(node.id())))

@@ -36,16 +36,17 @@ final class NodeAddresses {
         Map<String, Set<Integer>> byNode = new HashMap<>();
         resources
                 .list(Type.INBOUND)
-                .forEach(each -> ports(byNode, each.spec().node()).add(each.spec().port()));
+                .forEach(each ->
+                        ports(byNode, each.spec().node()).add(each.spec().port()));
         resources
                 .list(Type.LOAD_BALANCER)
-                .forEach(each -> ports(byNode, each.spec().node()).addAll(each.spec().ports()));
-        Optional<String> virtualIp =
-                resources
-                        .ownCluster()
-                        .flatMap(cluster -> cluster.spec().address())
-                        .flatMap(StableAddress::virtualIp)
-                        .map(VirtualIp::address);
+                .forEach(each ->
+                        ports(byNode, each.spec().node()).addAll(each.spec().ports()));
+        Optional<String> virtualIp = resources
+                .ownCluster()
+                .flatMap(cluster -> cluster.spec().address())
+                .flatMap(StableAddress::virtualIp)
+                .map(VirtualIp::address);
         Map<String, Set<Integer>> byHost = new TreeMap<>();
         for (Resource<NodeSpec, NodeStatus> node : resources.list(Type.NODE)) {
             Set<Integer> open = ports(byNode, node.id());
@@ -56,12 +57,10 @@ final class NodeAddresses {
             hosts.forEach(host -> ports(byHost, host).addAll(open));
         }
         return byHost.entrySet().stream()
-                .map(
-                        each ->
-                                NodeAddress.newBuilder()
-                                        .setHost(each.getKey())
-                                        .addAllPublicPorts(each.getValue())
-                                        .build())
+                .map(each -> NodeAddress.newBuilder()
+                        .setHost(each.getKey())
+                        .addAllPublicPorts(each.getValue())
+                        .build())
                 .toList();
     }
 

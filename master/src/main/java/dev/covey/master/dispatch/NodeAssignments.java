@@ -38,11 +38,10 @@ record NodeAssignments(Map<String, AssignedItem> items, Set<String> routes, bool
         } else {
             all.put(key, assignedItem);
         }
-        Set<String> routes =
-                all.values().stream()
-                        .map(t -> t.item().getInbound().getRoute())
-                        .filter(r -> !r.isEmpty())
-                        .collect(Collectors.toSet());
+        Set<String> routes = all.values().stream()
+                .map(t -> t.item().getInbound().getRoute())
+                .filter(r -> !r.isEmpty())
+                .collect(Collectors.toSet());
         boolean serves = all.values().stream().anyMatch(t -> t.item().hasInbound());
         return new NodeAssignments(all, routes, serves);
     }

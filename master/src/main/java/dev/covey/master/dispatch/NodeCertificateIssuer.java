@@ -7,8 +7,8 @@ import java.util.concurrent.CompletionStage;
 @FunctionalInterface
 public interface NodeCertificateIssuer {
     /**
-     * Issues a certificate for a node's pinned key, or for its new key during a rotation. A node
-     * that is becoming a master can also request the master keys, encrypted to that key.
+     * Issues a certificate for a node's pinned key, or for its new key during a rotation. A node that is becoming a
+     * master can also request the master keys, encrypted to that key.
      *
      * @param signingRequest PKCS#10, DER
      * @param masterKeys whether the node requests the master keys

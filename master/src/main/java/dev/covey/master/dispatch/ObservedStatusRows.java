@@ -32,19 +32,17 @@ final class ObservedStatusRows {
     private static final int MAX_DETAILS = 16;
 
     /** The prefixes of the rows with reports, by the key prefix of the assignments. */
-    static final NavigableMap<String, String> PREFIXES =
-            new TreeMap<>(
-                    Map.of(
-                            "inbound/",
-                            ObservedInbound.PREFIX,
-                            "instance/",
-                            ObservedInstance.PREFIX,
-                            "load-balancer/",
-                            ObservedBalancer.PREFIX,
-                            "volume/",
-                            ObservedVolume.PREFIX,
-                            GuestItemBuilder.REPLICA,
-                            ObservedVolume.REPLICA_PREFIX));
+    static final NavigableMap<String, String> PREFIXES = new TreeMap<>(Map.of(
+            "inbound/",
+            ObservedInbound.PREFIX,
+            "instance/",
+            ObservedInstance.PREFIX,
+            "load-balancer/",
+            ObservedBalancer.PREFIX,
+            "volume/",
+            ObservedVolume.PREFIX,
+            GuestItemBuilder.REPLICA,
+            ObservedVolume.REPLICA_PREFIX));
 
     private ObservedStatusRows() {}
 
@@ -58,27 +56,19 @@ final class ObservedStatusRows {
     /** Converts a node's report on an assignment to a write of its {@link #row}. */
     static RowMutation put(String node, String row, ItemStatus said) {
         String why = ObservedNode.cut(said.getWhy());
-        Record report =
-                switch (row.substring(0, row.lastIndexOf('/') + 1)) {
-                    case ObservedInbound.PREFIX ->
-                            new ObservedInbound(
-                                    node,
-                                    said.getGeneration(),
-                                    said.getState().equals("active"),
-                                    why);
-                    case ObservedBalancer.PREFIX -> balancer(node, said, why);
-                    case ObservedInstance.PREFIX -> instance(node, said, why);
-                    default -> volume(node, said, why);
-                };
+        Record report = switch (row.substring(0, row.lastIndexOf('/') + 1)) {
+            case ObservedInbound.PREFIX ->
+                new ObservedInbound(node, said.getGeneration(), said.getState().equals("active"), why);
+            case ObservedBalancer.PREFIX -> balancer(node, said, why);
+            case ObservedInstance.PREFIX -> instance(node, said, why);
+            default -> volume(node, said, why);
+        };
         return new RowMutation.Put(row, Json.bytes(report));
     }
 
     private static ObservedInstance instance(String node, ItemStatus said, String why) {
-        var applied =
-                new InstanceStatus.Applied(
-                        said.getGeneration(),
-                        bounded(said.getAfterRestartList()),
-                        bounded(said.getAddressesList()));
+        var applied = new InstanceStatus.Applied(
+                said.getGeneration(), bounded(said.getAfterRestartList()), bounded(said.getAddressesList()));
         return new ObservedInstance(
                 node,
                 said.getState(),
@@ -92,13 +82,11 @@ final class ObservedStatusRows {
         return Stream.of(InstanceExit.ExitReason.values())
                 .filter(reason -> reason.name().equals(said.getReason()))
                 .findFirst()
-                .map(
-                        reason ->
-                                new InstanceExit(
-                                        Instant.ofEpochMilli(said.getAtMillis()),
-                                        reason,
-                                        Optional.of(said.getCode()).filter(_ -> said.hasCode()),
-                                        ObservedNode.cut(said.getMessage())));
+                .map(reason -> new InstanceExit(
+                        Instant.ofEpochMilli(said.getAtMillis()),
+                        reason,
+                        Optional.of(said.getCode()).filter(_ -> said.hasCode()),
+                        ObservedNode.cut(said.getMessage())));
     }
 
     private static ObservedVolume volume(String node, ItemStatus said, String why) {
@@ -126,11 +114,8 @@ final class ObservedStatusRows {
                 said.getMembersList().stream()
                         .limit(MAX_MEMBERS)
                         .filter(m -> m.getInstance().length() <= FieldChecks.MAX_ID)
-                        .collect(
-                                toMap(
-                                        MemberStatus::getInstance,
-                                        ObservedStatusRows::health,
-                                        (first, second) -> second)));
+                        .collect(toMap(
+                                MemberStatus::getInstance, ObservedStatusRows::health, (first, second) -> second)));
     }
 
     private static Health health(MemberStatus member) {

@@ -14,8 +14,7 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 
 /**
- * Traffic totals that are being committed to the store. Sent again unchanged until it is known what
- * became of them.
+ * Traffic totals that are being committed to the store. Sent again unchanged until it is known what became of them.
  *
  * @param parts by node
  * @param deletions rows of users and nodes that are gone
@@ -33,12 +32,9 @@ record PendingUsageCommit(Map<NodeLedger, Part> parts, List<RowMutation> deletio
         Map<Long, UsageCounter> counters = new TreeMap<>();
         for (Part part : parts.values()) {
             part.sums()
-                    .forEach(
-                            (number, sum) ->
-                                    counters.put(
-                                            number,
-                                            counters.computeIfAbsent(number, before::apply)
-                                                    .plus(sum.up, sum.down, sum.weighted)));
+                    .forEach((number, sum) -> counters.put(
+                            number,
+                            counters.computeIfAbsent(number, before::apply).plus(sum.up, sum.down, sum.weighted)));
         }
         return counters;
     }
@@ -47,13 +43,10 @@ record PendingUsageCommit(Map<NodeLedger, Part> parts, List<RowMutation> deletio
     StoreTransaction transaction(Epoch epoch, Map<Long, UsageCounter> counters) {
         List<CommitCondition> conditions = new ArrayList<>();
         List<RowMutation> changes = new ArrayList<>();
-        parts.forEach(
-                (node, part) -> {
-                    conditions.add(
-                            new CommitCondition.RowAt(
-                                    UsageMark.row(node.node), node.rowRevision()));
-                    changes.add(part.mark().put(node.node));
-                });
+        parts.forEach((node, part) -> {
+            conditions.add(new CommitCondition.RowAt(UsageMark.row(node.node), node.rowRevision()));
+            changes.add(part.mark().put(node.node));
+        });
         counters.forEach((number, counter) -> changes.add(counter.put(number)));
         changes.addAll(deletions);
         String reason = "traffic of " + parts.size() + " nodes";

@@ -36,8 +36,7 @@ final class ProbeCoordinator {
 
     private final DispatchContext context;
     private final ProbeHysteresis hysteresis = new ProbeHysteresis();
-    private InboundProbeRound round =
-            new InboundProbeRound(0, List.of(), Map.of(), (_, _) -> false);
+    private InboundProbeRound round = new InboundProbeRound(0, List.of(), Map.of(), (_, _) -> false);
     private long rounds;
     private long nextRoundAt = Long.MIN_VALUE;
 
@@ -47,8 +46,7 @@ final class ProbeCoordinator {
 
     /** The probe user's UUID. It is derived one-way from the inbound's key, and never stored. */
     static String credential(String privateKey) {
-        ByteBuffer hash =
-                ByteBuffer.wrap(Sha256Digests.sha256(Json.utf8("covey probe user " + privateKey)));
+        ByteBuffer hash = ByteBuffer.wrap(Sha256Digests.sha256(Json.utf8("covey probe user " + privateKey)));
         return new UUID(hash.getLong(), hash.getLong()).toString();
     }
 
@@ -74,12 +72,8 @@ final class ProbeCoordinator {
             }
         }
         Map<String, String> workers = workers();
-        round =
-                new InboundProbeRound(
-                        ++rounds,
-                        workers.isEmpty() ? List.of() : inbounds(resources, changed),
-                        workers,
-                        this::isBehindSameNat);
+        round = new InboundProbeRound(
+                ++rounds, workers.isEmpty() ? List.of() : inbounds(resources, changed), workers, this::isBehindSameNat);
         for (AgentSession session : context.sessions().open()) {
             round.request(session.node())
                     .ifPresent(request -> session.send(FromMaster.newBuilder().setProbes(request)));
@@ -113,7 +107,9 @@ final class ProbeCoordinator {
         for (Resource<InboundSpec, InboundStatus> inbound : resources.list(Type.INBOUND)) {
             String id = inbound.id();
             if (isEnabled(inbound)
-                    && ObservedInbound.of(view, id).filter(ObservedInbound::active).isPresent()) {
+                    && ObservedInbound.of(view, id)
+                            .filter(ObservedInbound::active)
+                            .isPresent()) {
                 ProbeVerdict verdict = changed.getOrDefault(id, ProbeVerdict.of(view, id));
                 target(inbound)
                         .map(target -> new ProbedInbound(inbound.spec().node(), target, verdict))
@@ -132,16 +128,15 @@ final class ProbeCoordinator {
         if (assigned == null || host.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(
-                ProbeTarget.newBuilder()
-                        .setInbound(inbound.id())
-                        .setHost(host.get())
-                        .setPort(spec.port())
-                        .setMasqueradeHost(spec.site().host())
-                        .setMasqueradePort(spec.site().port())
-                        .setPublicKey(spec.publicKey())
-                        .setShortId(spec.shortIds().getFirst())
-                        .setCredential(assigned.item().getInbound().getProbeCredential())
-                        .build());
+        return Optional.of(ProbeTarget.newBuilder()
+                .setInbound(inbound.id())
+                .setHost(host.get())
+                .setPort(spec.port())
+                .setMasqueradeHost(spec.site().host())
+                .setMasqueradePort(spec.site().port())
+                .setPublicKey(spec.publicKey())
+                .setShortId(spec.shortIds().getFirst())
+                .setCredential(assigned.item().getInbound().getProbeCredential())
+                .build());
     }
 }

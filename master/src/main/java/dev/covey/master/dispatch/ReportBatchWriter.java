@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes agents' reports to the store in batches, one transaction at a time. Each row has its
- * latest content only; what is in the store already is not written. For one thread.
+ * Writes agents' reports to the store in batches, one transaction at a time. Each row has its latest content only; what
+ * is in the store already is not written. For one thread.
  */
 final class ReportBatchWriter {
     private static final Logger LOG = LoggerFactory.getLogger(ReportBatchWriter.class);
@@ -51,10 +51,7 @@ final class ReportBatchWriter {
         rows.put(mutation.key(), mutation);
     }
 
-    /**
-     * Runs an action once all queued changes are committed. Replaces a pending action with the same
-     * key.
-     */
+    /** Runs an action once all queued changes are committed. Replaces a pending action with the same key. */
     void then(String key, Runnable what) {
         after.put(key, what);
     }
@@ -84,7 +81,7 @@ final class ReportBatchWriter {
         Optional<StoreRow> row = view.get(mutation.key());
         return switch (mutation) {
             case RowMutation.Put put ->
-                    row.filter(r -> Arrays.equals(r.value(), put.value())).isPresent();
+                row.filter(r -> Arrays.equals(r.value(), put.value())).isPresent();
             case RowMutation.Delete _ -> row.isEmpty();
         };
     }
@@ -93,16 +90,11 @@ final class ReportBatchWriter {
         asking = true;
         String reason = changes.size() + " reports";
         store.commit(StoreTransaction.of(List.of(), changes, "dispatch", reason).under(epoch))
-                .whenComplete(
-                        (outcome, failure) ->
-                                mailbox.post(() -> ended(changes, told, outcome, nanos)));
+                .whenComplete((outcome, failure) -> mailbox.post(() -> ended(changes, told, outcome, nanos)));
     }
 
     private void ended(
-            List<RowMutation> changes,
-            Map<String, Runnable> told,
-            @Nullable CommitOutcome outcome,
-            long nanos) {
+            List<RowMutation> changes, Map<String, Runnable> told, @Nullable CommitOutcome outcome, long nanos) {
         asking = false;
         if (outcome instanceof CommitOutcome.Done) {
             failures = 0;

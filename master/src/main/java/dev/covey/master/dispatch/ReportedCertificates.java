@@ -26,28 +26,25 @@ final class ReportedCertificates {
     /** Parses the report; empty unless the first certificate belongs to the node. */
     static Optional<ObservedCertificates> read(String node, String name, HeldCertificates held) {
         try {
-            List<X509Certificate> all =
-                    held.getCertificatesList().stream()
-                            .limit(MOST)
-                            .filter(der -> der.size() <= LONGEST)
-                            .map(ByteString::toByteArray)
-                            .map(PemCodec::certificate)
-                            .toList();
-            boolean own =
-                    !all.isEmpty()
-                            && PeerName.of(all.getFirst())
-                                    .filter(its -> its.kind() == PeerName.Kind.NODE)
-                                    .filter(its -> its.id().equals(node))
-                                    .isPresent();
+            List<X509Certificate> all = held.getCertificatesList().stream()
+                    .limit(MOST)
+                    .filter(der -> der.size() <= LONGEST)
+                    .map(ByteString::toByteArray)
+                    .map(PemCodec::certificate)
+                    .toList();
+            boolean own = !all.isEmpty()
+                    && PeerName.of(all.getFirst())
+                            .filter(its -> its.kind() == PeerName.Kind.NODE)
+                            .filter(its -> its.id().equals(node))
+                            .isPresent();
             return own
-                    ? Optional.of(
-                            new ObservedCertificates(
-                                    name,
-                                    all.stream().map(Item::of).toList(),
-                                    held.getBelievedList().stream()
-                                            .limit(TrustBundle.MAX_CERTIFICATES)
-                                            .filter(digest -> digest.length() == DIGEST)
-                                            .toList()))
+                    ? Optional.of(new ObservedCertificates(
+                            name,
+                            all.stream().map(Item::of).toList(),
+                            held.getBelievedList().stream()
+                                    .limit(TrustBundle.MAX_CERTIFICATES)
+                                    .filter(digest -> digest.length() == DIGEST)
+                                    .toList()))
                     : Optional.empty();
         } catch (ProblemException e) {
             return Optional.empty();

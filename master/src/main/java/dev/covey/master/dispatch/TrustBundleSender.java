@@ -59,7 +59,8 @@ final class TrustBundleSender {
         Trust all = common(view);
         return changing
                 ? context.member(node)
-                        .map(n -> all.toBuilder().setReplaceKey(n.spec().keyPin()).build())
+                        .map(n ->
+                                all.toBuilder().setReplaceKey(n.spec().keyPin()).build())
                         .orElse(all)
                 : all;
     }
@@ -71,8 +72,7 @@ final class TrustBundleSender {
             Trust.Builder trust = Trust.newBuilder();
             ClusterTrust.of(view).stream()
                     .flatMap(chosen -> chosen.authorities().certificates().stream())
-                    .forEach(
-                            c -> trust.addAuthorities(ByteString.copyFrom(X509Fingerprint.der(c))));
+                    .forEach(c -> trust.addAuthorities(ByteString.copyFrom(X509Fingerprint.der(c))));
             common = trust.build();
         }
         return common;

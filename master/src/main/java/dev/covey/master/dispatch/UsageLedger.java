@@ -28,10 +28,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Commits VPN users' traffic to the store exactly once. Batches are summed in memory and committed
- * every ten seconds, or immediately when a user crosses a limit. One transaction checks each node's
- * usage mark, advances it and writes the counters. Only one is in flight; if its outcome is unknown
- * it is retried unchanged, and the marks show whether it was applied. Not thread-safe.
+ * Commits VPN users' traffic to the store exactly once. Batches are summed in memory and committed every ten seconds,
+ * or immediately when a user crosses a limit. One transaction checks each node's usage mark, advances it and writes the
+ * counters. Only one is in flight; if its outcome is unknown it is retried unchanged, and the marks show whether it was
+ * applied. Not thread-safe.
  */
 final class UsageLedger {
     private static final Logger LOG = LoggerFactory.getLogger(UsageLedger.class);
@@ -95,13 +95,11 @@ final class UsageLedger {
     }
 
     private NodeLedger ledger(String id) {
-        return nodes.computeIfAbsent(
-                id,
-                node -> {
-                    Optional<StoreRow> row = store.view().get(UsageMark.row(node));
-                    UsageMark mark = row.map(UsageMark::read).orElse(UsageMark.NONE);
-                    return new NodeLedger(node, mark, row.map(StoreRow::modRevision).orElse(0L));
-                });
+        return nodes.computeIfAbsent(id, node -> {
+            Optional<StoreRow> row = store.view().get(UsageMark.row(node));
+            UsageMark mark = row.map(UsageMark::read).orElse(UsageMark.NONE);
+            return new NodeLedger(node, mark, row.map(StoreRow::modRevision).orElse(0L));
+        });
     }
 
     /** Adds a batch to the pending sums. */
@@ -110,12 +108,7 @@ final class UsageLedger {
         BatchResult result =
                 ledger.take(batch, coefficientMilli, n -> catalog.account(n).isPresent(), nanos);
         if (result != BatchResult.KNOWN_ALREADY) {
-            batch.getBytesList()
-                    .forEach(
-                            b ->
-                                    checkLimit(
-                                            b.getNumber(),
-                                            NodeLedger.weighted(b, coefficientMilli)));
+            batch.getBytesList().forEach(b -> checkLimit(b.getNumber(), NodeLedger.weighted(b, coefficientMilli)));
             urgent |= ledger.users() >= MANY_USERS;
             oldest = Math.min(oldest, ledger.since());
         }
@@ -187,9 +180,7 @@ final class UsageLedger {
     }
 
     private boolean isDue(long nanos) {
-        return urgent
-                || !deletions.isEmpty()
-                || (oldest != Long.MAX_VALUE && nanos - oldest >= EVERY.toNanos());
+        return urgent || !deletions.isEmpty() || (oldest != Long.MAX_VALUE && nanos - oldest >= EVERY.toNanos());
     }
 
     /** Returns the delay until the next commit; empty if none can be scheduled. */
@@ -207,13 +198,10 @@ final class UsageLedger {
 
     private PendingUsageCommit prepare() {
         urgent = false;
-        List<NodeLedger> dirty =
-                nodes.values().stream()
-                        .filter(NodeLedger::isDirty)
-                        .sorted(
-                                Comparator.comparingLong(NodeLedger::since)
-                                        .thenComparing(n -> n.node))
-                        .toList();
+        List<NodeLedger> dirty = nodes.values().stream()
+                .filter(NodeLedger::isDirty)
+                .sorted(Comparator.comparingLong(NodeLedger::since).thenComparing(n -> n.node))
+                .toList();
         Map<NodeLedger, PendingUsageCommit.Part> parts = new LinkedHashMap<>();
         int users = 0;
         for (NodeLedger node : dirty) {
@@ -234,32 +222,20 @@ final class UsageLedger {
         asking = true;
         Map<Long, UsageCounter> totals = going.counters(this::counter);
         store.commit(going.transaction(epoch, totals))
-                .whenComplete(
-                        (answer, failure) ->
-                                mailbox.post(
-                                        () -> {
-                                            asking = false;
-                                            notBefore =
-                                                    nanos + AGAIN.after(failures++, ids).toNanos();
-                                            answered(
-                                                    going,
-                                                    totals,
-                                                    failure == null
-                                                            ? answer
-                                                            : new CommitOutcome.Unknown(
-                                                                    Optional.empty()));
-                                        }));
+                .whenComplete((answer, failure) -> mailbox.post(() -> {
+                    asking = false;
+                    notBefore = nanos + AGAIN.after(failures++, ids).toNanos();
+                    answered(going, totals, failure == null ? answer : new CommitOutcome.Unknown(Optional.empty()));
+                }));
     }
 
-    private void answered(
-            PendingUsageCommit going, Map<Long, UsageCounter> totals, CommitOutcome outcome) {
+    private void answered(PendingUsageCommit going, Map<Long, UsageCounter> totals, CommitOutcome outcome) {
         switch (outcome) {
             case CommitOutcome.Done done -> onCommitted(going, totals, done.revision());
             case CommitOutcome.Refused(StoreRefusal.Conflict _) -> resolveConflict(going, totals);
-            case CommitOutcome.Refused(var refusal) ->
-                    LOG.warn("traffic is not counted yet: {}", refusal);
+            case CommitOutcome.Refused(var refusal) -> LOG.warn("traffic is not counted yet: {}", refusal);
             case CommitOutcome.NotLeader _, CommitOutcome.Unknown _ ->
-                    LOG.info("traffic is not counted yet: {}", outcome);
+                LOG.info("traffic is not counted yet: {}", outcome);
         }
     }
 
@@ -268,7 +244,8 @@ final class UsageLedger {
         StoreView view = store.view();
         Map<NodeLedger, PendingUsageCommit.Part> left = new LinkedHashMap<>();
         long revision = 0;
-        for (Map.Entry<NodeLedger, PendingUsageCommit.Part> entry : going.parts().entrySet()) {
+        for (Map.Entry<NodeLedger, PendingUsageCommit.Part> entry :
+                going.parts().entrySet()) {
             NodeLedger node = entry.getKey();
             Optional<StoreRow> row = view.get(UsageMark.row(node.node));
             if (row.map(UsageMark::read).equals(Optional.of(entry.getValue().mark()))) {
@@ -288,20 +265,17 @@ final class UsageLedger {
         }
     }
 
-    private void onCommitted(
-            PendingUsageCommit going, Map<Long, UsageCounter> totals, long revision) {
+    private void onCommitted(PendingUsageCommit going, Map<Long, UsageCounter> totals, long revision) {
         commit = null;
         failures = 0;
         notBefore = Long.MIN_VALUE;
         counters.putAll(totals);
         going.deletions().forEach(deletions::remove);
-        going.parts()
-                .forEach(
-                        (node, part) -> {
-                            node.committed(part.mark(), revision);
-                            part.sums().forEach((n, sum) -> settle(n, sum.weighted));
-                            counted.accept(node.node);
-                        });
+        going.parts().forEach((node, part) -> {
+            node.committed(part.mark(), revision);
+            part.sums().forEach((n, sum) -> settle(n, sum.weighted));
+            counted.accept(node.node);
+        });
     }
 
     private void settle(long number, long bytes) {

@@ -7,8 +7,8 @@ import dev.covey.wire.v1.UsageBatch;
 import dev.covey.wire.v1.UsageSeen;
 
 /**
- * Passes agents' traffic reports to the ledger and acknowledges the committed ones. Batches wait
- * while users are still being read, and while a node has much to commit. For one thread.
+ * Passes agents' traffic reports to the ledger and acknowledges the committed ones. Batches wait while users are still
+ * being read, and while a node has much to commit. For one thread.
  */
 final class UsageReportHandler {
     private static final int MAX_USERS_A_BATCH = 1_000;
@@ -24,10 +24,7 @@ final class UsageReportHandler {
     /** Counts a batch, now or later. */
     void handle(AgentSession session, UsageBatch batch) {
         int name = batch.getCoreEpoch().length();
-        if (batch.getBytesCount() > MAX_USERS_A_BATCH
-                || batch.getSeq() < 1
-                || name < 1
-                || name > MAX_CORE_EPOCH) {
+        if (batch.getBytesCount() > MAX_USERS_A_BATCH || batch.getSeq() < 1 || name < 1 || name > MAX_CORE_EPOCH) {
             session.refuse(
                     "malformed",
                     "Expected a batch of at most 1,000 users, numbered and with its core's id.",
@@ -49,17 +46,17 @@ final class UsageReportHandler {
 
     private void count(AgentSession session, UsageBatch batch) {
         String node = session.node();
-        int coefficient = context.member(node).map(n -> n.spec().coefficientMilli()).orElse(1000);
+        int coefficient =
+                context.member(node).map(n -> n.spec().coefficientMilli()).orElse(1000);
         switch (context.ledger().take(node, batch, coefficient, context.now().getAsLong())) {
             case COUNTED -> {}
             case COUNTED_AFTER_GAP ->
-                    context.event(
-                            AgentSessionHandler.nodeEvent(
-                                    Severity.WARNING,
-                                    "usage_gap",
-                                    node,
-                                    "Up to one interval of traffic may be uncounted: the core"
-                                            + " exited before its final reading."));
+                context.event(AgentSessionHandler.nodeEvent(
+                        Severity.WARNING,
+                        "usage_gap",
+                        node,
+                        "Up to one interval of traffic may be uncounted: the core"
+                                + " exited before its final reading."));
             case KNOWN_ALREADY -> acknowledge(session);
         }
     }
@@ -68,13 +65,8 @@ final class UsageReportHandler {
     void acknowledge(AgentSession session) {
         context.ledger().committed(session.node()).all().stream()
                 .findFirst()
-                .ifPresent(
-                        last ->
-                                session.send(
-                                        FromMaster.newBuilder()
-                                                .setUsage(
-                                                        UsageSeen.newBuilder()
-                                                                .setCommitted(mark(last)))));
+                .ifPresent(last -> session.send(
+                        FromMaster.newBuilder().setUsage(UsageSeen.newBuilder().setCommitted(mark(last)))));
         takeHeld(session);
     }
 

@@ -31,12 +31,11 @@ record UserAssignment(
     static Item item(long number, AccessGroupKey access, String credential, long expiresAtMillis) {
         return Item.newBuilder()
                 .setKey(key(number))
-                .setUser(
-                        UserItem.newBuilder()
-                                .setNumber(number)
-                                .setCredential(credential)
-                                .addAllRoutes(access.routes())
-                                .setExpiresAtMillis(expiresAtMillis))
+                .setUser(UserItem.newBuilder()
+                        .setNumber(number)
+                        .setCredential(credential)
+                        .addAllRoutes(access.routes())
+                        .setExpiresAtMillis(expiresAtMillis))
                 .build();
     }
 
@@ -50,8 +49,7 @@ record UserAssignment(
     }
 
     UserAssignment allowed(boolean now) {
-        return new UserAssignment(
-                id, specRevision, number, access, credential, expiresAtMillis, now, limit, hash);
+        return new UserAssignment(id, specRevision, number, access, credential, expiresAtMillis, now, limit, hash);
     }
 
     /** Returns the user's contribution to a node's set hash; empty if not allowed there. */

@@ -7,9 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Delays an action until the watches have caught up with the store, so that agents never get stale
- * assignments. Before that, until all that was there at the beginning has been read. For one
- * thread.
+ * Delays an action until the watches have caught up with the store, so that agents never get stale assignments. Before
+ * that, until all that was there at the beginning has been read. For one thread.
  */
 final class WatchBarrier {
     private static final long NOT_LOADED = -1;
@@ -45,10 +44,9 @@ final class WatchBarrier {
     /** Records that the watch at this index has delivered everything up to a revision. */
     void delivered(int watch, long revision) {
         delivered[watch] = Math.max(delivered[watch], revision);
-        List<Map.Entry<String, Waiting>> due =
-                waiting.entrySet().stream()
-                        .filter(entry -> isReached(entry.getValue().revision()))
-                        .toList();
+        List<Map.Entry<String, Waiting>> due = waiting.entrySet().stream()
+                .filter(entry -> isReached(entry.getValue().revision()))
+                .toList();
         for (Map.Entry<String, Waiting> entry : due) {
             waiting.remove(entry.getKey());
             entry.getValue().what().run();
@@ -59,10 +57,7 @@ final class WatchBarrier {
         return Arrays.stream(delivered).allMatch(there -> there >= revision);
     }
 
-    /**
-     * Runs an action once all watches reach a revision. Replaces a pending action with the same
-     * key.
-     */
+    /** Runs an action once all watches reach a revision. Replaces a pending action with the same key. */
     void then(String key, long revision, Runnable what) {
         if (isReached(revision)) {
             what.run();

@@ -23,8 +23,7 @@ import java.util.Optional;
  * @param id that the domain will have, for whose row its key is sealed
  * @param account for ACME services, if the cluster has none yet
  */
-public record AddDomain(String id, String name, DomainSpec domain, Optional<DomainAccount> account)
-        implements Command {
+public record AddDomain(String id, String name, DomainSpec domain, Optional<DomainAccount> account) implements Command {
 
     private static final int HTTP = 80;
 
@@ -40,23 +39,18 @@ public record AddDomain(String id, String name, DomainSpec domain, Optional<Doma
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<ClusterSpec, ClusterStatus> of =
-                context.resources().require(Type.CLUSTER, domain.cluster());
-        ElasticSpec elastic =
-                of.spec()
-                        .elastic()
-                        .filter(ElasticSpec::usesWorkerBalancers)
-                        .orElseThrow(
-                                () ->
-                                        CommandPreconditions.conflict(
-                                                "not_on_workers",
-                                                "Expected an elastic cluster that is load-balanced"
-                                                    + " by workers: a cloud's load balancer has its"
-                                                    + " own domains, and a VPN needs none."));
+        Resource<ClusterSpec, ClusterStatus> of = context.resources().require(Type.CLUSTER, domain.cluster());
+        ElasticSpec elastic = of.spec()
+                .elastic()
+                .filter(ElasticSpec::usesWorkerBalancers)
+                .orElseThrow(() -> CommandPreconditions.conflict(
+                        "not_on_workers",
+                        "Expected an elastic cluster that is load-balanced"
+                                + " by workers: a cloud's load balancer has its"
+                                + " own domains, and a VPN needs none."));
         ElasticSpec.ListenerSpec spec = elastic.entrance();
-        boolean answers =
-                spec.protocol() == ElasticSpec.ListenerSpec.Protocol.HTTP
-                        && spec.port().orElseThrow() == HTTP;
+        boolean answers = spec.protocol() == ElasticSpec.ListenerSpec.Protocol.HTTP
+                && spec.port().orElseThrow() == HTTP;
         if (domain.acme().isPresent() && !answers) {
             throw CommandPreconditions.conflict(
                     "no_http",
@@ -64,17 +58,13 @@ public record AddDomain(String id, String name, DomainSpec domain, Optional<Doma
                             .formatted(of.name(), spec.port().orElseThrow()));
         }
         ListenerPortCheck.mustBeFree(context.resources(), of.id(), elastic, true);
-        TransactionBuilder builder =
-                context.newTransaction()
-                        .expectUnchanged(Key.specPrefix(Kind.CLUSTER))
-                        .expectUnchanged(Key.specPrefix(Kind.DOMAIN))
-                        .create(ResourceMeta.first(id, name, context.now()), domain);
+        TransactionBuilder builder = context.newTransaction()
+                .expectUnchanged(Key.specPrefix(Kind.CLUSTER))
+                .expectUnchanged(Key.specPrefix(Kind.DOMAIN))
+                .create(ResourceMeta.first(id, name, context.now()), domain);
         if (DomainAccount.of(context.resources().view()).isEmpty()) {
             account.ifPresent(made -> builder.expect(DomainAccount.ROW, 0).put(made.put()));
         }
-        return CommandPlan.of(
-                builder,
-                new Key(Kind.DOMAIN, id),
-                "name %s, cluster %s".formatted(name, of.name()));
+        return CommandPlan.of(builder, new Key(Kind.DOMAIN, id), "name %s, cluster %s".formatted(name, of.name()));
     }
 }

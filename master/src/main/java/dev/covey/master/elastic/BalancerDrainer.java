@@ -49,14 +49,14 @@ record BalancerDrainer(Resources resources, Instant time) {
                 }
                 // A silent worker may only have lost its agent, which must not find an order to
                 // close when it returns.
-                boolean due =
-                        isReady(resources, balancer.spec().node())
-                                && hasPassed(since, Math.min(DNS_TTL_SECONDS, timeout));
+                boolean due = isReady(resources, balancer.spec().node())
+                        && hasPassed(since, Math.min(DNS_TTL_SECONDS, timeout));
                 yield due ? enter(Phase.CLOSING) : current;
             }
             case CLOSING -> {
-                boolean finished =
-                        observed(balancer).filter(o -> o.state().equals("stopped")).isPresent();
+                boolean finished = observed(balancer)
+                        .filter(o -> o.state().equals("stopped"))
+                        .isPresent();
                 yield finished || hasPassed(since, timeout) ? enter(Phase.STOPPED) : current;
             }
             case STOPPED -> current;
@@ -69,17 +69,14 @@ record BalancerDrainer(Resources resources, Instant time) {
         if (node.isEmpty()) {
             return true;
         }
-        boolean mayReturn =
-                node.get().worker()
-                        && (node.get().availability() != NodeSpec.Availability.ACTIVE
-                                || !isReady(resources, balancer.node()));
+        boolean mayReturn = node.get().worker()
+                && (node.get().availability() != NodeSpec.Availability.ACTIVE || !isReady(resources, balancer.node()));
         return balancer.isIn(Phase.STOPPED) && !mayReturn;
     }
 
     /** Whether its health and load reports count: it is in service, or still accepts requests. */
     static boolean isReporting(Resources resources, LoadBalancerSpec balancer) {
-        return balancer.drain().isEmpty()
-                || (balancer.isIn(Phase.WITHDRAWN) && isReady(resources, balancer.node()));
+        return balancer.drain().isEmpty() || (balancer.isIn(Phase.WITHDRAWN) && isReady(resources, balancer.node()));
     }
 
     private static boolean isReady(Resources resources, String node) {

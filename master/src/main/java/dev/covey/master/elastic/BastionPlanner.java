@@ -26,9 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Plans the creation and removal of an elastic cluster's bastion on workers. A cloud has its own.
- */
+/** Plans the creation and removal of an elastic cluster's bastion on workers. A cloud has its own. */
 record BastionPlanner(
         Resource<ClusterSpec, ClusterStatus> cluster,
         OwnedResources all,
@@ -39,10 +37,7 @@ record BastionPlanner(
 
     /** Works with any image that has sshd: creates its run directory and host keys first. */
     private static final List<String> COMMAND =
-            List.of(
-                    "/bin/sh",
-                    "-c",
-                    "mkdir -p /run/sshd && ssh-keygen -A && exec /usr/sbin/sshd -D -e");
+            List.of("/bin/sh", "-c", "mkdir -p /run/sshd && ssh-keygen -A && exec /usr/sbin/sshd -D -e");
 
     /** Deletes a bastion that is outdated or on a drained worker; the next pass makes another. */
     void reconcile(TransactionBuilder builder) {
@@ -68,9 +63,8 @@ record BastionPlanner(
 
     private static boolean is(InstanceSpec instance, Bastion bastion, ElasticSpec spec) {
         LaunchSettings setting = spec.member().setting();
-        boolean reached =
-                bastion.port().isEmpty()
-                        || instance.ports().getFirst().outside() == bastion.port().getAsInt();
+        boolean reached = bastion.port().isEmpty()
+                || instance.ports().getFirst().outside() == bastion.port().getAsInt();
         return reached
                 && instance.image().equals(bastion.image())
                 && instance.setting().network().equals(setting.network())
@@ -80,22 +74,17 @@ record BastionPlanner(
     private void create(Bastion bastion, ElasticSpec spec, TransactionBuilder builder) {
         String id = situation.id(cluster.id() + " bastion");
         LaunchSettings setting = spec.member().setting();
-        int port =
-                bastion.port()
-                        .orElseGet(
-                                () -> new NodePortAllocator(resources, all.instances()).next(id));
-        InstanceSpec instance =
-                new WorkerInstanceSpec(
-                        bastion.image(),
-                        spec.member().flavor(),
-                        true,
-                        COMMAND,
-                        Map.of(),
-                        List.of(),
-                        spec.member().onWorker().orElseThrow().wish(),
-                        InstanceClass.REPLICA,
-                        new LaunchSettings(
-                                "", setting.network(), "", setting.keypair(), Optional.empty()));
+        int port = bastion.port().orElseGet(() -> new NodePortAllocator(resources, all.instances()).next(id));
+        InstanceSpec instance = new WorkerInstanceSpec(
+                bastion.image(),
+                spec.member().flavor(),
+                true,
+                COMMAND,
+                Map.of(),
+                List.of(),
+                spec.member().onWorker().orElseThrow().wish(),
+                InstanceClass.REPLICA,
+                new LaunchSettings("", setting.network(), "", setting.keypair(), Optional.empty()));
         String base = DisplayNames.prefix(cluster.name(), MAX_BASE);
         builder.expectUnchanged(Key.specPrefix(Kind.INSTANCE))
                 .create(
@@ -103,6 +92,7 @@ record BastionPlanner(
                         instance.ownedBy(
                                 new InstanceSpec.BastionOwner(cluster.id()),
                                 new PublishedPort(port, Bastion.SSH),
-                                IpAddressAllocator.of(resources, setting.network()).next(id)));
+                                IpAddressAllocator.of(resources, setting.network())
+                                        .next(id)));
     }
 }

@@ -24,8 +24,8 @@ import java.util.OptionalLong;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Updates an elastic cluster; absent fields are unchanged. If that starts a rollout, the result is
- * the operation that tracks it.
+ * Updates an elastic cluster; absent fields are unchanged. If that starts a rollout, the result is the operation that
+ * tracks it.
  *
  * @param cluster id
  * @param revision the expected revision, if any
@@ -56,46 +56,34 @@ public record ChangeElasticCluster(
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<ClusterSpec, ClusterStatus> old =
-                context.resources().require(Type.CLUSTER, cluster);
+        Resource<ClusterSpec, ClusterStatus> old = context.resources().require(Type.CLUSTER, cluster);
         CommandPreconditions.revision(old, revision);
         ElasticSpec was = old.spec().elastic().orElseThrow();
-        ElasticSpec asked =
-                ElasticClusterInput.of(was)
-                        .merged(fields)
-                        .spec(
-                                context.resources(),
-                                secrets.after(
-                                        Optional.of(was.member()), old.key().specRow(), seals),
-                                Optional.of(was));
-        FieldChecks.that(
-                cloud(asked).equals(cloud(was)), "cloud", "the same as before", "another place");
+        ElasticSpec asked = ElasticClusterInput.of(was)
+                .merged(fields)
+                .spec(
+                        context.resources(),
+                        secrets.after(Optional.of(was.member()), old.key().specRow(), seals),
+                        Optional.of(was));
+        FieldChecks.that(cloud(asked).equals(cloud(was)), "cloud", "the same as before", "another place");
         Optional<ElasticState> state = ElasticState.of(context.resources().view(), cluster);
         // A roll-back lowers the version, and the numbers up to the refused one are used up.
         int refused = state.map(ElasticState::refused).orElse(0);
         ElasticSpec spec =
-                asked.version() == was.version()
-                        ? asked
-                        : asked.withVersion(Math.max(asked.version(), refused + 1));
+                asked.version() == was.version() ? asked : asked.withVersion(Math.max(asked.version(), refused + 1));
         ListenerPortCheck.mustBeFree(
-                context.resources(),
-                cluster,
-                spec,
-                ListenerPortCheck.isSecure(context.resources(), cluster));
+                context.resources(), cluster, spec, ListenerPortCheck.isSecure(context.resources(), cluster));
         ResourceMeta next = labels.of(old.meta().named(name.orElse(old.name())));
-        boolean replaced =
-                spec.rollout().mode() == ElasticSpec.Rollout.Mode.ROLLING
-                        && (was.rollout().mode() == ElasticSpec.Rollout.Mode.LAZY
-                                || was.rollout().canary() != spec.rollout().canary()
-                                || changesPace(was, spec, state));
+        boolean replaced = spec.rollout().mode() == ElasticSpec.Rollout.Mode.ROLLING
+                && (was.rollout().mode() == ElasticSpec.Rollout.Mode.LAZY
+                        || was.rollout().canary() != spec.rollout().canary()
+                        || changesPace(was, spec, state));
         boolean renewed = replaced || spec.version() != was.version();
-        TransactionBuilder builder =
-                renewed
-                        ? CreateElasticCluster.rolloutOperation(
-                                        operation, next.name(), cluster, spec)
-                                .plan(context)
-                                .builder()
-                        : context.newTransaction();
+        TransactionBuilder builder = renewed
+                ? CreateElasticCluster.rolloutOperation(operation, next.name(), cluster, spec)
+                        .plan(context)
+                        .builder()
+                : context.newTransaction();
         if (!spec.equals(was) || !next.equals(old.meta())) {
             builder.expectUnchanged(Key.specPrefix(Kind.CLUSTER))
                     .update(old, next.next(), new ElasticClusterSpec(spec));
@@ -116,12 +104,10 @@ public record ChangeElasticCluster(
     }
 
     /** Whether an unfinished update gets other limits, so that the caller can follow it again. */
-    private static boolean changesPace(
-            ElasticSpec was, ElasticSpec spec, Optional<ElasticState> state) {
-        boolean finished =
-                state.flatMap(ElasticState::proven)
-                        .filter(proven -> proven.number() == spec.version())
-                        .isPresent();
+    private static boolean changesPace(ElasticSpec was, ElasticSpec spec, Optional<ElasticState> state) {
+        boolean finished = state.flatMap(ElasticState::proven)
+                .filter(proven -> proven.number() == spec.version())
+                .isPresent();
         return !finished
                 && (was.rollout().surge() != spec.rollout().surge()
                         || !was.rollout().unavailable().equals(spec.rollout().unavailable()));

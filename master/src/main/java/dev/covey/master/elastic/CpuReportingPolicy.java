@@ -15,16 +15,10 @@ final class CpuReportingPolicy {
 
     /** A cluster keeps the reporter once it has it: removing it would cause a needless roll-out. */
     static CpuReporting choose(
-            ElasticClusterInput form,
-            Optional<SealedSecret> userData,
-            Optional<ElasticSpec> before) {
+            ElasticClusterInput form, Optional<SealedSecret> userData, Optional<ElasticSpec> before) {
         boolean needed = form.scaleBy().equals("cpu") && form.maxSize() > form.minSize();
-        boolean present =
-                before.filter(
-                                spec ->
-                                        spec.member().setting().cpuReporting()
-                                                == CpuReporting.CONSOLE)
-                        .isPresent();
+        boolean present = before.filter(spec -> spec.member().setting().cpuReporting() == CpuReporting.CONSOLE)
+                .isPresent();
         // The servers of an elastic VPN are workers and report through their agents.
         if (!form.vpnRoute().isEmpty() || !(needed || present)) {
             return CpuReporting.NONE;

@@ -24,12 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param secrets environment and user data
  */
 public record CreateElasticCluster(
-        String cluster,
-        String operation,
-        String name,
-        ObjectNode fields,
-        ElasticSecrets secrets,
-        StoreSealer seals)
+        String cluster, String operation, String name, ObjectNode fields, ElasticSecrets secrets, StoreSealer seals)
         implements Command {
 
     /** The type of the operation. */
@@ -59,30 +54,20 @@ public record CreateElasticCluster(
     @Override
     public CommandPlan plan(CommandContext context) {
         String row = new Key(Kind.CLUSTER, cluster).specRow();
-        ElasticSpec spec =
-                ElasticClusterInput.DEFAULTS
-                        .merged(fields)
-                        .spec(
-                                context.resources(),
-                                secrets.after(Optional.empty(), row, seals),
-                                Optional.empty());
+        ElasticSpec spec = ElasticClusterInput.DEFAULTS
+                .merged(fields)
+                .spec(context.resources(), secrets.after(Optional.empty(), row, seals), Optional.empty());
         ListenerPortCheck.mustBeFree(context.resources(), cluster, spec, false);
         TransactionBuilder builder =
                 rolloutOperation(operation, name, cluster, spec).plan(context).builder();
         builder.expectUnchanged(Key.specPrefix(Kind.CLUSTER))
-                .create(
-                        ResourceMeta.first(cluster, name, context.now()),
-                        new ElasticClusterSpec(spec));
+                .create(ResourceMeta.first(cluster, name, context.now()), new ElasticClusterSpec(spec));
         return CommandPlan.of(builder, new Key(Kind.OPERATION, operation), "name " + name);
     }
 
     /** Returns the command that starts the rollout operation. */
-    static StartOperation rolloutOperation(
-            String operation, String name, String cluster, ElasticSpec spec) {
+    static StartOperation rolloutOperation(String operation, String name, String cluster, ElasticSpec spec) {
         return new StartOperation(
-                operation,
-                TYPE,
-                name,
-                Map.of(CLUSTER, cluster, VERSION, String.valueOf(spec.version())));
+                operation, TYPE, name, Map.of(CLUSTER, cluster, VERSION, String.valueOf(spec.version())));
     }
 }

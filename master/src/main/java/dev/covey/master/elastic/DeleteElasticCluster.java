@@ -32,8 +32,7 @@ public record DeleteElasticCluster(String cluster, OptionalLong revision) implem
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<ClusterSpec, ClusterStatus> old =
-                context.resources().require(Type.CLUSTER, cluster);
+        Resource<ClusterSpec, ClusterStatus> old = context.resources().require(Type.CLUSTER, cluster);
         CommandPreconditions.revision(old, revision);
         TransactionBuilder builder = context.newTransaction().delete(old);
         context.resources().list(Type.DOMAIN).stream()

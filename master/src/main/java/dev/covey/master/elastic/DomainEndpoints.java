@@ -48,8 +48,7 @@ public final class DomainEndpoints {
      *
      * @param time cluster time
      */
-    public DomainEndpoints(
-            CommandExecutor executor, StoreSealer seals, InstantSource time, IdGenerator ids) {
+    public DomainEndpoints(CommandExecutor executor, StoreSealer seals, InstantSource time, IdGenerator ids) {
         this.executor = executor;
         this.seals = seals;
         this.time = time;
@@ -62,8 +61,7 @@ public final class DomainEndpoints {
                 ApiEndpoint.reads(
                         ALL,
                         AccessLevel.VIEWER,
-                        EndpointDoc.lists(
-                                TAG, "Lists the domains of an elastic cluster.", DomainView.class),
+                        EndpointDoc.lists(TAG, "Lists the domains of an elastic cluster.", DomainView.class),
                         this::list),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -80,14 +78,10 @@ public final class DomainEndpoints {
                         RequestMethod.DELETE,
                         ONE,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Removes a domain from an elastic cluster.").conditional(),
-                        call ->
-                                executor.finish(
-                                        call,
-                                        new RemoveDomain(
-                                                call.variable("id"),
-                                                call.variable("domain"),
-                                                call.ifMatch()))));
+                        EndpointDoc.noContent(TAG, "Removes a domain from an elastic cluster.")
+                                .conditional(),
+                        call -> executor.finish(
+                                call, new RemoveDomain(call.variable("id"), call.variable("domain"), call.ifMatch()))));
     }
 
     private ApiResponse list(ApiCall call) {
@@ -96,12 +90,11 @@ public final class DomainEndpoints {
         String cluster = resources.require(Type.CLUSTER, call.variable("id")).id();
 
         ViewContext views = new ViewContext(resources, executor.live());
-        var items =
-                resources.list(Type.DOMAIN).stream()
-                        .filter(domain -> domain.spec().cluster().equals(cluster))
-                        .sorted(Comparator.comparing(Resource::name))
-                        .map(views::of)
-                        .toList();
+        var items = resources.list(Type.DOMAIN).stream()
+                .filter(domain -> domain.spec().cluster().equals(cluster))
+                .sorted(Comparator.comparing(Resource::name))
+                .map(views::of)
+                .toList();
         return result.mark(
                 ApiResponse.json(new ResourceList<>(items, resources.view().revision())));
     }
@@ -112,11 +105,8 @@ public final class DomainEndpoints {
         DnsName.check("name", name);
         String id = ids.id();
         Optional<DomainSpec.Certificate> brought = suppliedCertificate(body, name, id);
-        AcmeSettings acme =
-                new AcmeSettings(
-                        body.directory().orElse(AcmeSettings.LETS_ENCRYPT),
-                        body.email().orElse(""),
-                        time.instant());
+        AcmeSettings acme = new AcmeSettings(
+                body.directory().orElse(AcmeSettings.LETS_ENCRYPT), body.email().orElse(""), time.instant());
         boolean agreed = body.agree().orElse(false);
         FieldChecks.that(
                 agreed != brought.isPresent(),
@@ -131,33 +121,25 @@ public final class DomainEndpoints {
                         id,
                         name,
                         domain,
-                        Optional.of(domain)
-                                .filter(_ -> agreed)
-                                .map(_ -> DomainCertificateJob.account(seals))));
+                        Optional.of(domain).filter(_ -> agreed).map(_ -> DomainCertificateJob.account(seals))));
     }
 
     /** Validates a user-supplied certificate before any load balancer receives it. */
-    private Optional<DomainSpec.Certificate> suppliedCertificate(
-            AddDomainRequest body, String name, String id) {
+    private Optional<DomainSpec.Certificate> suppliedCertificate(AddDomainRequest body, String name, String id) {
         Optional<String> chain = body.certificate();
         Optional<String> key = body.key();
         FieldChecks.that(
-                chain.isPresent() == key.isPresent(),
-                "key",
-                "a certificate with its key, or neither",
-                "one of them");
-        return chain.map(
-                pem -> {
-                    var certificates = CertificateFiles.read(pem, key.orElseThrow()).chain();
-                    FieldChecks.that(
-                            HostNames.cover(certificates.getFirst(), name),
-                            "certificate",
-                            "one for " + name,
-                            "one for other names");
-                    return new DomainSpec.Certificate(
-                            PemCodec.text(certificates),
-                            seals.seal(new Key(Kind.DOMAIN, id).specRow(), key.orElseThrow()));
-                });
+                chain.isPresent() == key.isPresent(), "key", "a certificate with its key, or neither", "one of them");
+        return chain.map(pem -> {
+            var certificates = CertificateFiles.read(pem, key.orElseThrow()).chain();
+            FieldChecks.that(
+                    HostNames.cover(certificates.getFirst(), name),
+                    "certificate",
+                    "one for " + name,
+                    "one for other names");
+            return new DomainSpec.Certificate(
+                    PemCodec.text(certificates), seals.seal(new Key(Kind.DOMAIN, id).specRow(), key.orElseThrow()));
+        });
     }
 
     /**

@@ -26,9 +26,7 @@ public record DomainView(
     /** Builds the view of a stored resource. */
     public static DomainView of(Resource<?, ?> resource, DomainSpec spec, ViewContext context) {
         DomainOrderHistory orders =
-                DomainOrderHistory.of(
-                        context.resources(),
-                        context.resources().require(Type.DOMAIN, resource.id()));
+                DomainOrderHistory.of(context.resources(), context.resources().require(Type.DOMAIN, resource.id()));
         boolean serves = orders.certificate().isPresent();
         return new DomainView(
                 ResourceHeader.of(resource),
@@ -36,8 +34,6 @@ public record DomainView(
                 spec.acme().isPresent(),
                 serves,
                 orders.certificate().map(each -> each.getNotAfter().toInstant()),
-                orders.attempts()
-                        .failure()
-                        .orElse(serves ? "" : "Its certificate is being issued."));
+                orders.attempts().failure().orElse(serves ? "" : "Its certificate is being issued."));
     }
 }

@@ -45,8 +45,7 @@ public final class ElasticClusterHandler {
             List.of("name", "environment", "userData", "labels", "provider");
 
     /** Fields that name a resource that must exist in the cloud. */
-    private static final List<String> CLOUD_RESOURCE_FIELDS =
-            List.of("image", "flavor", "keypair", "backendNetwork");
+    private static final List<String> CLOUD_RESOURCE_FIELDS = List.of("image", "flavor", "keypair", "backendNetwork");
 
     private static final int MAX_DEMANDS = 1_000;
     private static final int MAX_MINUTES = 7 * 24 * 60;
@@ -59,10 +58,7 @@ public final class ElasticClusterHandler {
 
     /** Creates the handler. */
     public ElasticClusterHandler(
-            CommandExecutor executor,
-            StoreSealer seals,
-            StackEffectHandler keeper,
-            IdGenerator ids) {
+            CommandExecutor executor, StoreSealer seals, StackEffectHandler keeper, IdGenerator ids) {
         this.executor = executor;
         this.seals = seals;
         this.keeper = keeper;
@@ -76,25 +72,18 @@ public final class ElasticClusterHandler {
         String name = body.name().orElseThrow();
         FieldChecks.name("name", name);
         ObjectNode form = form(json);
-        cloud(body)
-                .ifPresent(
-                        cloud -> {
-                            form.put("cloud", cloud.id());
-                            check(cloud, form);
-                        });
-        return executor.accept(
-                call,
-                new CreateElasticCluster(ids.id(), ids.id(), name, form, secrets(body), seals));
+        cloud(body).ifPresent(cloud -> {
+            form.put("cloud", cloud.id());
+            check(cloud, form);
+        });
+        return executor.accept(call, new CreateElasticCluster(ids.id(), ids.id(), name, form, secrets(body), seals));
     }
 
     private static ElasticSecrets secrets(ElasticIdentityRequest body) {
         return new ElasticSecrets(body.environment(), body.userData());
     }
 
-    /**
-     * Returns the target cloud, or empty for workers. The name is optional if there is only one
-     * cloud.
-     */
+    /** Returns the target cloud, or empty for workers. The name is optional if there is only one cloud. */
     private Optional<Resource<CloudSpec, NoStatus>> cloud(ElasticIdentityRequest body) {
         Optional<String> name = body.cloud().filter(text -> !text.isEmpty());
         String provider = body.provider().orElse(name.isPresent() ? OPENSTACK : WORKERS);
@@ -109,10 +98,7 @@ public final class ElasticClusterHandler {
         Resources resources = executor.reader().local();
         List<Resource<CloudSpec, NoStatus>> all = resources.list(Type.CLOUD);
         FieldChecks.that(
-                name.isPresent() || all.size() == 1,
-                "cloud",
-                "a cloud's name: there are " + all.size(),
-                "none");
+                name.isPresent() || all.size() == 1, "cloud", "a cloud's name: there are " + all.size(), "none");
         return Optional.of(name.map(n -> resources.find(Type.CLOUD, n)).orElseGet(all::getFirst));
     }
 
@@ -137,19 +123,19 @@ public final class ElasticClusterHandler {
                 .filter(_ -> CLOUD_RESOURCE_FIELDS.stream().anyMatch(form::has))
                 .map(elastic -> elastic.member().setting().cloud())
                 .ifPresent(cloud -> check(resources.require(Type.CLOUD, cloud), form));
-        CommandResult result =
-                executor.execute(
-                        call,
-                        new ChangeElasticCluster(
-                                cluster,
-                                call.ifMatch(),
-                                ids.id(),
-                                body.name(),
-                                form,
-                                secrets(body),
-                                new LabelPatch(body.labels()),
-                                seals));
-        boolean started = result.subject().filter(s -> s.kind() == Kind.OPERATION).isPresent();
+        CommandResult result = executor.execute(
+                call,
+                new ChangeElasticCluster(
+                        cluster,
+                        call.ifMatch(),
+                        ids.id(),
+                        body.name(),
+                        form,
+                        secrets(body),
+                        new LabelPatch(body.labels()),
+                        seals));
+        boolean started =
+                result.subject().filter(s -> s.kind() == Kind.OPERATION).isPresent();
         return executor.respond(started ? 202 : 200, call, result);
     }
 
@@ -169,11 +155,10 @@ public final class ElasticClusterHandler {
     public ApiResponse simulate(ApiCall call, Resource<ClusterSpec, ClusterStatus> cluster) {
         ObjectNode json = call.request().json();
         var body = RequestBinder.readPart(json, SimulatedLoadRequest.class);
-        List<ScalingSimulation.Demand> load =
-                body.load().stream()
-                        .map(ElasticClusterHandler::demand)
-                        .sorted(Comparator.comparing(ScalingSimulation.Demand::from))
-                        .toList();
+        List<ScalingSimulation.Demand> load = body.load().stream()
+                .map(ElasticClusterHandler::demand)
+                .sorted(Comparator.comparing(ScalingSimulation.Demand::from))
+                .toList();
         FieldChecks.that(!load.isEmpty(), "load", "at least one entry", "none");
         FieldChecks.maxCount("load", load.size(), MAX_DEMANDS);
         long minutes = body.minutes().orElse(60);
@@ -181,23 +166,16 @@ public final class ElasticClusterHandler {
         form.remove(List.of("load", "minutes"));
         ScalingPolicy policy =
                 ChangeElasticCluster.previewScale(cluster.spec().elastic().orElseThrow(), form);
-        var changes =
-                new ScalingSimulation(policy)
-                        .play(policy.least(), load, Duration.ofMinutes(minutes)).stream()
-                                .map(
-                                        each ->
-                                                new SizeChange(
-                                                        each.at().toSeconds(),
-                                                        each.size(),
-                                                        each.why()))
-                                .toList();
+        var changes = new ScalingSimulation(policy)
+                .play(policy.least(), load, Duration.ofMinutes(minutes)).stream()
+                        .map(each -> new SizeChange(each.at().toSeconds(), each.size(), each.why()))
+                        .toList();
         return ApiResponse.json(new SimulationView(policy.least(), changes));
     }
 
     private static ScalingSimulation.Demand demand(LoadStepRequest json) {
-        ScalingSimulation.Demand demand =
-                new ScalingSimulation.Demand(
-                        Duration.ofMinutes(json.minute().orElse(0)), json.work().orElse(0.0));
+        ScalingSimulation.Demand demand = new ScalingSimulation.Demand(
+                Duration.ofMinutes(json.minute().orElse(0)), json.work().orElse(0.0));
         FieldChecks.that(
                 demand.work() >= 0 && demand.work() <= MAX_WORK,
                 "load.work",
@@ -214,13 +192,12 @@ public final class ElasticClusterHandler {
                 .filter(i -> owner(i.spec()).equals(Optional.of(cluster.id())))
                 .forEach(i -> removed(removes, i));
         ElasticSpec elastic = cluster.spec().elastic().orElseThrow();
-        String entrance =
-                elastic.runsInCloud()
-                        ? "Its cloud stack is deleted, including its address and DNS name."
-                        : elastic.usesWorkerBalancers()
-                                ? "Port %d is released on the workers that load-balance it."
-                                        .formatted(elastic.entrance().port().orElseThrow())
-                                : "Users are served by the other workers of its route.";
+        String entrance = elastic.runsInCloud()
+                ? "Its cloud stack is deleted, including its address and DNS name."
+                : elastic.usesWorkerBalancers()
+                        ? "Port %d is released on the workers that load-balance it."
+                                .formatted(elastic.entrance().port().orElseThrow())
+                        : "Users are served by the other workers of its route.";
         plan.putArray("effects")
                 .add("Its instances are stopped and their disks are deleted.")
                 .add(entrance);
@@ -245,8 +222,7 @@ public final class ElasticClusterHandler {
      * @param work Requests a second or connections in total; for CPU, the number of fully busy instances.
      */
     record LoadStepRequest(
-            @IntRange(min = 0, max = MAX_MINUTES) Optional<Integer> minute,
-            Optional<Double> work) {}
+            @IntRange(min = 0, max = MAX_MINUTES) Optional<Integer> minute, Optional<Double> work) {}
 
     /**
      * The request fields that are not merged into the {@link ElasticClusterInput}.

@@ -30,8 +30,8 @@ import java.util.OptionalInt;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The user-facing settings of an elastic cluster, without secrets. An update is a merge patch (RFC
- * 7396) of these fields; a creation patches the defaults.
+ * The user-facing settings of an elastic cluster, without secrets. An update is a merge patch (RFC 7396) of these
+ * fields; a creation patches the defaults.
  *
  * @param cloud id or name of the cloud that it runs in; empty for the cluster's own workers
  * @param image id or name
@@ -120,43 +120,42 @@ public record ElasticClusterInput(
     record RolloutInput(String mode, int maxSurge, int minReady, int canary, int maxUnavailable) {}
 
     /** The default settings. */
-    static final ElasticClusterInput DEFAULTS =
-            new ElasticClusterInput(
-                    "",
-                    "",
-                    "",
-                    "",
-                    "",
-                    List.of(),
-                    ContainerPrivileges.DEFAULT.maxProcesses(),
-                    List.of(),
-                    "",
-                    1,
-                    0,
-                    0.7,
-                    0.2,
-                    "cpu",
-                    0,
-                    List.of(),
-                    0,
-                    0,
-                    "http",
-                    "",
-                    ListenerSpec.TLS,
-                    false,
-                    60,
-                    ClientPolicy.DEFAULT.requestTimeoutSeconds(),
-                    ClientPolicy.DEFAULT.maxConnectionsPerClient(),
-                    ClientPolicy.DEFAULT.trustedProxies(),
-                    "",
-                    false,
-                    "",
-                    0,
-                    "",
-                    "",
-                    false,
-                    new RolloutInput("lazy", 1, 10, 0, 0),
-                    true);
+    static final ElasticClusterInput DEFAULTS = new ElasticClusterInput(
+            "",
+            "",
+            "",
+            "",
+            "",
+            List.of(),
+            ContainerPrivileges.DEFAULT.maxProcesses(),
+            List.of(),
+            "",
+            1,
+            0,
+            0.7,
+            0.2,
+            "cpu",
+            0,
+            List.of(),
+            0,
+            0,
+            "http",
+            "",
+            ListenerSpec.TLS,
+            false,
+            60,
+            ClientPolicy.DEFAULT.requestTimeoutSeconds(),
+            ClientPolicy.DEFAULT.maxConnectionsPerClient(),
+            ClientPolicy.DEFAULT.trustedProxies(),
+            "",
+            false,
+            "",
+            0,
+            "",
+            "",
+            false,
+            new RolloutInput("lazy", 1, 10, 0, 0),
+            true);
 
     /** Returns the settings of an existing cluster. */
     static ElasticClusterInput of(ElasticSpec spec) {
@@ -209,23 +208,21 @@ public record ElasticClusterInput(
     /** Applies a merge patch. Setting the rollout mode resets the canary count. */
     ElasticClusterInput merged(ObjectNode patch) {
         ObjectNode whole = Json.tree(this);
-        patch.forEachEntry(
-                (name, value) -> {
-                    if (!whole.has(name)) {
-                        throw HttpErrors.unknownName("field", name, whole.propertyNames());
-                    }
-                    if (value instanceof ObjectNode inner
-                            && whole.get(name) instanceof ObjectNode there) {
-                        if (inner.has("mode")) {
-                            there.put("canary", 0);
-                        }
-                        there.setAll(inner);
-                    } else if (!value.isNull()) {
-                        whole.set(name, value);
-                    } else {
-                        whole.set(name, Json.tree(DEFAULTS).get(name));
-                    }
-                });
+        patch.forEachEntry((name, value) -> {
+            if (!whole.has(name)) {
+                throw HttpErrors.unknownName("field", name, whole.propertyNames());
+            }
+            if (value instanceof ObjectNode inner && whole.get(name) instanceof ObjectNode there) {
+                if (inner.has("mode")) {
+                    there.put("canary", 0);
+                }
+                there.setAll(inner);
+            } else if (!value.isNull()) {
+                whole.set(name, value);
+            } else {
+                whole.set(name, Json.tree(DEFAULTS).get(name));
+            }
+        });
         return Json.readStrict(whole, ElasticClusterInput.class);
     }
 
@@ -234,15 +231,10 @@ public record ElasticClusterInput(
      *
      * @param before the previous spec, whose version is kept if the instance template is unchanged
      */
-    ElasticSpec spec(
-            Resources resources,
-            ElasticSecrets.SealedSecrets secrets,
-            Optional<ElasticSpec> before) {
-        InstanceSpec member =
-                cloud.isEmpty()
-                        ? onWorkers(resources, secrets)
-                        : inCloud(resources, secrets, before);
-        int version = before.map(b -> b.version() + (b.member().equals(member) ? 0 : 1)).orElse(1);
+    ElasticSpec spec(Resources resources, ElasticSecrets.SealedSecrets secrets, Optional<ElasticSpec> before) {
+        InstanceSpec member = cloud.isEmpty() ? onWorkers(resources, secrets) : inCloud(resources, secrets, before);
+        int version = before.map(b -> b.version() + (b.member().equals(member) ? 0 : 1))
+                .orElse(1);
         return new ElasticSpec(
                 member,
                 version,
@@ -269,8 +261,7 @@ public record ElasticClusterInput(
     }
 
     private ClientPolicy clients() {
-        ClientPolicy clients =
-                new ClientPolicy(requestTimeoutSeconds, maxConnectionsPerClient, trustedProxies);
+        ClientPolicy clients = new ClientPolicy(requestTimeoutSeconds, maxConnectionsPerClient, trustedProxies);
         FieldChecks.that(
                 clients.equals(ClientPolicy.DEFAULT) || (cloud.isEmpty() && vpnRoute.isEmpty()),
                 cloud.isEmpty() ? "vpnRoute" : "cloud",
@@ -287,8 +278,7 @@ public record ElasticClusterInput(
         FieldChecks.that(scaleBy.equals("cpu"), "scaleBy", "cpu with vpnRoute", scaleBy);
         FieldChecks.that(command.isEmpty(), "command", "none with vpnRoute", "one");
         return Optional.of(
-                new ElasticSpec.Vpn(
-                        resources.find(Type.ROUTE, vpnRoute).id(), masquerade, blockTorrents));
+                new ElasticSpec.Vpn(resources.find(Type.ROUTE, vpnRoute).id(), masquerade, blockTorrents));
     }
 
     private Optional<ElasticSpec.Bastion> bastion(Resources resources, InstanceSpec member) {
@@ -306,16 +296,13 @@ public record ElasticClusterInput(
                     "false in a cloud that was added without a public network",
                     true);
         }
-        String image =
-                bastionImage.isEmpty()
-                        ? member.image()
-                        : member.runsInCloud()
-                                ? bastionImage
-                                : ImageChecks.requireComplete(resources, bastionImage).id();
+        String image = bastionImage.isEmpty()
+                ? member.image()
+                : member.runsInCloud()
+                        ? bastionImage
+                        : ImageChecks.requireComplete(resources, bastionImage).id();
         return Optional.of(
-                new ElasticSpec.Bastion(
-                        image,
-                        bastionPort == 0 ? OptionalInt.empty() : OptionalInt.of(bastionPort)));
+                new ElasticSpec.Bastion(image, bastionPort == 0 ? OptionalInt.empty() : OptionalInt.of(bastionPort)));
     }
 
     /** VPN clusters have no load balancer, so their port is a placeholder. */
@@ -345,24 +332,15 @@ public record ElasticClusterInput(
                 List.of(),
                 new InstanceSpec.Placement("", zone, "", ""),
                 InstanceClass.REPLICA,
-                new InstanceAccessInput(
-                                backendNetwork,
-                                keypair,
-                                new ContainerPrivileges(capabilities, maxProcesses))
+                new InstanceAccessInput(backendNetwork, keypair, new ContainerPrivileges(capabilities, maxProcesses))
                         .setting(resources, secrets.userData()));
     }
 
     private InstanceSpec inCloud(
-            Resources resources,
-            ElasticSecrets.SealedSecrets secrets,
-            Optional<ElasticSpec> before) {
+            Resources resources, ElasticSecrets.SealedSecrets secrets, Optional<ElasticSpec> before) {
         Resource<CloudSpec, NoStatus> where = resources.find(Type.CLOUD, cloud);
         FieldChecks.that(command.isEmpty(), "command", "none in a cloud: use userData", "one");
-        FieldChecks.that(
-                secrets.environment().isEmpty(),
-                "environment",
-                "none in a cloud: use userData",
-                "one");
+        FieldChecks.that(secrets.environment().isEmpty(), "environment", "none in a cloud: use userData", "one");
         FieldChecks.that(zone.isEmpty(), "zone", "none in a cloud", zone);
         FieldChecks.that(capabilities.isEmpty(), "capabilities", "none in a cloud", "some");
         FieldChecks.that(

@@ -33,8 +33,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Creates and deletes the instances and load balancers of elastic clusters. Keyed by cluster id; a
- * key remains until all owned resources are deleted.
+ * Creates and deletes the instances and load balancers of elastic clusters. Keyed by cluster id; a key remains until
+ * all owned resources are deleted.
  */
 public final class ElasticController implements Controller {
 
@@ -118,8 +118,7 @@ public final class ElasticController implements Controller {
     }
 
     /** Deletes the resources of a deleted cluster. */
-    private static ReconcilePlan deleteOwned(
-            String key, OwnedResources all, ReconcileContext context) {
+    private static ReconcilePlan deleteOwned(String key, OwnedResources all, ReconcileContext context) {
         TransactionBuilder builder = context.newTransaction();
         all.balancers().forEach(builder::delete);
         all.bastions().forEach(builder::delete);
@@ -157,8 +156,7 @@ public final class ElasticController implements Controller {
         }
 
         private static List<Resource<InstanceSpec, InstanceStatus>> of(
-                List<Resource<InstanceSpec, InstanceStatus>> instances,
-                Predicate<InstanceSpec.Owner> owner) {
+                List<Resource<InstanceSpec, InstanceStatus>> instances, Predicate<InstanceSpec.Owner> owner) {
             return instances.stream()
                     .filter(instance -> instance.spec().owner().filter(owner).isPresent())
                     .toList();

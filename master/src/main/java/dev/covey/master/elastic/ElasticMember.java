@@ -30,8 +30,7 @@ record ElasticMember(
         String worker) {
 
     ElasticMember asDisplaced() {
-        return new ElasticMember(
-                id, version, createdAt, seen, leaving, true, scaleInProtected, idle, worker);
+        return new ElasticMember(id, version, createdAt, seen, leaving, true, scaleInProtected, idle, worker);
     }
 
     boolean stays() {

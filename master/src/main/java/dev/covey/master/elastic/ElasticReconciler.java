@@ -80,11 +80,9 @@ final class ElasticReconciler {
     /** Returns a plan that creates and deletes at most {@code most} instances each. */
     ReconcilePlan plan(int most) {
 
-        ElasticState before =
-                ElasticState.of(resources.view(), cluster.id())
-                        .orElseGet(() -> ElasticState.first(spec.scale().least()));
-        ObservedMembers observedMembers =
-                new ObservedMembers(cluster.id(), resources, all, before, context.time());
+        ElasticState before = ElasticState.of(resources.view(), cluster.id())
+                .orElseGet(() -> ElasticState.first(spec.scale().least()));
+        ObservedMembers observedMembers = new ObservedMembers(cluster.id(), resources, all, before, context.time());
         List<ElasticMember> members = observedMembers.members();
         if (hasFailed(before, members)) {
             return rollBack(before);
@@ -93,87 +91,71 @@ final class ElasticReconciler {
         int refused = before.refused() > spec.version() ? before.refused() : 0;
         Optional<ElasticState.Refusal> refusal = before.refusal().filter(_ -> refused != 0);
         Version wanted = new Version(spec.version(), spec.member());
-        SpreadRebalancer.Result spread =
-                new SpreadRebalancer(resources, spec, members, unhealthyTimeout(), context.time())
-                        .next(before.spread(), sized.size());
+        SpreadRebalancer.Result spread = new SpreadRebalancer(
+                        resources, spec, members, unhealthyTimeout(), context.time())
+                .next(before.spread(), sized.size());
         ReplicaPlanner.Steps steps = steps(sized.size(), members, refused, spread.state());
-        Set<String> removed =
-                steps.remove().stream().limit(most).collect(Collectors.toUnmodifiableSet());
+        Set<String> removed = steps.remove().stream().limit(most).collect(Collectors.toUnmodifiableSet());
         all.members().stream().filter(m -> removed.contains(m.id())).forEach(builder::delete);
         int fresh = Math.min(steps.make(), most);
         int again = Math.min(steps.again(), most - fresh);
         int last = createInstances(fresh, wanted, before.last());
         last = createInstances(again, before.proven().orElse(wanted), last);
         Map<String, Instant> leaving = leaving(members, steps.leave(), removed);
-        boolean reached =
-                !spec.usesWorkerBalancers()
-                        || new LoadBalancerPlanner(cluster, resources, all, context, builder)
-                                .reconcile(spec.entrance(), leaving.keySet(), removed);
-        ElasticStatusBuilder statusBuilder =
-                new ElasticStatusBuilder(
-                        spec, sized.size(), wanted.number(), members, before.status().state());
-        List<String> warnings =
-                Stream.of(RollbackNotice.warning(refusal, context.time()), spread.warning())
-                        .flatMap(Optional::stream)
-                        .toList();
-        ElasticState after =
-                new ElasticState(
-                        sized.size(),
-                        sized.decisions(),
-                        last,
-                        statusBuilder.isDone() ? Optional.of(wanted) : before.proven(),
-                        refused,
-                        leaving,
-                        seen(members, removed),
-                        reached
-                                ? statusBuilder.status(warnings, all, observedMembers.fault())
-                                : statusBuilder.withoutLoadBalancer(),
-                        statusBuilder.healthyCount(),
-                        refusal,
-                        spread.state());
+        boolean reached = !spec.usesWorkerBalancers()
+                || new LoadBalancerPlanner(cluster, resources, all, context, builder)
+                        .reconcile(spec.entrance(), leaving.keySet(), removed);
+        ElasticStatusBuilder statusBuilder = new ElasticStatusBuilder(
+                spec, sized.size(), wanted.number(), members, before.status().state());
+        List<String> warnings = Stream.of(RollbackNotice.warning(refusal, context.time()), spread.warning())
+                .flatMap(Optional::stream)
+                .toList();
+        ElasticState after = new ElasticState(
+                sized.size(),
+                sized.decisions(),
+                last,
+                statusBuilder.isDone() ? Optional.of(wanted) : before.proven(),
+                refused,
+                leaving,
+                seen(members, removed),
+                reached
+                        ? statusBuilder.status(warnings, all, observedMembers.fault())
+                        : statusBuilder.withoutLoadBalancer(),
+                statusBuilder.healthyCount(),
+                refusal,
+                spread.state());
         return save(before, after);
     }
 
-    private ReplicaPlanner.Steps steps(
-            int size, List<ElasticMember> members, int refused, SpreadState spread) {
+    private ReplicaPlanner.Steps steps(int size, List<ElasticMember> members, int refused, SpreadState spread) {
         Duration drain = Duration.ofSeconds(spec.entrance().drainSeconds());
         Predicate<ElasticMember> mustGo = m -> m.version() == refused || spread.isMoving(m.id());
         return new ReplicaPlanner(
-                        size,
-                        spec.version(),
-                        spec.rollout(),
-                        drain,
-                        unhealthyTimeout(),
-                        context.time(),
-                        resources)
-                .next(members.stream().map(m -> mustGo.test(m) ? m.asDisplaced() : m).toList());
+                        size, spec.version(), spec.rollout(), drain, unhealthyTimeout(), context.time(), resources)
+                .next(members.stream()
+                        .map(m -> mustGo.test(m) ? m.asDisplaced() : m)
+                        .toList());
     }
 
-    /**
-     * Makes the last proven version the wanted one. The next pass replaces the failed instances.
-     */
+    /** Makes the last proven version the wanted one. The next pass replaces the failed instances. */
     private ReconcilePlan rollBack(ElasticState before) {
         Version proven = before.proven().orElseThrow();
         String message = RollbackNotice.message(resources, spec, proven.member(), all.members());
-        builder.update(
-                cluster, new ElasticClusterSpec(spec.rolledBack(proven.number(), proven.member())));
+        builder.update(cluster, new ElasticClusterSpec(spec.rolledBack(proven.number(), proven.member())));
         event(Severity.WARNING, "rollout_given_up", "'%s': %s".formatted(cluster.name(), message));
-        return save(
-                before,
-                before.rolledBack(
-                        spec.version(), new ElasticState.Refusal(context.time(), message)));
+        return save(before, before.rolledBack(spec.version(), new ElasticState.Refusal(context.time(), message)));
     }
 
     private ReconcilePlan save(ElasticState before, ElasticState after) {
         Optional<StoreRow> row = resources.view().get(ElasticState.row(cluster.id()));
         if (row.isEmpty() || !after.equals(before)) {
             builder.expect(
-                    ElasticState.row(cluster.id()), row.map(StoreRow::modRevision).orElse(0L));
+                    ElasticState.row(cluster.id()),
+                    row.map(StoreRow::modRevision).orElse(0L));
             builder.put(after.put(cluster.id()));
             emitEvents(before, after);
         }
-        return ReconcilePlan.of(
-                builder, "%d of %d healthy".formatted(after.answering(), after.size()));
+        return ReconcilePlan.of(builder, "%d of %d healthy".formatted(after.answering(), after.size()));
     }
 
     private ElasticState.Decision size(ElasticState before, List<ElasticMember> members) {
@@ -190,15 +172,12 @@ final class ElasticReconciler {
                             .map(place -> loads.of(place, which, policy.measure()))
                             .toList());
         }
-        Autoscaler.Decision decision =
-                new Autoscaler(policy)
-                        .decide(
-                                before.size(),
-                                LoadHistory.of(
-                                        members, points, waits, policy.full(), context.time()),
-                                Duration.between(before.lastChange(false), context.time()));
-        return new ElasticState.Decision(
-                context.time(), before.size(), decision.size(), decision.why());
+        Autoscaler.Decision decision = new Autoscaler(policy)
+                .decide(
+                        before.size(),
+                        LoadHistory.of(members, points, waits, policy.full(), context.time()),
+                        Duration.between(before.lastChange(false), context.time()));
+        return new ElasticState.Decision(context.time(), before.size(), decision.size(), decision.why());
     }
 
     /** Returns whether the instances are cloud servers that report their own metrics as workers. */
@@ -206,9 +185,7 @@ final class ElasticReconciler {
         return spec.runsInCloud() && spec.vpn().isPresent();
     }
 
-    /**
-     * Returns the sources of an instance's metrics: its worker, its load balancers or the cloud.
-     */
+    /** Returns the sources of an instance's metrics: its worker, its load balancers or the cloud. */
     private Stream<String> metricSources(Resource<InstanceSpec, InstanceStatus> member) {
         if (isNode()) {
             return ElasticWorkerSetup.node(resources, member.id()).map(Resource::id).stream();
@@ -223,24 +200,16 @@ final class ElasticReconciler {
                         .map(balancer -> balancer.spec().node());
     }
 
-    /**
-     * Returns the version to roll back, or 0. Rollback needs an earlier version that was healthy.
-     */
+    /** Returns the version to roll back, or 0. Rollback needs an earlier version that was healthy. */
     private boolean hasFailed(ElasticState before, List<ElasticMember> members) {
         if (before.proven().filter(p -> p.number() != spec.version()).isEmpty()) {
             return false;
         }
         List<ElasticMember> fresh =
                 members.stream().filter(m -> m.version() == spec.version()).toList();
-        boolean dead =
-                fresh.stream().noneMatch(ElasticMember::isHealthy)
-                        && fresh.stream()
-                                .anyMatch(
-                                        m ->
-                                                m.hasBeen(
-                                                        ElasticState.Presence.SILENT,
-                                                        unhealthyTimeout(),
-                                                        context.time()));
+        boolean dead = fresh.stream().noneMatch(ElasticMember::isHealthy)
+                && fresh.stream()
+                        .anyMatch(m -> m.hasBeen(ElasticState.Presence.SILENT, unhealthyTimeout(), context.time()));
         // Earlier releases recorded the refusal and left the specification as it was.
         return dead || before.refused() == spec.version();
     }
@@ -267,13 +236,12 @@ final class ElasticReconciler {
                 number++;
             }
             String id = context.id(cluster.id() + " " + number);
-            InstanceSpec instance =
-                    wanted.member()
-                            .ownedBy(
-                                    new InstanceSpec.MemberOwner(cluster.id(), wanted.number()),
-                                    port(ports, id),
-                                    addresses.map(a -> a.next(id)).orElse(""))
-                            .running(spec.vpn().isEmpty());
+            InstanceSpec instance = wanted.member()
+                    .ownedBy(
+                            new InstanceSpec.MemberOwner(cluster.id(), wanted.number()),
+                            port(ports, id),
+                            addresses.map(a -> a.next(id)).orElse(""))
+                    .running(spec.vpn().isEmpty());
             builder.create(ResourceMeta.first(id, base + "-" + number, context.time()), instance);
         }
         return number;
@@ -299,8 +267,7 @@ final class ElasticReconciler {
         return new PublishedPort(spec.runsInCloud() ? inside : ports.next(id), inside);
     }
 
-    private Map<String, Instant> leaving(
-            List<ElasticMember> members, Set<String> from, Set<String> removed) {
+    private Map<String, Instant> leaving(List<ElasticMember> members, Set<String> from, Set<String> removed) {
         Map<String, Instant> leaving = new HashMap<>();
         for (ElasticMember member : members) {
             member.leaving().ifPresent(since -> leaving.put(member.id(), since));
@@ -312,12 +279,9 @@ final class ElasticReconciler {
         return leaving;
     }
 
-    private static Map<String, ElasticState.Seen> seen(
-            List<ElasticMember> members, Set<String> removed) {
+    private static Map<String, ElasticState.Seen> seen(List<ElasticMember> members, Set<String> removed) {
         Map<String, ElasticState.Seen> seen = new HashMap<>();
-        members.stream()
-                .filter(m -> !removed.contains(m.id()))
-                .forEach(m -> seen.put(m.id(), m.seen()));
+        members.stream().filter(m -> !removed.contains(m.id())).forEach(m -> seen.put(m.id(), m.seen()));
         return seen;
     }
 
@@ -329,10 +293,7 @@ final class ElasticReconciler {
                     "cluster_scaled",
                     "'%s' scales from %d to %s. %s"
                             .formatted(
-                                    cluster.name(),
-                                    last.from(),
-                                    PluralForms.count(last.to(), "instance"),
-                                    last.why()));
+                                    cluster.name(), last.from(), PluralForms.count(last.to(), "instance"), last.why()));
         }
         if (after.spread().move().isPresent()
                 && !after.spread().move().equals(before.spread().move())) {
@@ -344,10 +305,7 @@ final class ElasticReconciler {
         Function<ElasticState, Integer> proven =
                 state -> state.proven().map(Version::number).orElse(0);
         if (proven.apply(before) != 0 && proven.apply(after) > proven.apply(before)) {
-            event(
-                    Severity.NOTICE,
-                    "rollout_done",
-                    "All instances of '%s' are updated.".formatted(cluster.name()));
+            event(Severity.NOTICE, "rollout_done", "All instances of '%s' are updated.".formatted(cluster.name()));
         }
         boolean bad = after.status().state() == ClusterStatus.State.DEGRADED;
         if (bad != (before.status().state() == ClusterStatus.State.DEGRADED)) {
@@ -361,13 +319,9 @@ final class ElasticReconciler {
     private String verdict(ElasticState state) {
         return state.status().state() == ClusterStatus.State.ACTIVE
                 ? "'%s' has recovered: %s healthy."
-                        .formatted(
-                                cluster.name(),
-                                ElasticStatusBuilder.instancesAre(state.answering()))
+                        .formatted(cluster.name(), ElasticStatusBuilder.instancesAre(state.answering()))
                 : "'%s' is %s."
-                        .formatted(
-                                cluster.name(),
-                                state.status().state().name().toLowerCase(Locale.ROOT));
+                        .formatted(cluster.name(), state.status().state().name().toLowerCase(Locale.ROOT));
     }
 
     private void event(Severity severity, String reason, String text) {

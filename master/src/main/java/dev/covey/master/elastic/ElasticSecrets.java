@@ -43,8 +43,7 @@ public record ElasticSecrets(Map<String, Optional<String>> environment, Optional
                         seals),
                 userData.isEmpty()
                         ? was
-                        : userData.filter(text -> !text.isEmpty())
-                                .map(text -> seals.seal(row, text)));
+                        : userData.filter(text -> !text.isEmpty()).map(text -> seals.seal(row, text)));
     }
 
     @Override

@@ -17,26 +17,22 @@ import java.util.Optional;
  * @param version that they are to have
  * @param previous the state before this pass
  */
-record ElasticStatusBuilder(
-        ElasticSpec spec, int size, int version, List<ElasticMember> members, State previous) {
+record ElasticStatusBuilder(ElasticSpec spec, int size, int version, List<ElasticMember> members, State previous) {
 
     int healthyCount() {
         return (int) members.stream().filter(m -> m.stays() && m.isHealthy()).count();
     }
 
     private int updatedCount() {
-        return (int)
-                members.stream()
-                        .filter(m -> m.stays() && m.isHealthy() && m.version() == version)
-                        .count();
+        return (int) members.stream()
+                .filter(m -> m.stays() && m.isHealthy() && m.version() == version)
+                .count();
     }
 
     /** Returns whether the desired number of instances are healthy and none is outdated. */
     boolean isDone() {
         return updatedCount() >= size
-                && members.stream()
-                        .filter(ElasticMember::stays)
-                        .allMatch(m -> m.version() == version);
+                && members.stream().filter(ElasticMember::stays).allMatch(m -> m.version() == version);
     }
 
     /** Returns the status for a cluster without a load balancer. */
@@ -62,10 +58,8 @@ record ElasticStatusBuilder(
         if (healthyCount() < size) {
             String why = fault.or(() -> trouble(all)).orElse("");
             // Replacing a failed instance is no recovery yet: degraded ends only in active.
-            boolean starting =
-                    previous != State.DEGRADED
-                            && members.stream()
-                                    .noneMatch(m -> m.seen().presence() == Presence.SILENT);
+            boolean starting = previous != State.DEGRADED
+                    && members.stream().noneMatch(m -> m.seen().presence() == Presence.SILENT);
             return status(
                     starting && fault.isEmpty() ? State.PROVISIONING : State.DEGRADED,
                     "%d of %s healthy. %s"
@@ -86,11 +80,10 @@ record ElasticStatusBuilder(
             return Optional.empty();
         }
         boolean updating = !isDone() && spec.rollout().mode() == ElasticSpec.Rollout.Mode.ROLLING;
-        String advice =
-                updating && spec.rollout().unavailable() == 0
-                        ? "Add a worker, or replace instances in place with maxSurge 0 and"
-                                + " maxUnavailable 1 (--surge 0 --max-unavailable 1)."
-                        : "Add a worker or free some room.";
+        String advice = updating && spec.rollout().unavailable() == 0
+                ? "Add a worker, or replace instances in place with maxSurge 0 and"
+                        + " maxUnavailable 1 (--surge 0 --max-unavailable 1)."
+                : "Add a worker or free some room.";
         return all.members().stream()
                 .filter(i -> i.spec().running())
                 .flatMap(i -> i.status().stream())
@@ -115,11 +108,9 @@ record ElasticStatusBuilder(
     /** Returns the status message of the first instance that has one. */
     private static Optional<String> trouble(OwnedResources all) {
         return all.members().stream()
-                .flatMap(
-                        i ->
-                                i.status().map(InstanceStatus::why).stream()
-                                        .filter(why -> !why.isEmpty())
-                                        .map(why -> i.name() + ": " + why))
+                .flatMap(i -> i.status().map(InstanceStatus::why).stream()
+                        .filter(why -> !why.isEmpty())
+                        .map(why -> i.name() + ": " + why))
                 .findFirst();
     }
 }

@@ -21,8 +21,8 @@ import java.util.function.Predicate;
 /**
  * The settings and state of an elastic cluster as the API returns them.
  *
- * @param scaleBy Scaling metric: cpu (the default), requests:N a second, or connections:N, where N
- *     is the capacity of one instance.
+ * @param scaleBy Scaling metric: cpu (the default), requests:N a second, or connections:N, where N is the capacity of
+ *     one instance.
  * @param fixedSize Fixed number of instances; 0 to scale with load.
  * @param schedules Times with more instances, such as 'mon-fri 08:00-18:00 6 Europe/Berlin'.
  * @param tlsPort TLS port, used once there is a domain with a certificate (443).
@@ -30,8 +30,7 @@ import java.util.function.Predicate;
  * @param vpnRoute The route for the inbounds of an elastic VPN; empty for none.
  * @param masquerade The site that the inbounds masquerade as, HOST or HOST:PORT.
  * @param dnsName Its label in Covey's DNS zone; empty for its name.
- * @param rebalance Whether instances are moved to keep them spread over zones and workers; true by
- *     default.
+ * @param rebalance Whether instances are moved to keep them spread over zones and workers; true by default.
  * @param size Desired number of instances.
  * @param bastionImage The bastion's image; empty without one.
  */
@@ -78,16 +77,11 @@ public record ElasticView(
     /**
      * How instances are replaced in an update.
      *
-     * @param maxUnavailable How many instances may be missing during a rolling update; at least 1
-     *     when maxSurge is 0.
+     * @param maxUnavailable How many instances may be missing during a rolling update; at least 1 when maxSurge is 0.
      * @param canary Number of instances to replace before pausing; 0 for all.
      */
     public record RolloutSettings(
-            ElasticSpec.Rollout.Mode mode,
-            int maxSurge,
-            int maxUnavailable,
-            int minReady,
-            int canary) {}
+            ElasticSpec.Rollout.Mode mode, int maxSurge, int maxUnavailable, int minReady, int canary) {}
 
     /**
      * One instance of the cluster.
@@ -129,23 +123,15 @@ public record ElasticView(
 
     /** A load balancer on a worker or in a cloud. */
     public record BalancerState(
-            String id,
-            String node,
-            String nodeName,
-            String address,
-            int port,
-            boolean serves,
-            String why) {}
+            String id, String node, String nodeName, String address, int port, boolean serves, String why) {}
 
     /** Builds the view of the elastic cluster with this id. */
-    public static ElasticView of(
-            String id, ElasticSpec spec, ElasticState state, ViewContext context) {
+    public static ElasticView of(String id, ElasticSpec spec, ElasticState state, ViewContext context) {
         var scaling = spec.scale();
         var listener = spec.entrance();
         var rollout = spec.rollout();
         String cloud = spec.member().setting().cloud();
-        ObservedStack stack =
-                ObservedStack.of(context.resources().view(), id).orElse(ObservedStack.NONE);
+        ObservedStack stack = ObservedStack.of(context.resources().view(), id).orElse(ObservedStack.NONE);
         return new ElasticView(
                 spec.runsInCloud() ? Provider.OPENSTACK : Provider.WORKERS,
                 cloud,
@@ -207,8 +193,10 @@ public record ElasticView(
         String id = instance.id();
         InstanceView view = InstanceView.of(instance, instance.spec(), context);
         InstanceStatus status = view.status().stored();
-        int version =
-                instance.spec().owner().flatMap(InstanceSpec.Owner::memberVersion).orElseThrow();
+        int version = instance.spec()
+                .owner()
+                .flatMap(InstanceSpec.Owner::memberVersion)
+                .orElseThrow();
         var seen = state.seen().get(id);
         var server = stack.servers().get(id);
         return new MemberState(
@@ -229,8 +217,7 @@ public record ElasticView(
                 server == null ? view.address() : server.address());
     }
 
-    private static BastionState bastionOf(
-            String cluster, ObservedStack stack, ViewContext context) {
+    private static BastionState bastionOf(String cluster, ObservedStack stack, ViewContext context) {
         for (var instance : owned(cluster, true, context)) {
             if (instance.status().isPresent()) {
                 InstanceStatus status = instance.status().get();
@@ -242,8 +229,7 @@ public record ElasticView(
         }
         return stack.bastion().isEmpty()
                 ? new BastionState("", 0, InstanceStatus.State.PENDING)
-                : new BastionState(
-                        stack.bastion(), ElasticSpec.Bastion.SSH, InstanceStatus.State.RUNNING);
+                : new BastionState(stack.bastion(), ElasticSpec.Bastion.SSH, InstanceStatus.State.RUNNING);
     }
 
     private static List<DomainState> domainsOf(String cluster, ViewContext context) {
@@ -251,15 +237,8 @@ public record ElasticView(
         for (var domain : context.resources().list(Type.DOMAIN)) {
             if (domain.spec().cluster().equals(cluster)) {
                 DomainView view = DomainView.of(domain, domain.spec(), context);
-                domains.add(
-                        new DomainState(
-                                domain.id(),
-                                domain.name(),
-                                cluster,
-                                view.acme(),
-                                view.serves(),
-                                view.expiresAt(),
-                                view.why()));
+                domains.add(new DomainState(
+                        domain.id(), domain.name(), cluster, view.acme(), view.serves(), view.expiresAt(), view.why()));
             }
         }
         return domains;
@@ -271,28 +250,26 @@ public record ElasticView(
         for (var balancer : context.resources().list(Type.LOAD_BALANCER)) {
             if (balancer.spec().cluster().equals(cluster)) {
                 LoadBalancerView view = LoadBalancerView.of(balancer, balancer.spec(), context);
-                balancers.add(
-                        new BalancerState(
-                                balancer.id(),
-                                view.node(),
-                                view.nodeName(),
-                                addressOf(view.node(), context),
-                                view.port(),
-                                view.serves(),
-                                view.why()));
+                balancers.add(new BalancerState(
+                        balancer.id(),
+                        view.node(),
+                        view.nodeName(),
+                        addressOf(view.node(), context),
+                        view.port(),
+                        view.serves(),
+                        view.why()));
             }
         }
         if (spec.runsInCloud() && spec.vpn().isEmpty()) {
             String cloud = spec.member().setting().cloud();
-            balancers.add(
-                    new BalancerState(
-                            stack.stack(),
-                            cloud,
-                            context.name(Type.CLOUD, cloud),
-                            stack.domain().isEmpty() ? stack.address() : stack.domain(),
-                            spec.entrance().port().orElseThrow(),
-                            !stack.address().isEmpty(),
-                            stack.why()));
+            balancers.add(new BalancerState(
+                    stack.stack(),
+                    cloud,
+                    context.name(Type.CLOUD, cloud),
+                    stack.domain().isEmpty() ? stack.address() : stack.domain(),
+                    spec.entrance().port().orElseThrow(),
+                    !stack.address().isEmpty(),
+                    stack.why()));
         }
         return balancers;
     }

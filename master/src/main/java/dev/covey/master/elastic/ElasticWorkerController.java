@@ -30,10 +30,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Starts the operations that join and remove the workers of elastic VPN clusters. Its keys are ids
- * of instances.
- */
+/** Starts the operations that join and remove the workers of elastic VPN clusters. Its keys are ids of instances. */
 public final class ElasticWorkerController implements Controller {
 
     private static final Duration AGAIN = Duration.ofMinutes(1);
@@ -62,21 +59,17 @@ public final class ElasticWorkerController implements Controller {
     public Collection<String> keys(StoreView view) {
         Resources resources = new Resources(view);
         Set<String> keys = new TreeSet<>();
-        Set<String> clusters =
-                resources.list(Type.CLUSTER).stream()
-                        .filter(c -> c.spec().elastic().flatMap(ElasticSpec::vpn).isPresent())
-                        .map(Resource::id)
-                        .collect(Collectors.toSet());
+        Set<String> clusters = resources.list(Type.CLUSTER).stream()
+                .filter(c -> c.spec().elastic().flatMap(ElasticSpec::vpn).isPresent())
+                .map(Resource::id)
+                .collect(Collectors.toSet());
         if (!clusters.isEmpty()) {
             resources.list(Type.INSTANCE).stream()
                     .filter(i -> isMember(i.spec(), clusters))
                     .forEach(i -> keys.add(i.id()));
         }
         resources.list(Type.NODE).stream()
-                .flatMap(
-                        node ->
-                                Stream.ofNullable(
-                                        node.meta().labels().get(ElasticWorkerSetup.LABEL)))
+                .flatMap(node -> Stream.ofNullable(node.meta().labels().get(ElasticWorkerSetup.LABEL)))
                 .forEach(keys::add);
         return keys;
     }
@@ -96,12 +89,10 @@ public final class ElasticWorkerController implements Controller {
     @Override
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
         Resources resources = new Resources(context.untrackedView());
-        Optional<Resource<InstanceSpec, InstanceStatus>> instance =
-                resources.get(Type.INSTANCE, key);
+        Optional<Resource<InstanceSpec, InstanceStatus>> instance = resources.get(Type.INSTANCE, key);
         Optional<Resource<NodeSpec, NodeStatus>> node = ElasticWorkerSetup.node(resources, key);
         if (node.isEmpty()) {
-            return instance.map(
-                            i -> order(ElasticWorkerSetup.JOINS, i.name(), key, resources, context))
+            return instance.map(i -> order(ElasticWorkerSetup.JOINS, i.name(), key, resources, context))
                     .orElse(ReconcilePlan.NOTHING);
         }
         boolean drains = node.get().spec().availability() == NodeSpec.Availability.DRAINED;
@@ -111,8 +102,7 @@ public final class ElasticWorkerController implements Controller {
                 : order(ElasticWorkerSetup.LEAVES, node.get().name(), key, resources, context);
     }
 
-    private static boolean isLeaving(
-            Resources resources, Resource<InstanceSpec, InstanceStatus> instance) {
+    private static boolean isLeaving(Resources resources, Resource<InstanceSpec, InstanceStatus> instance) {
         return instance.spec()
                 .owner()
                 .flatMap(owner -> ElasticState.of(resources.view(), owner.cluster()))
@@ -122,20 +112,11 @@ public final class ElasticWorkerController implements Controller {
 
     /** Starts an operation unless one is running or has failed recently. */
     private static ReconcilePlan order(
-            String type,
-            String subject,
-            String instance,
-            Resources resources,
-            ReconcileContext context) {
-        OperationHistory history =
-                OperationHistory.of(
-                        resources,
-                        each ->
-                                each.spec().type().equals(type)
-                                        && instance.equals(
-                                                each.spec()
-                                                        .parameters()
-                                                        .get(ElasticWorkerSetup.INSTANCE)));
+            String type, String subject, String instance, Resources resources, ReconcileContext context) {
+        OperationHistory history = OperationHistory.of(
+                resources,
+                each -> each.spec().type().equals(type)
+                        && instance.equals(each.spec().parameters().get(ElasticWorkerSetup.INSTANCE)));
         Optional<Instant> next = history.next(Instant.EPOCH, context.time(), AGAIN);
         if (next.isEmpty()) {
             return ReconcilePlan.NOTHING;
@@ -143,10 +124,8 @@ public final class ElasticWorkerController implements Controller {
         if (next.get().isAfter(context.time())) {
             return ReconcilePlan.later(Duration.between(context.time(), next.get()));
         }
-        DueOperation due =
-                new DueOperation(type, subject, Map.of(ElasticWorkerSetup.INSTANCE, instance));
+        DueOperation due = new DueOperation(type, subject, Map.of(ElasticWorkerSetup.INSTANCE, instance));
         return ReconcilePlan.of(
-                due.begin(context, instance + " after " + history.before()),
-                subject + " joins or leaves");
+                due.begin(context, instance + " after " + history.before()), subject + " joins or leaves");
     }
 }

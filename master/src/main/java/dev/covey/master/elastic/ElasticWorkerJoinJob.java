@@ -69,71 +69,53 @@ public record ElasticWorkerJoinJob(
 
     @Override
     public String run(JobContext context) throws InterruptedException {
-        String id =
-                Objects.requireNonNull(
-                        context.spec().parameters().get(ElasticWorkerSetup.INSTANCE));
+        String id = Objects.requireNonNull(context.spec().parameters().get(ElasticWorkerSetup.INSTANCE));
         context.stage(INVITE);
         steps.run(context, "invite", new StartElasticWorker(id, writer, seals));
         context.stage(JOIN);
         Resource<NodeSpec, NodeStatus> node = joined(context, id);
         context.stage(SERVE);
         LabelPatch own = new LabelPatch(Map.of(ElasticWorkerSetup.LABEL, Optional.of(id)));
-        steps.run(
-                context,
-                "label",
-                new ChangeNode(node.id(), OptionalLong.empty(), NodeInput.of(own)));
-        Resource<InstanceSpec, InstanceStatus> instance =
-                context.resources().require(Type.INSTANCE, id);
+        steps.run(context, "label", new ChangeNode(node.id(), OptionalLong.empty(), NodeInput.of(own)));
+        Resource<InstanceSpec, InstanceStatus> instance = context.resources().require(Type.INSTANCE, id);
         String cluster = instance.spec().owner().orElseThrow().cluster();
-        ElasticSpec.Vpn vpn =
-                context.resources()
-                        .require(Type.CLUSTER, cluster)
-                        .spec()
-                        .elastic()
-                        .flatMap(ElasticSpec::vpn)
-                        .orElseThrow();
+        ElasticSpec.Vpn vpn = context.resources()
+                .require(Type.CLUSTER, cluster)
+                .spec()
+                .elastic()
+                .flatMap(ElasticSpec::vpn)
+                .orElseThrow();
         if (context.resources().named(Type.INBOUND, instance.name()).isEmpty()) {
-            InboundInput inbound =
-                    new InboundInput(
-                            Optional.of(instance.name()),
-                            Optional.of(instance.spec().ports().getFirst().outside()),
-                            Optional.of(vpn.masquerade()),
-                            Optional.of(vpn.route()),
-                            Optional.of(vpn.blockTorrents()),
-                            Optional.empty(),
-                            own);
-            steps.run(
-                    context,
-                    "inbound",
-                    new CreateInbound(node.id(), inbound, RealityKeys.generate(random), seals));
+            InboundInput inbound = new InboundInput(
+                    Optional.of(instance.name()),
+                    Optional.of(instance.spec().ports().getFirst().outside()),
+                    Optional.of(vpn.masquerade()),
+                    Optional.of(vpn.route()),
+                    Optional.of(vpn.blockTorrents()),
+                    Optional.empty(),
+                    own);
+            steps.run(context, "inbound", new CreateInbound(node.id(), inbound, RealityKeys.generate(random), seals));
         }
         return "worker " + node.name();
     }
 
-    private Resource<NodeSpec, NodeStatus> joined(JobContext context, String id)
-            throws InterruptedException {
+    private Resource<NodeSpec, NodeStatus> joined(JobContext context, String id) throws InterruptedException {
         long since = clock.nanos();
         while (clock.since(since).compareTo(JOIN_TIMEOUT) < 0) {
             context.step();
             Resources resources = context.resources();
-            Optional<Resource<NodeSpec, NodeStatus>> node =
-                    resources
-                            .named(Type.NODE, resources.require(Type.INSTANCE, id).name())
-                            .filter(
-                                    n ->
-                                            n.status()
-                                                    .filter(ElasticWorkerJoinJob::isReady)
-                                                    .isPresent());
+            Optional<Resource<NodeSpec, NodeStatus>> node = resources
+                    .named(Type.NODE, resources.require(Type.INSTANCE, id).name())
+                    .filter(n ->
+                            n.status().filter(ElasticWorkerJoinJob::isReady).isPresent());
             if (node.isPresent()) {
                 return node.get();
             }
             pause.accept(POLL_INTERVAL);
         }
-        throw new ProblemException(
-                new Problem.Failed(
-                        "not_joined",
-                        "Expected the instance to join within ten minutes, but it has not. Check"
-                                + " 'covey instance logs'."));
+        throw new ProblemException(new Problem.Failed(
+                "not_joined",
+                "Expected the instance to join within ten minutes, but it has not. Check" + " 'covey instance logs'."));
     }
 
     private static boolean isReady(NodeStatus status) {

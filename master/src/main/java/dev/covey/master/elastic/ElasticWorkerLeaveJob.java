@@ -39,20 +39,14 @@ public record ElasticWorkerLeaveJob(JobCommandRunner steps) implements Operation
     @Override
     public String run(JobContext context) throws InterruptedException {
         context.stage(LEAVE);
-        String id =
-                Objects.requireNonNull(
-                        context.spec().parameters().get(ElasticWorkerSetup.INSTANCE));
-        Optional<Resource<NodeSpec, NodeStatus>> node =
-                ElasticWorkerSetup.node(context.resources(), id);
+        String id = Objects.requireNonNull(context.spec().parameters().get(ElasticWorkerSetup.INSTANCE));
+        Optional<Resource<NodeSpec, NodeStatus>> node = ElasticWorkerSetup.node(context.resources(), id);
         if (node.isEmpty()) {
             return "the worker was already removed";
         }
         if (context.resources().get(Type.INSTANCE, id).isPresent()) {
             NodeInput drained = NodeInput.of(NodeSpec.Availability.DRAINED);
-            steps.run(
-                    context,
-                    "drain",
-                    new ChangeNode(node.get().id(), OptionalLong.empty(), drained));
+            steps.run(context, "drain", new ChangeNode(node.get().id(), OptionalLong.empty(), drained));
             return "the worker is drained";
         }
         steps.run(context, "remove", new DeleteNode(node.get().id(), OptionalLong.empty()));

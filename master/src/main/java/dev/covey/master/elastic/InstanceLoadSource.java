@@ -4,10 +4,7 @@ import dev.covey.model.ScalingPolicy;
 import java.time.Instant;
 import java.util.List;
 
-/**
- * Supplies instance load metrics to the autoscaler. Never in the store: a new active master starts
- * with nothing.
- */
+/** Supplies instance load metrics to the autoscaler. Never in the store: a new active master starts with nothing. */
 public interface InstanceLoadSource {
 
     /**
@@ -26,10 +23,7 @@ public interface InstanceLoadSource {
      */
     List<Point> of(String place, String instance, ScalingPolicy.Metric metric);
 
-    /**
-     * Returns for what share of the time, 0-1, work waited in an instance on a worker; oldest
-     * first.
-     */
+    /** Returns for what share of the time, 0-1, work waited in an instance on a worker; oldest first. */
     default List<Point> waiting(String node, String instance) {
         return List.of();
     }

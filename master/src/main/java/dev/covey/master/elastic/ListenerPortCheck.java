@@ -13,8 +13,8 @@ import dev.covey.runtime.resource.Resources;
 import java.util.List;
 
 /**
- * Checks that an elastic cluster's listener ports are free. They must be unique, because any worker
- * may load-balance any cluster.
+ * Checks that an elastic cluster's listener ports are free. They must be unique, because any worker may load-balance
+ * any cluster.
  */
 public final class ListenerPortCheck {
 
@@ -27,8 +27,7 @@ public final class ListenerPortCheck {
      * @param spec the desired spec
      * @param secure whether it also serves TLS
      */
-    public static void mustBeFree(
-            Resources resources, String cluster, ElasticSpec spec, boolean secure) {
+    public static void mustBeFree(Resources resources, String cluster, ElasticSpec spec, boolean secure) {
         List<Integer> wanted = of(spec, secure);
         for (Resource<ClusterSpec, ClusterStatus> other : resources.list(Type.CLUSTER)) {
             if (!other.id().equals(cluster)) {
@@ -40,11 +39,8 @@ public final class ListenerPortCheck {
         }
         for (Resource<LoadBalancerSpec, NoStatus> balancer : resources.list(Type.LOAD_BALANCER)) {
             if (balancer.spec().cluster().equals(cluster)) {
-                PortPlan plan =
-                        new PortPlan(
-                                resources,
-                                resources.require(Type.NODE, balancer.spec().node()),
-                                "");
+                PortPlan plan = new PortPlan(
+                        resources, resources.require(Type.NODE, balancer.spec().node()), "");
                 wanted.stream()
                         .filter(port -> !balancer.spec().ports().contains(port))
                         .forEach(plan::free);
@@ -67,15 +63,10 @@ public final class ListenerPortCheck {
     }
 
     private static void mustDiffer(List<Integer> wanted, List<Integer> taken, String other) {
-        wanted.stream()
-                .filter(taken::contains)
-                .findFirst()
-                .ifPresent(
-                        port -> {
-                            throw CommandPreconditions.conflict(
-                                    "port_taken",
-                                    "Expected port %d to be free, but cluster '%s' has it. Choose another."
-                                            .formatted(port, other));
-                        });
+        wanted.stream().filter(taken::contains).findFirst().ifPresent(port -> {
+            throw CommandPreconditions.conflict(
+                    "port_taken",
+                    "Expected port %d to be free, but cluster '%s' has it. Choose another.".formatted(port, other));
+        });
     }
 }

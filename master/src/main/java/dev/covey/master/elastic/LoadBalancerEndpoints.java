@@ -14,10 +14,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import java.util.List;
 
-/**
- * Read-only REST endpoints for load balancers, which are created and deleted with their elastic
- * clusters.
- */
+/** Read-only REST endpoints for load balancers, which are created and deleted with their elastic clusters. */
 public final class LoadBalancerEndpoints {
 
     private static final String TAG = "instances";
@@ -49,7 +46,6 @@ public final class LoadBalancerEndpoints {
 
     private ApiResponse get(ApiCall call) {
         ReadResult result = executor.reading(call);
-        return executor.show(
-                result, result.resources().require(Type.LOAD_BALANCER, call.variable("balancer")));
+        return executor.show(result, result.resources().require(Type.LOAD_BALANCER, call.variable("balancer")));
     }
 }

@@ -45,20 +45,13 @@ record LoadBalancerPlanner(
         Map<String, Resource<LoadBalancerSpec, NoStatus>> present = new TreeMap<>();
         all.balancers().forEach(b -> present.put(b.spec().node(), b));
         List<ServedDomain> domains = domains();
-        String account =
-                DomainAccount.of(resources.view()).map(DomainAccount::thumbprint).orElse("");
+        String account = DomainAccount.of(resources.view())
+                .map(DomainAccount::thumbprint)
+                .orElse("");
         Function<String, LoadBalancerSpec> on =
-                node ->
-                        new LoadBalancerSpec(
-                                cluster.id(),
-                                node,
-                                spec,
-                                members(node, leaving, gone),
-                                domains,
-                                account);
+                node -> new LoadBalancerSpec(cluster.id(), node, spec, members(node, leaving, gone), domains, account);
         LoadBalancerSpec any = on.apply("any");
-        List<String> chosen =
-                new LoadBalancerPlacer(resources, all.instances()).chosen(any, all.balancers());
+        List<String> chosen = new LoadBalancerPlacer(resources, all.instances()).chosen(any, all.balancers());
         for (String node : chosen) {
             LoadBalancerSpec wanted = on.apply(node);
             Resource<LoadBalancerSpec, NoStatus> is = present.remove(node);
@@ -70,14 +63,12 @@ record LoadBalancerPlanner(
             }
         }
         BalancerDrainer drainer = new BalancerDrainer(resources, situation.time());
-        boolean replaced =
-                all.balancers().stream()
-                        .filter(b -> chosen.contains(b.spec().node()))
-                        .anyMatch(drainer::takesRequests);
+        boolean replaced = all.balancers().stream()
+                .filter(b -> chosen.contains(b.spec().node()))
+                .anyMatch(drainer::takesRequests);
         boolean reached = !chosen.isEmpty();
         for (Resource<LoadBalancerSpec, NoStatus> spare : present.values()) {
-            LoadBalancerSpec wanted =
-                    on.apply(spare.spec().node()).withDrain(drainer.next(spare, replaced));
+            LoadBalancerSpec wanted = on.apply(spare.spec().node()).withDrain(drainer.next(spare, replaced));
             if (drainer.isObsolete(wanted)) {
                 builder.delete(spare);
             } else if (!spare.spec().equals(wanted)) {
@@ -109,19 +100,14 @@ record LoadBalancerPlanner(
     }
 
     private Optional<Member> member(
-            Resource<InstanceSpec, InstanceStatus> instance,
-            Optional<NodeSpec> from,
-            boolean leaving) {
+            Resource<InstanceSpec, InstanceStatus> instance, Optional<NodeSpec> from, boolean leaving) {
         return instance.status()
                 .flatMap(status -> resources.get(Type.NODE, status.node()))
                 .map(Resource::spec)
                 .map(node -> from.map(node::addressFrom).orElse(node.address()))
-                .map(
-                        host ->
-                                new Member(
-                                        instance.id(),
-                                        new HostPort(
-                                                host, instance.spec().ports().getFirst().outside()),
-                                        leaving));
+                .map(host -> new Member(
+                        instance.id(),
+                        new HostPort(host, instance.spec().ports().getFirst().outside()),
+                        leaving));
     }
 }

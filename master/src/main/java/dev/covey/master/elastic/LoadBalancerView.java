@@ -26,25 +26,20 @@ public record LoadBalancerView(
         String why,
         List<Backend> members) {
     /** Builds the view of a stored resource. */
-    public static LoadBalancerView of(
-            Resource<?, ?> resource, LoadBalancerSpec spec, ViewContext context) {
+    public static LoadBalancerView of(Resource<?, ?> resource, LoadBalancerSpec spec, ViewContext context) {
         var observed = ObservedBalancer.of(context.resources().view(), resource.id());
         List<Backend> members = new ArrayList<>();
         for (var member : spec.members()) {
-            String health =
-                    observed.flatMap(
-                                    each ->
-                                            Optional.ofNullable(
-                                                    each.members().get(member.instance())))
-                            .map(EnumNames::of)
-                            .orElse("unknown");
-            members.add(
-                    new Backend(
-                            member.instance(),
-                            context.name(Type.INSTANCE, member.instance()),
-                            member.at().toString(),
-                            member.leaving(),
-                            health));
+            String health = observed.flatMap(
+                            each -> Optional.ofNullable(each.members().get(member.instance())))
+                    .map(EnumNames::of)
+                    .orElse("unknown");
+            members.add(new Backend(
+                    member.instance(),
+                    context.name(Type.INSTANCE, member.instance()),
+                    member.at().toString(),
+                    member.leaving(),
+                    health));
         }
         return new LoadBalancerView(
                 ResourceHeader.of(resource),
@@ -54,7 +49,8 @@ public record LoadBalancerView(
                 spec.entrance().port().orElseThrow(),
                 spec.entrance().protocol(),
                 spec.drain().isEmpty()
-                        && observed.filter(each -> each.state().equals("active")).isPresent(),
+                        && observed.filter(each -> each.state().equals("active"))
+                                .isPresent(),
                 spec.drain()
                         .map(BalancerDrain::describe)
                         .or(() -> observed.map(ObservedBalancer::why))
@@ -63,6 +59,5 @@ public record LoadBalancerView(
     }
 
     /** An instance behind the load balancer; its health is up, down, idle or unknown. */
-    public record Backend(
-            String instance, String instanceName, String address, boolean leaving, String health) {}
+    public record Backend(String instance, String instanceName, String address, boolean leaving, String health) {}
 }

@@ -59,7 +59,8 @@ final class LoadHistory {
         int silent = 0;
         int waiting = 0;
         for (ElasticMember member : members) {
-            double waited = average(waits.getOrDefault(member.id(), List.of()), end).orElse(0);
+            double waited =
+                    average(waits.getOrDefault(member.id(), List.of()), end).orElse(0);
             boolean overloaded = waited > OVERLOADED;
             // Counted whether it answers or not: overload also makes health checks fail.
             waiting += overloaded ? 1 : 0;
@@ -75,14 +76,14 @@ final class LoadHistory {
         return new LoadSample(ago, work, heard, silent, waiting);
     }
 
-    /**
-     * Returns the sum, or empty if any source is missing: a partial sum would understate the load.
-     */
+    /** Returns the sum, or empty if any source is missing: a partial sum would understate the load. */
     private static OptionalDouble sum(List<List<InstanceLoadSource.Point>> points, Instant end) {
-        List<OptionalDouble> all = points.stream().map(some -> average(some, end)).toList();
+        List<OptionalDouble> all =
+                points.stream().map(some -> average(some, end)).toList();
         return all.isEmpty() || all.stream().anyMatch(OptionalDouble::isEmpty)
                 ? OptionalDouble.empty()
-                : OptionalDouble.of(all.stream().mapToDouble(OptionalDouble::getAsDouble).sum());
+                : OptionalDouble.of(
+                        all.stream().mapToDouble(OptionalDouble::getAsDouble).sum());
     }
 
     private static OptionalDouble average(List<InstanceLoadSource.Point> points, Instant end) {

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Allocates the worker ports that forward to elastic instances. No two instances have the same,
- * whichever worker they are on, so that any worker can take any of them.
+ * Allocates the worker ports that forward to elastic instances. No two instances have the same, whichever worker they
+ * are on, so that any worker can take any of them.
  */
 final class NodePortAllocator {
 
@@ -30,17 +30,14 @@ final class NodePortAllocator {
         resources.list(Type.LOAD_BALANCER).forEach(b -> taken.addAll(b.spec().ports()));
         resources
                 .list(Type.CLUSTER)
-                .forEach(
-                        c ->
-                                c.spec()
-                                        .elastic()
-                                        .ifPresent(e -> e.entrance().port().ifPresent(taken::add)));
+                .forEach(c ->
+                        c.spec().elastic().ifPresent(e -> e.entrance().port().ifPresent(taken::add)));
         resources.list(Type.NODE).forEach(n -> taken.addAll(n.spec().ports().own()));
     }
 
     /**
-     * Reserves a free port. The search starts at a different port for each instance, because a
-     * deleted instance's container holds its port for a few more seconds.
+     * Reserves a free port. The search starts at a different port for each instance, because a deleted instance's
+     * container holds its port for a few more seconds.
      *
      * @param instance id of the instance that gets the port
      */

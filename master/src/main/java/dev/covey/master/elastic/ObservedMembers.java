@@ -27,12 +27,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Derives the health of a cluster's instances from workers' reports. */
-record ObservedMembers(
-        String cluster,
-        Resources resources,
-        OwnedResources all,
-        ElasticState before,
-        Instant time) {
+record ObservedMembers(String cluster, Resources resources, OwnedResources all, ElasticState before, Instant time) {
 
     /** The label that protects an instance from scale-in. */
     private static final String PROTECTED = "protected";
@@ -41,13 +36,10 @@ record ObservedMembers(
     private static final Duration AGENT_GRACE = Duration.ofMinutes(2);
 
     List<ElasticMember> members() {
-        List<Map<String, Health>> fronts =
-                Stream.of(
-                                onWorkers(),
-                                inCloud().map(ObservedMembers::health).stream(),
-                                Stream.of(inbounds()))
-                        .flatMap(all -> all)
-                        .toList();
+        List<Map<String, Health>> fronts = Stream.of(
+                        onWorkers(), inCloud().map(ObservedMembers::health).stream(), Stream.of(inbounds()))
+                .flatMap(all -> all)
+                .toList();
         return all.members().stream().map(instance -> member(instance, fronts)).toList();
     }
 
@@ -56,8 +48,7 @@ record ObservedMembers(
         return Stream.concat(
                         all.balancers().stream()
                                 .filter(b -> b.spec().drain().isEmpty())
-                                .flatMap(
-                                        b -> ObservedBalancer.of(resources.view(), b.id()).stream())
+                                .flatMap(b -> ObservedBalancer.of(resources.view(), b.id()).stream())
                                 .filter(b -> b.state().equals("failed"))
                                 .map(ObservedBalancer::why),
                         inCloud().stream()
@@ -75,12 +66,10 @@ record ObservedMembers(
         return all.balancers().stream()
                 .filter(b -> BalancerDrainer.isReporting(resources, b.spec()))
                 .filter(b -> lostSince(b.spec().node()).isEmpty())
-                .flatMap(
-                        b ->
-                                ObservedBalancer.of(resources.view(), b.id())
-                                        .filter(o -> o.node().equals(b.spec().node()))
-                                        .filter(o -> o.state().equals("active"))
-                                        .stream())
+                .flatMap(b -> ObservedBalancer.of(resources.view(), b.id())
+                        .filter(o -> o.node().equals(b.spec().node()))
+                        .filter(o -> o.state().equals("active"))
+                        .stream())
                 .map(ObservedBalancer::members);
     }
 
@@ -91,13 +80,9 @@ record ObservedMembers(
             String instance = inbound.meta().labels().get(ElasticWorkerSetup.LABEL);
             if (instance != null) {
                 // Replacing the instance would repair neither a firewall nor a masquerade site.
-                boolean serves =
-                        inbound.status()
-                                .filter(
-                                        s ->
-                                                s.state() == InboundStatus.State.ACTIVE
-                                                        || s.withdrawnByProbes())
-                                .isPresent();
+                boolean serves = inbound.status()
+                        .filter(s -> s.state() == InboundStatus.State.ACTIVE || s.withdrawnByProbes())
+                        .isPresent();
                 health.put(instance, serves ? Health.UP : Health.DOWN);
             }
         }
@@ -110,17 +95,18 @@ record ObservedMembers(
         return health;
     }
 
-    private ElasticMember member(
-            Resource<InstanceSpec, InstanceStatus> instance, List<Map<String, Health>> fronts) {
-        List<Health> opinions =
-                fronts.stream()
-                        .flatMap(front -> Optional.ofNullable(front.get(instance.id())).stream())
-                        .toList();
+    private ElasticMember member(Resource<InstanceSpec, InstanceStatus> instance, List<Map<String, Health>> fronts) {
+        List<Health> opinions = fronts.stream()
+                .flatMap(front -> Optional.ofNullable(front.get(instance.id())).stream())
+                .toList();
         Optional<Seen> was = Optional.ofNullable(before.seen().get(instance.id()));
         Presence is = presence(instance, opinions, was);
         return new ElasticMember(
                 instance.id(),
-                instance.spec().owner().flatMap(InstanceSpec.Owner::memberVersion).orElseThrow(),
+                instance.spec()
+                        .owner()
+                        .flatMap(InstanceSpec.Owner::memberVersion)
+                        .orElseThrow(),
                 instance.meta().createdAt(),
                 was.filter(seen -> seen.presence() == is).orElseGet(() -> new Seen(is, time)),
                 Optional.ofNullable(before.leaving().get(instance.id())),
@@ -168,13 +154,9 @@ record ObservedMembers(
                 .isPresent();
     }
 
-    /**
-     * Returns an instance's health. A running instance without reports keeps its previous state.
-     */
+    /** Returns an instance's health. A running instance without reports keeps its previous state. */
     private static Presence presence(
-            Resource<InstanceSpec, InstanceStatus> instance,
-            List<Health> opinions,
-            Optional<Seen> was) {
+            Resource<InstanceSpec, InstanceStatus> instance, List<Health> opinions, Optional<Seen> was) {
         InstanceStatus.State state =
                 instance.status().map(InstanceStatus::state).orElse(InstanceStatus.State.PENDING);
         if (state == InstanceStatus.State.PENDING) {
@@ -186,8 +168,6 @@ record ObservedMembers(
         if (opinions.isEmpty()) {
             return was.map(Seen::presence).orElse(Presence.COMING);
         }
-        return opinions.stream().anyMatch(o -> o != Health.DOWN)
-                ? Presence.ANSWERING
-                : Presence.SILENT;
+        return opinions.stream().anyMatch(o -> o != Health.DOWN) ? Presence.ANSWERING : Presence.SILENT;
     }
 }

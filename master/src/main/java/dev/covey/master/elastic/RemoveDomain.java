@@ -39,7 +39,6 @@ public record RemoveDomain(String cluster, String name, OptionalLong revision) i
             throw new ProblemException(new Problem.NotFound(Kind.DOMAIN, name));
         }
         CommandPreconditions.revision(old, revision);
-        return CommandPlan.of(
-                context.newTransaction().delete(old), old.key(), "name " + old.name());
+        return CommandPlan.of(context.newTransaction().delete(old), old.key(), "name " + old.name());
     }
 }

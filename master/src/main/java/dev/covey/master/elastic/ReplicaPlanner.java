@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Which instances come and go. Pure, and without a memory of its own: a roll-out is nothing but
- * this judgement, made again and again, so that any master goes on with it at any point.
+ * Which instances come and go. Pure, and without a memory of its own: a roll-out is nothing but this judgement, made
+ * again and again, so that any master goes on with it at any point.
  *
  * @param size how many are wanted
  * @param version that they are to have
@@ -51,22 +51,22 @@ record ReplicaPlanner(
         Set<String> replaced = replaced(members);
         Set<String> leave = new TreeSet<>();
         silentTooLong(members, replaced).forEach(m -> leave.add(m.id()));
-        List<ElasticMember> staying =
-                members.stream().filter(m -> m.stays() && !leave.contains(m.id())).toList();
-        int fresh = (int) staying.stream().filter(m -> !replaced.contains(m.id())).count();
+        List<ElasticMember> staying = members.stream()
+                .filter(m -> m.stays() && !leave.contains(m.id()))
+                .toList();
+        int fresh =
+                (int) staying.stream().filter(m -> !replaced.contains(m.id())).count();
         boolean rolling = fresh < staying.size();
         int missing = size - staying.size();
         // A displaced instance is always replaced before it leaves, whatever an update may do.
-        int surge =
-                Math.max(
-                        rollout.surge(),
-                        staying.stream().anyMatch(ElasticMember::displaced) ? 1 : 0);
+        int surge = Math.max(rollout.surge(), staying.stream().anyMatch(ElasticMember::displaced) ? 1 : 0);
         int beside = rolling ? Math.min(size - fresh, missing + surge) : 0;
         surplus(staying, replaced).forEach(m -> leave.add(m.id()));
         Set<String> remove = new TreeSet<>();
         members.stream().filter(this::isDrained).forEach(m -> remove.add(m.id()));
-        int draining =
-                (int) members.stream().filter(m -> !m.stays() && m.version() != version).count();
+        int draining = (int) members.stream()
+                .filter(m -> !m.stays() && m.version() != version)
+                .count();
         int made = Math.max(0, Math.max(missing, beside) - (surge == 0 ? draining : 0));
         int renewed = (int) staying.stream().filter(m -> m.version() == version).count();
         int make = rollout.canary() == 0 ? made : Math.clamp(rollout.canary() - renewed, 0, made);
@@ -75,10 +75,9 @@ record ReplicaPlanner(
 
     /** Returns the displaced and outdated instances to replace, within the canary limit. */
     private Set<String> replaced(List<ElasticMember> members) {
-        List<ElasticMember> old =
-                members.stream()
-                        .filter(m -> m.stays() && !m.displaced() && m.version() != version)
-                        .toList();
+        List<ElasticMember> old = members.stream()
+                .filter(m -> m.stays() && !m.displaced() && m.version() != version)
+                .toList();
         int waiting = rollout.canary() == 0 ? 0 : Math.max(0, size - rollout.canary());
         Set<String> replaced = new TreeSet<>();
         members.stream().filter(ElasticMember::displaced).forEach(m -> replaced.add(m.id()));
@@ -89,8 +88,8 @@ record ReplicaPlanner(
     }
 
     /**
-     * Returns the unhealthy instances to remove: one at a time, since replacing all would only add
-     * load, plus those due for replacement anyway.
+     * Returns the unhealthy instances to remove: one at a time, since replacing all would only add load, plus those due
+     * for replacement anyway.
      */
     private List<ElasticMember> silentTooLong(List<ElasticMember> members, Set<String> replaced) {
         List<ElasticMember> silent = new ArrayList<>();
@@ -114,43 +113,40 @@ record ReplicaPlanner(
     private List<ElasticMember> surplus(List<ElasticMember> staying, Set<String> replaced) {
         boolean rolling = staying.stream().anyMatch(m -> replaced.contains(m.id()));
         Duration ready = Duration.ofSeconds(rolling ? rollout.readySeconds() : 0);
-        long serving =
-                staying.stream().filter(m -> m.hasBeen(Presence.ANSWERING, ready, now)).count();
+        long serving = staying.stream()
+                .filter(m -> m.hasBeen(Presence.ANSWERING, ready, now))
+                .count();
         if (!rolling) {
             return firstToGo(
-                    staying.stream().filter(m -> !m.scaleInProtected()).toList(),
-                    staying,
-                    staying.size() - size);
+                    staying.stream().filter(m -> !m.scaleInProtected()).toList(), staying, staying.size() - size);
         }
         List<ElasticMember> candidates =
                 staying.stream().filter(m -> replaced.contains(m.id())).toList();
         if (serving > size) {
             return firstToGo(candidates, staying, serving - size);
         }
-        List<ElasticMember> outdated = candidates.stream().filter(m -> !m.displaced()).toList();
+        List<ElasticMember> outdated =
+                candidates.stream().filter(m -> !m.displaced()).toList();
         return firstToGo(outdated, staying, serving - size + rollout.unavailable());
     }
 
     /** Picks the unhealthy, then the outdated, then those in the fullest zone and worker. */
-    private List<ElasticMember> firstToGo(
-            List<ElasticMember> candidates, List<ElasticMember> members, long count) {
+    private List<ElasticMember> firstToGo(List<ElasticMember> candidates, List<ElasticMember> members, long count) {
         if (count <= 0) {
             return List.of();
         }
-        SpreadCounts counts =
-                new SpreadCounts(
-                        resources,
-                        members.stream()
-                                .filter(ElasticMember::stays)
-                                .map(ElasticMember::worker)
-                                .toList());
-        Comparator<ElasticMember> order =
-                Comparator.comparing(ElasticMember::isHealthy)
-                        .thenComparing(m -> !m.displaced())
-                        .thenComparing(m -> m.version() == version)
-                        .thenComparingLong(m -> -counts.crowding(m.worker()))
-                        .thenComparing(ElasticMember::createdAt, Comparator.reverseOrder())
-                        .thenComparing(ElasticMember::id);
+        SpreadCounts counts = new SpreadCounts(
+                resources,
+                members.stream()
+                        .filter(ElasticMember::stays)
+                        .map(ElasticMember::worker)
+                        .toList());
+        Comparator<ElasticMember> order = Comparator.comparing(ElasticMember::isHealthy)
+                .thenComparing(m -> !m.displaced())
+                .thenComparing(m -> m.version() == version)
+                .thenComparingLong(m -> -counts.crowding(m.worker()))
+                .thenComparing(ElasticMember::createdAt, Comparator.reverseOrder())
+                .thenComparing(ElasticMember::id);
         List<ElasticMember> left = new ArrayList<>(candidates);
         List<ElasticMember> picked = new ArrayList<>();
         while (picked.size() < count && !left.isEmpty()) {
@@ -165,11 +161,7 @@ record ReplicaPlanner(
     /** Returns whether a draining instance is idle, unhealthy or past the drain timeout. */
     private boolean isDrained(ElasticMember member) {
         return member.leaving()
-                .filter(
-                        since ->
-                                member.idle()
-                                        || !member.isHealthy()
-                                        || !now.isBefore(since.plus(drain)))
+                .filter(since -> member.idle() || !member.isHealthy() || !now.isBefore(since.plus(drain)))
                 .isPresent();
     }
 }

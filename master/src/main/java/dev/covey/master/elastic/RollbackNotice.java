@@ -14,9 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Describes an update that was rolled back, for its operation, its event and the cluster status.
- */
+/** Describes an update that was rolled back, for its operation, its event and the cluster status. */
 final class RollbackNotice {
 
     private static final Duration SHOWN_FOR = Duration.ofDays(1);
@@ -29,18 +27,15 @@ final class RollbackNotice {
             ElasticSpec refused,
             InstanceSpec restored,
             List<Resource<InstanceSpec, InstanceStatus>> members) {
-        String example =
-                members.stream()
-                        .filter(
-                                i ->
-                                        i.spec()
-                                                        .owner()
-                                                        .flatMap(InstanceSpec.Owner::memberVersion)
-                                                        .orElseThrow()
-                                                == refused.version())
-                        .min(Comparator.comparing(i -> i.meta().createdAt()))
-                        .map(RollbackNotice::example)
-                        .orElse("");
+        String example = members.stream()
+                .filter(i -> i.spec()
+                                .owner()
+                                .flatMap(InstanceSpec.Owner::memberVersion)
+                                .orElseThrow()
+                        == refused.version())
+                .min(Comparator.comparing(i -> i.meta().createdAt()))
+                .map(RollbackNotice::example)
+                .orElse("");
         return "The update with image '%s' was rolled back: its instances did not answer."
                         .formatted(image(resources, refused.member()))
                 + " The cluster keeps image '%s'.%s".formatted(image(resources, restored), example);
@@ -48,8 +43,7 @@ final class RollbackNotice {
 
     /** The message, while it is recent enough to be a warning. */
     static Optional<String> warning(Optional<ElasticState.Refusal> refusal, Instant now) {
-        return refusal.filter(r -> now.isBefore(r.at().plus(SHOWN_FOR)))
-                .map(ElasticState.Refusal::message);
+        return refusal.filter(r -> now.isBefore(r.at().plus(SHOWN_FOR))).map(ElasticState.Refusal::message);
     }
 
     private static String example(Resource<InstanceSpec, InstanceStatus> instance) {
@@ -57,17 +51,12 @@ final class RollbackNotice {
         String cause = why.isEmpty() ? "" : " %s: %s".formatted(instance.name(), why);
         return instance.spec().runsInCloud()
                 ? cause
-                : cause
-                        + " See 'covey instance logs %s'."
-                                .formatted(ShellWords.lastArgument(instance.name()));
+                : cause + " See 'covey instance logs %s'.".formatted(ShellWords.lastArgument(instance.name()));
     }
 
     private static String image(Resources resources, InstanceSpec member) {
         return member.runsInCloud()
                 ? member.image()
-                : resources
-                        .get(Type.IMAGE, member.image())
-                        .map(Resource::name)
-                        .orElse(member.image());
+                : resources.get(Type.IMAGE, member.image()).map(Resource::name).orElse(member.image());
     }
 }

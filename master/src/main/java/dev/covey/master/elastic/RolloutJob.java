@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Reports the progress of an elastic cluster's update until it completes or fails. The cluster's
- * controller sees to that, with or without this job: to cancel it ends the waiting only.
+ * Reports the progress of an elastic cluster's update until it completes or fails. The cluster's controller sees to
+ * that, with or without this job: to cancel it ends the waiting only.
  *
  * @param pause lets that much time pass
  */
@@ -94,9 +94,7 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Opera
         if (state.refused() == version) {
             throw failed(
                     "rollout_given_up",
-                    state.refusal()
-                            .map(ElasticState.Refusal::message)
-                            .orElse("The new instances did not answer."));
+                    state.refusal().map(ElasticState.Refusal::message).orElse("The new instances did not answer."));
         }
         if (spec.version() != version) {
             return Optional.of("A newer change superseded this update.");
@@ -106,33 +104,27 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Opera
         }
         boolean lazy = spec.rollout().mode() == ElasticSpec.Rollout.Mode.LAZY;
         return lazy && state.proven().isPresent()
-                ? Optional.of(
-                        "Only instances created from now on use the new settings. "
-                                + state.status().why())
+                ? Optional.of("Only instances created from now on use the new settings. "
+                        + state.status().why())
                 : Optional.empty();
     }
 
     /** Returns the result once the canary instances are healthy; empty until then. */
-    private static Optional<String> canaryResult(
-            Resources resources, String id, ElasticSpec spec, ElasticState state) {
-        long fresh =
-                resources.list(Type.INSTANCE).stream()
-                        .filter(
-                                i ->
-                                        i.spec()
-                                                .owner()
-                                                .filter(o -> o.cluster().equals(id))
-                                                .flatMap(InstanceSpec.Owner::memberVersion)
-                                                .filter(version -> version == spec.version())
-                                                .isPresent())
-                        .map(i -> state.seen().get(i.id()))
-                        .filter(seen -> seen != null && seen.presence() == Presence.ANSWERING)
-                        .count();
+    private static Optional<String> canaryResult(Resources resources, String id, ElasticSpec spec, ElasticState state) {
+        long fresh = resources.list(Type.INSTANCE).stream()
+                .filter(i -> i.spec()
+                        .owner()
+                        .filter(o -> o.cluster().equals(id))
+                        .flatMap(InstanceSpec.Owner::memberVersion)
+                        .filter(version -> version == spec.version())
+                        .isPresent())
+                .map(i -> state.seen().get(i.id()))
+                .filter(seen -> seen != null && seen.presence() == Presence.ANSWERING)
+                .count();
         int canary = spec.rollout().canary();
         return canary > 0 && fresh >= canary && state.leaving().isEmpty()
-                ? Optional.of(
-                        "%d of %s updated. 'covey cluster rollout' replaces the others."
-                                .formatted(fresh, ElasticStatusBuilder.instancesAre(state.size())))
+                ? Optional.of("%d of %s updated. 'covey cluster rollout' replaces the others."
+                        .formatted(fresh, ElasticStatusBuilder.instancesAre(state.size())))
                 : Optional.empty();
     }
 

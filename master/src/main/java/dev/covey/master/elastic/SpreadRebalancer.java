@@ -23,9 +23,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Restores the spread of an elastic cluster by naming one instance at a time for {@link
- * ReplicaPlanner} to replace. Every move strictly improves the spread, so moves come to an end.
- * Used for one pass.
+ * Restores the spread of an elastic cluster by naming one instance at a time for {@link ReplicaPlanner} to replace.
+ * Every move strictly improves the spread, so moves come to an end. Used for one pass.
  */
 final class SpreadRebalancer {
 
@@ -51,11 +50,7 @@ final class SpreadRebalancer {
     record Result(SpreadState state, Optional<String> warning) {}
 
     SpreadRebalancer(
-            Resources resources,
-            ElasticSpec spec,
-            List<ElasticMember> members,
-            Duration patience,
-            Instant now) {
+            Resources resources, ElasticSpec spec, List<ElasticMember> members, Duration patience, Instant now) {
         this.resources = resources;
         this.spec = spec;
         this.members = members;
@@ -64,17 +59,15 @@ final class SpreadRebalancer {
         this.now = now;
     }
 
-    /**
-     * Continues, abandons or starts a move in a cluster that should have {@code size} instances.
-     */
+    /** Continues, abandons or starts a move in a cluster that should have {@code size} instances. */
     Result next(SpreadState before, int size) {
         if (spec.runsInCloud()) {
             return new Result(SpreadState.NONE, Optional.empty());
         }
         WorkerInventory workers = new WorkerInventory(resources, _ -> false);
         Map<String, Instant> avoided = avoided(before, workers);
-        Optional<Move> move =
-                before.move().filter(m -> isEnabled() && !isReplacing() && source(m).isPresent());
+        Optional<Move> move = before.move()
+                .filter(m -> isEnabled() && !isReplacing() && source(m).isPresent());
         if (move.isPresent() && hasFailed(move.get(), workers)) {
             avoided.put(move.get().target(), now.plus(AVOID_FOR));
             move = Optional.empty();
@@ -85,7 +78,8 @@ final class SpreadRebalancer {
                         || findMove(workers, staying, Set.of()).isEmpty())) {
             return new Result(new SpreadState(move, avoided), singleWorkerWarning(size));
         }
-        List<ElasticMember> movable = staying.stream().filter(m -> !m.scaleInProtected()).toList();
+        List<ElasticMember> movable =
+                staying.stream().filter(m -> !m.scaleInProtected()).toList();
         Optional<Move> possible = move.or(() -> findMove(workers, movable, avoided.keySet()));
         if (move.isEmpty() && isEnabled() && isStable()) {
             move = possible.filter(m -> hasBeenReady(m.target()));
@@ -93,8 +87,7 @@ final class SpreadRebalancer {
         return new Result(
                 new SpreadState(move, avoided),
                 Optional.of(
-                        "The instances are not spread evenly over zones and workers. "
-                                + remedy(possible.isPresent())));
+                        "The instances are not spread evenly over zones and workers. " + remedy(possible.isPresent())));
     }
 
     /** A new instance that stays unhealthy while its equals are healthy points to its worker. */
@@ -105,8 +98,7 @@ final class SpreadRebalancer {
             if (member.hasBeen(Presence.SILENT, patience, now)
                     && member.seen().since().isBefore(member.createdAt().plus(STARTUP))
                     && workers.isOpen(member.worker())
-                    && staying.stream()
-                            .anyMatch(m -> m.isHealthy() && m.version() == member.version())) {
+                    && staying.stream().anyMatch(m -> m.isHealthy() && m.version() == member.version())) {
                 avoided.putIfAbsent(member.worker(), now.plus(AVOID_FOR));
             }
         }
@@ -119,13 +111,11 @@ final class SpreadRebalancer {
 
     private boolean isReplacing() {
         boolean rolling = spec.rollout().mode() == ElasticSpec.Rollout.Mode.ROLLING;
-        return staying.stream()
-                .anyMatch(m -> m.displaced() || (rolling && m.version() != spec.version()));
+        return staying.stream().anyMatch(m -> m.displaced() || (rolling && m.version() != spec.version()));
     }
 
     private boolean isStable() {
-        return members.stream()
-                .allMatch(m -> m.stays() && m.hasBeen(Presence.ANSWERING, CLUSTER_STABLE, now));
+        return members.stream().allMatch(m -> m.stays() && m.hasBeen(Presence.ANSWERING, CLUSTER_STABLE, now));
     }
 
     private boolean hasBeenReady(String worker) {
@@ -147,20 +137,18 @@ final class SpreadRebalancer {
         if (now.isAfter(move.since().plus(STARTUP).plusSeconds(spec.rollout().readySeconds()))) {
             return true;
         }
-        List<ElasticMember> added =
-                staying.stream()
-                        .filter(m -> !m.createdAt().isBefore(move.since()) && !m.worker().isEmpty())
-                        .toList();
+        List<ElasticMember> added = staying.stream()
+                .filter(m ->
+                        !m.createdAt().isBefore(move.since()) && !m.worker().isEmpty())
+                .toList();
         ElasticMember source = source(move).orElseThrow();
         SpreadCounts others =
                 counts(workers, m -> !m.equals(source) && m.createdAt().isBefore(move.since()));
         long before = others.crowding(source.worker());
         return !added.isEmpty()
                 && added.stream()
-                        .allMatch(
-                                m ->
-                                        m.hasBeen(Presence.SILENT, patience, now)
-                                                || others.crowding(m.worker()) >= before);
+                        .allMatch(m ->
+                                m.hasBeen(Presence.SILENT, patience, now) || others.crowding(m.worker()) >= before);
     }
 
     private SpreadCounts counts(WorkerInventory workers, Predicate<ElasticMember> which) {
@@ -174,21 +162,17 @@ final class SpreadRebalancer {
     }
 
     /** Finds the most crowded candidate for which a less crowded worker has room. */
-    private Optional<Move> findMove(
-            WorkerInventory workers, List<ElasticMember> candidates, Set<String> avoided) {
+    private Optional<Move> findMove(WorkerInventory workers, List<ElasticMember> candidates, Set<String> avoided) {
         SpreadCounts counts = counts(workers, _ -> true);
         Scheduler scheduler = workers.scheduler();
         ResourceRequirements requirements =
                 workers.need(spec.member().onWorker().orElseThrow()).failedOn(avoided);
-        List<ElasticMember> ordered =
-                candidates.stream()
-                        .filter(m -> workers.isOpen(m.worker()))
-                        .sorted(
-                                Comparator.comparingLong(
-                                                (ElasticMember m) -> -counts.crowding(m.worker()))
-                                        .thenComparing(ElasticMember::createdAt)
-                                        .thenComparing(ElasticMember::id))
-                        .toList();
+        List<ElasticMember> ordered = candidates.stream()
+                .filter(m -> workers.isOpen(m.worker()))
+                .sorted(Comparator.comparingLong((ElasticMember m) -> -counts.crowding(m.worker()))
+                        .thenComparing(ElasticMember::createdAt)
+                        .thenComparing(ElasticMember::id))
+                .toList();
         for (ElasticMember member : ordered) {
             counts.add(member.worker(), -1);
             long here = counts.crowding(member.worker());
@@ -215,15 +199,13 @@ final class SpreadRebalancer {
     }
 
     private Optional<String> singleWorkerWarning(int size) {
-        List<String> used = staying.stream().map(ElasticMember::worker).distinct().toList();
+        List<String> used =
+                staying.stream().map(ElasticMember::worker).distinct().toList();
         if (size < 2 || staying.size() < 2 || used.size() != 1) {
             return Optional.empty();
         }
         return resources
                 .get(Type.NODE, used.getFirst())
-                .map(
-                        worker ->
-                                "All instances run on worker '%s' and would fail with it."
-                                        .formatted(worker.name()));
+                .map(worker -> "All instances run on worker '%s' and would fail with it.".formatted(worker.name()));
     }
 }

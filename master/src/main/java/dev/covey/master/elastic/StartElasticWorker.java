@@ -28,8 +28,7 @@ import java.util.Set;
  *
  * @param instance id
  */
-public record StartElasticWorker(String instance, Writer writer, StoreSealer seals)
-        implements Command {
+public record StartElasticWorker(String instance, Writer writer, StoreSealer seals) implements Command {
 
     /** Allows time for scheduling and for copying the image. */
     private static final Duration LIFE = Duration.ofHours(6);
@@ -57,36 +56,22 @@ public record StartElasticWorker(String instance, Writer writer, StoreSealer sea
     /** A running instance keeps the join command it already has. */
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<InstanceSpec, InstanceStatus> old =
-                context.resources().require(Type.INSTANCE, instance);
+        Resource<InstanceSpec, InstanceStatus> old = context.resources().require(Type.INSTANCE, instance);
         TransactionBuilder builder = context.newTransaction();
         if (!old.spec().running()) {
             JoinSecret secret = JoinSecret.generate(context.ids()::secret);
-            JoinStringSpec string =
-                    JoinStringSpec.withoutApproval(
-                            Set.of(NodeRole.WORKER),
-                            secret.hash(),
-                            context.now().plus(LIFE),
-                            1,
-                            "");
+            JoinStringSpec string = JoinStringSpec.withoutApproval(
+                    Set.of(NodeRole.WORKER), secret.hash(), context.now().plus(LIFE), 1, "");
             String id = context.ids().id();
-            String line =
-                    QUICKLY
-                            + writer.line(context.resources(), id, string, secret.text())
-                            + " --node-name=%s --public-address \"$COVEY_HOST\""
-                                    .formatted(ShellWords.quote(old.name()));
-            String row =
-                    new Key(Kind.CLUSTER, old.spec().owner().orElseThrow().cluster()).specRow();
-            InstanceSpec invited =
-                    switch (old.spec()) {
-                        case CloudServerSpec server ->
-                                server.started(seals.seal(row, ElasticWorkerSetup.script(line)));
-                        case WorkerInstanceSpec container ->
-                                container.started(ElasticWorkerSetup.LINE, seals.seal(row, line));
-                    };
-            builder.create(
-                            ResourceMeta.first(id, "join-" + id.substring(0, 8), context.now()),
-                            string)
+            String line = QUICKLY
+                    + writer.line(context.resources(), id, string, secret.text())
+                    + " --node-name=%s --public-address \"$COVEY_HOST\"".formatted(ShellWords.quote(old.name()));
+            String row = new Key(Kind.CLUSTER, old.spec().owner().orElseThrow().cluster()).specRow();
+            InstanceSpec invited = switch (old.spec()) {
+                case CloudServerSpec server -> server.started(seals.seal(row, ElasticWorkerSetup.script(line)));
+                case WorkerInstanceSpec container -> container.started(ElasticWorkerSetup.LINE, seals.seal(row, line));
+            };
+            builder.create(ResourceMeta.first(id, "join-" + id.substring(0, 8), context.now()), string)
                     .update(old, old.meta().next(), invited);
         }
         return CommandPlan.of(builder, old.key(), "name " + old.name());

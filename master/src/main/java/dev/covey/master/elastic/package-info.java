@@ -1,7 +1,4 @@
-/**
- * Elastic clusters: their API, reconciliation, rolling updates, load balancers, bastions and
- * domains.
- */
+/** Elastic clusters: their API, reconciliation, rolling updates, load balancers, bastions and domains. */
 @NullMarked
 package dev.covey.master.elastic;
 

@@ -15,9 +15,9 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Encrypts file contents for the store, which witnesses hold too. Each content gets its own AES-GCM
- * key, and only that key is sealed: sealed text would take a third more of the heap. A row is the
- * sealed key's length, the sealed key and the ciphertext. Thread-safe.
+ * Encrypts file contents for the store, which witnesses hold too. Each content gets its own AES-GCM key, and only that
+ * key is sealed: sealed text would take a third more of the heap. A row is the sealed key's length, the sealed key and
+ * the ciphertext. Thread-safe.
  */
 record ConfigContentCipher(StoreSealer seals, IdGenerator ids) {
     private static final int KEY_BYTES = 32;
@@ -28,7 +28,8 @@ record ConfigContentCipher(StoreSealer seals, IdGenerator ids) {
     RowMutation.Put encrypt(String digest, byte[] content) {
         String row = ConfigTree.CONTENTS + digest;
         byte[] key = ids.secret(KEY_BYTES);
-        byte[] sealedKey = Json.utf8(seals.seal(row, HexFormat.of().formatHex(key)).box());
+        byte[] sealedKey =
+                Json.utf8(seals.seal(row, HexFormat.of().formatHex(key)).box());
         byte[] encrypted = run(Cipher.ENCRYPT_MODE, key, content, 0);
         return new RowMutation.Put(
                 row,
@@ -43,8 +44,7 @@ record ConfigContentCipher(StoreSealer seals, IdGenerator ids) {
         String row = ConfigTree.CONTENTS + file.digest();
         byte[] value = tree.view().get(row).orElseThrow().value();
         int length = ByteBuffer.wrap(value).getInt();
-        var sealedKey =
-                new SealedSecret(new String(value, Integer.BYTES, length, StandardCharsets.UTF_8));
+        var sealedKey = new SealedSecret(new String(value, Integer.BYTES, length, StandardCharsets.UTF_8));
         return run(
                 Cipher.DECRYPT_MODE,
                 HexFormat.of().parseHex(seals.open(row, sealedKey)),

@@ -36,10 +36,9 @@ record ConfigEditor(
             case PUT -> put(digest, sizeBytes, defaults(path, 0644));
             case APPEND -> throw new IllegalArgumentException("ConfigWriter turns it into a put");
             case REVERT -> {
-                ConfigEntry old =
-                        request.version()
-                                .map(version -> tree.file(path, version))
-                                .orElseGet(() -> tree.previous(path));
+                ConfigEntry old = request.version()
+                        .map(version -> tree.file(path, version))
+                        .orElseGet(() -> tree.previous(path));
                 put(old.digest(), old.sizeBytes(), old.attributes());
             }
             case MKDIR -> mkdir(path, requested(defaults(path, 0755), author.at()));
@@ -63,9 +62,7 @@ record ConfigEditor(
         }
         if (!found.orElse("").equals(expected)) {
             throw conflict(
-                    "file_changed",
-                    "Expected '%s' to be unchanged, but somebody has changed it. Read it again.",
-                    path);
+                    "file_changed", "Expected '%s' to be unchanged, but somebody has changed it. Read it again.", path);
         }
     }
 
@@ -87,18 +84,12 @@ record ConfigEditor(
     }
 
     private void rename(ConfigEntry source, String target) {
-        FieldChecks.that(
-                !ConfigPaths.contains(source.path(), target),
-                "target",
-                "outside the renamed path",
-                target);
+        FieldChecks.that(!ConfigPaths.contains(source.path(), target), "target", "outside the renamed path", target);
         requireParent(target);
         requireReplaceable(target, source.type());
-        List<ConfigEntry> moved =
-                Stream.concat(
-                                Stream.of(source),
-                                tree.entries(source.path() + "/").limit(MAX_RENAMED))
-                        .toList();
+        List<ConfigEntry> moved = Stream.concat(
+                        Stream.of(source), tree.entries(source.path() + "/").limit(MAX_RENAMED))
+                .toList();
         if (moved.size() > MAX_RENAMED) {
             throw conflict(
                     "rename_too_large",
@@ -108,7 +99,8 @@ record ConfigEditor(
         for (ConfigEntry entry : moved) {
             copy(
                     entry,
-                    ConfigPaths.check(target + entry.path().substring(source.path().length())),
+                    ConfigPaths.check(
+                            target + entry.path().substring(source.path().length())),
                     entry.attributes());
             delete(entry);
         }
@@ -122,14 +114,11 @@ record ConfigEditor(
         write(entry.path(), EntryType.DELETED, 0, "", entry.attributes());
     }
 
-    private void write(
-            String path, EntryType type, int sizeBytes, String digest, Attributes wanted) {
+    private void write(String path, EntryType type, int sizeBytes, String digest, Attributes wanted) {
         // No umask or copied mode may open the private directory to all local users.
         int mode = path.equals(ConfigPolicy.PRIVATE) ? wanted.mode() & 0770 : wanted.mode();
         var attributes = new Attributes(mode, wanted.owner(), wanted.group(), wanted.modifiedAt());
-        transaction.apply(
-                new ConfigEntry(
-                        path, type, sizeBytes, digest, attributes, transaction.version(), author));
+        transaction.apply(new ConfigEntry(path, type, sizeBytes, digest, attributes, transaction.version(), author));
     }
 
     private void requireParent(String path) {
@@ -147,10 +136,7 @@ record ConfigEditor(
     private void requireReplaceable(String path, EntryType type) {
         if (tree.entry(path).filter(old -> old.type() != type).isPresent()) {
             throw type == EntryType.FILE
-                    ? conflict(
-                            "is_directory",
-                            "Expected '%s' to be a file, but it is a directory.",
-                            path)
+                    ? conflict("is_directory", "Expected '%s' to be a file, but it is a directory.", path)
                     : notDirectory(path);
         }
         requireEmpty(path);
@@ -158,19 +144,13 @@ record ConfigEditor(
 
     private void requireEmpty(String path) {
         if (tree.entries(path + "/").findAny().isPresent()) {
-            throw conflict(
-                    "directory_not_empty",
-                    "Expected directory '%s' to be empty. Delete its files first.",
-                    path);
+            throw conflict("directory_not_empty", "Expected directory '%s' to be empty. Delete its files first.", path);
         }
     }
 
     private Attributes defaults(String path, int mode) {
         return new Attributes(
-                tree.policy().isHidden(path) ? mode & 0700 : mode,
-                Account.ROOT,
-                Account.ROOT,
-                author.at());
+                tree.policy().isHidden(path) ? mode & 0700 : mode, Account.ROOT, Account.ROOT, author.at());
     }
 
     private Attributes requested(Attributes base, Instant modifiedAt) {
@@ -182,8 +162,7 @@ record ConfigEditor(
     }
 
     private static ProblemException notDirectory(String path) {
-        return conflict(
-                "not_directory", "Expected '%s' to be a directory, but it is a file.", path);
+        return conflict("not_directory", "Expected '%s' to be a directory, but it is a file.", path);
     }
 
     private static ProblemException conflict(String code, String message, String path) {

@@ -26,10 +26,7 @@ record ConfigPolicy(List<ConfigRule> rules) {
         return Stream.concat(
                         Stream.of(PRIVATE),
                         rules.stream()
-                                .filter(
-                                        rule ->
-                                                permission.apply(rule)
-                                                        == ConfigRule.Audience.MASTERS)
+                                .filter(rule -> permission.apply(rule) == ConfigRule.Audience.MASTERS)
                                 .map(ConfigRule::path))
                 .toList();
     }
@@ -46,15 +43,9 @@ record ConfigPolicy(List<ConfigRule> rules) {
     void requireWrite(NodeSpec node, String path) {
         if (!node.master()
                 && restricted(ConfigRule::writers).stream()
-                        .anyMatch(
-                                top ->
-                                        ConfigPaths.contains(top, path)
-                                                || ConfigPaths.contains(path, top))) {
-            throw new ProblemException(
-                    new Problem.Forbidden(
-                            "masters_only",
-                            "Expected a master to change '%s'. See 'covey config rule list'."
-                                    .formatted(path)));
+                        .anyMatch(top -> ConfigPaths.contains(top, path) || ConfigPaths.contains(path, top))) {
+            throw new ProblemException(new Problem.Forbidden(
+                    "masters_only", "Expected a master to change '%s'. See 'covey config rule list'.".formatted(path)));
         }
     }
 
@@ -73,8 +64,6 @@ record ConfigPolicy(List<ConfigRule> rules) {
     }
 
     Stream<ConfigCommand> validators(ConfigEntry entry) {
-        return rules.stream()
-                .flatMap(rule -> rule.validator().stream())
-                .filter(command -> command.covers(entry));
+        return rules.stream().flatMap(rule -> rule.validator().stream()).filter(command -> command.covers(entry));
     }
 }

@@ -41,11 +41,7 @@ record ConfigRule(
         if (!path.isEmpty()) {
             ConfigPaths.check(path);
         }
-        FieldChecks.that(
-                suffix.matches("[\\w.-]{0,64}"),
-                "suffix",
-                "the end of a file name, such as .cfg",
-                suffix);
+        FieldChecks.that(suffix.matches("[\\w.-]{0,64}"), "suffix", "the end of a file name, such as .cfg", suffix);
         FieldChecks.text("check", check, 0, MAX_SCRIPT);
         FieldChecks.text("onChange", onChange, 0, MAX_SCRIPT);
         FieldChecks.maxCount("nodes", nodes.size(), 32);
@@ -55,11 +51,7 @@ record ConfigRule(
                 "writers",
                 "masters if only masters may read",
                 "all");
-        FieldChecks.that(
-                nodes.isEmpty() || !onChange.isEmpty(),
-                "onChange",
-                "a command if nodes are given",
-                "");
+        FieldChecks.that(nodes.isEmpty() || !onChange.isEmpty(), "onChange", "a command if nodes are given", "");
     }
 
     Optional<ConfigCommand> validator() {
@@ -71,9 +63,7 @@ record ConfigRule(
     }
 
     private Optional<ConfigCommand> command(String script) {
-        return script.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new ConfigCommand(path, suffix, script, version));
+        return script.isEmpty() ? Optional.empty() : Optional.of(new ConfigCommand(path, suffix, script, version));
     }
 
     boolean selects(Resource<NodeSpec, NodeStatus> node) {

@@ -28,15 +28,13 @@ record ConfigRuleRequest(
     ConfigRule toRule(long version) {
         FieldChecks.that(
                 !ConfigPaths.contains(ConfigPolicy.PRIVATE, path)
-                        || Stream.of(readers, writers)
-                                .noneMatch(Optional.of(ConfigRule.Audience.ALL)::equals),
+                        || Stream.of(readers, writers).noneMatch(Optional.of(ConfigRule.Audience.ALL)::equals),
                 "readers and writers",
                 "masters in private/",
                 "all");
-        var usualReaders =
-                ConfigPaths.contains(ConfigPolicy.PRIVATE, path)
-                        ? ConfigRule.Audience.MASTERS
-                        : ConfigRule.Audience.ALL;
+        var usualReaders = ConfigPaths.contains(ConfigPolicy.PRIVATE, path)
+                ? ConfigRule.Audience.MASTERS
+                : ConfigRule.Audience.ALL;
         return new ConfigRule(
                 path,
                 readers.orElse(usualReaders),

@@ -49,29 +49,20 @@ record ConfigRulesView(List<ConfigRule> items, List<HookStatus> results) {
             for (ConfigCommand hook : policy.hooks(node)) {
                 if (!hasFiles.computeIfAbsent(
                                 hook, _ -> tree.entries(hook.path()).anyMatch(hook::covers))
-                        && results.stream()
-                                .noneMatch(result -> result.path().equals(hook.path()))) {
+                        && results.stream().noneMatch(result -> result.path().equals(hook.path()))) {
                     continue;
                 }
-                String current =
-                        fingerprints.computeIfAbsent(
-                                new Audience(hook, node.spec().master()),
-                                _ ->
-                                        hook.fingerprint(
-                                                tree.entries(hook.path())
-                                                        .filter(
-                                                                entry ->
-                                                                        policy.mayRead(
-                                                                                node.spec(),
-                                                                                entry.path()))
-                                                        .toList()));
-                statuses.add(
-                        status(
-                                hook,
-                                node.name(),
-                                results.stream()
-                                        .filter(result -> result.fingerprint().equals(current))
-                                        .findFirst()));
+                String current = fingerprints.computeIfAbsent(
+                        new Audience(hook, node.spec().master()),
+                        _ -> hook.fingerprint(tree.entries(hook.path())
+                                .filter(entry -> policy.mayRead(node.spec(), entry.path()))
+                                .toList()));
+                statuses.add(status(
+                        hook,
+                        node.name(),
+                        results.stream()
+                                .filter(result -> result.fingerprint().equals(current))
+                                .findFirst()));
             }
         }
         statuses.sort(Comparator.comparing(HookStatus::path).thenComparing(HookStatus::node));
@@ -81,14 +72,12 @@ record ConfigRulesView(List<ConfigRule> items, List<HookStatus> results) {
                 policy.rules().stream().map(rule -> rule.mapNodes(name)).toList(), statuses);
     }
 
-    private static HookStatus status(
-            ConfigCommand hook, String node, Optional<ConfigProtocol.HookResult> result) {
+    private static HookStatus status(ConfigCommand hook, String node, Optional<ConfigProtocol.HookResult> result) {
         Optional<Integer> exitCode = result.map(ConfigProtocol.HookResult::exitCode);
         return new HookStatus(
                 hook.path(),
                 node,
-                exitCode.map(code -> code == 0 ? State.SUCCEEDED : State.FAILED)
-                        .orElse(State.PENDING),
+                exitCode.map(code -> code == 0 ? State.SUCCEEDED : State.FAILED).orElse(State.PENDING),
                 exitCode,
                 result.map(ConfigProtocol.HookResult::finishedAt),
                 result.map(ConfigProtocol.HookResult::output).orElse(""));

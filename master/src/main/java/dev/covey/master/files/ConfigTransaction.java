@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Builds the rows of one change to the tree, and keeps history, reference counts and totals
- * consistent. Each path may be changed once. Single-use; not thread-safe.
+ * Builds the rows of one change to the tree, and keeps history, reference counts and totals consistent. Each path may
+ * be changed once. Single-use; not thread-safe.
  */
 final class ConfigTransaction {
     static final int MAX_VERSIONS = 32;
@@ -76,11 +76,10 @@ final class ConfigTransaction {
         if (entry.hasContent() && !old.map(ConfigEntry::digest).orElse("").equals(entry.digest())) {
             newFiles.add(entry);
         }
-        builder.put(
-                ConfigTree.historyKey(version(), path),
-                Json.bytes(new ConfigTree.Superseded(superseded)));
-        List<StoreRow> versions =
-                history.stream().filter(row -> ConfigTree.pathOf(row).equals(path)).toList();
+        builder.put(ConfigTree.historyKey(version(), path), Json.bytes(new ConfigTree.Superseded(superseded)));
+        List<StoreRow> versions = history.stream()
+                .filter(row -> ConfigTree.pathOf(row).equals(path))
+                .toList();
         if (versions.size() >= MAX_VERSIONS) {
             prune(versions.getFirst());
         }
@@ -91,12 +90,10 @@ final class ConfigTransaction {
         if (!entry.hasContent()) {
             return;
         }
-        References before =
-                references.computeIfAbsent(
-                        entry.digest(),
-                        digest ->
-                                tree.read(ConfigTree.REFERENCES + digest, References.class)
-                                        .orElse(new References(0, 0)));
+        References before = references.computeIfAbsent(
+                entry.digest(),
+                digest -> tree.read(ConfigTree.REFERENCES + digest, References.class)
+                        .orElse(new References(0, 0)));
         References after = new References(before.current() + current, before.old() + old);
         references.put(entry.digest(), after);
         long size = entry.sizeBytes();
@@ -107,25 +104,19 @@ final class ConfigTransaction {
     private void prune(StoreRow row) {
         history.remove(row);
         builder.delete(row.key());
-        Json.read(row.value(), ConfigTree.Superseded.class)
-                .entries()
-                .forEach(entry -> count(entry, 0, -1));
+        Json.read(row.value(), ConfigTree.Superseded.class).entries().forEach(entry -> count(entry, 0, -1));
     }
 
     /** Throws if the change grows the tree beyond its limits. */
     void requireSpace(long capacityBytes) {
-        if (entries > ConfigEntry.MAX_ENTRIES
-                || (usedBytes > capacityBytes && usedBytes > head.usedBytes())) {
-            String advice =
-                    capacityBytes < ConfigEntry.MAX_TOTAL_BYTES
-                            ? ", or give every master and witness 4 GB of memory"
-                            : "";
-            throw new ProblemException(
-                    new Problem.LimitReached(
-                            "quota",
-                            "Expected at most %d configuration files of %d MiB in total. Delete some%s."
-                                    .formatted(
-                                            ConfigEntry.MAX_ENTRIES, capacityBytes >> 20, advice)));
+        if (entries > ConfigEntry.MAX_ENTRIES || (usedBytes > capacityBytes && usedBytes > head.usedBytes())) {
+            String advice = capacityBytes < ConfigEntry.MAX_TOTAL_BYTES
+                    ? ", or give every master and witness 4 GB of memory"
+                    : "";
+            throw new ProblemException(new Problem.LimitReached(
+                    "quota",
+                    "Expected at most %d configuration files of %d MiB in total. Delete some%s."
+                            .formatted(ConfigEntry.MAX_ENTRIES, capacityBytes >> 20, advice)));
         }
     }
 
@@ -135,25 +126,20 @@ final class ConfigTransaction {
             floor = ConfigTree.versionOf(history.getFirst());
             prune(history.getFirst());
         }
-        references.forEach(
-                (digest, count) -> {
-                    if (count.current() + count.old() == 0) {
-                        builder.delete(ConfigTree.REFERENCES + digest)
-                                .delete(ConfigTree.CONTENTS + digest);
-                    } else {
-                        builder.put(ConfigTree.REFERENCES + digest, Json.bytes(count));
-                    }
-                });
+        references.forEach((digest, count) -> {
+            if (count.current() + count.old() == 0) {
+                builder.delete(ConfigTree.REFERENCES + digest).delete(ConfigTree.CONTENTS + digest);
+            } else {
+                builder.put(ConfigTree.REFERENCES + digest, Json.bytes(count));
+            }
+        });
         return builder.expect(ConfigTree.HEAD, tree.revision(ConfigTree.HEAD))
                 .put(
                         ConfigTree.HEAD,
-                        Json.bytes(
-                                new ConfigTree.Head(
-                                        version(), floor, entries, usedBytes, historyBytes)));
+                        Json.bytes(new ConfigTree.Head(version(), floor, entries, usedBytes, historyBytes)));
     }
 
     private boolean isHistoryFull() {
-        return history.size() >= MAX_HISTORY_ROWS
-                || (!history.isEmpty() && historyBytes > MAX_HISTORY_BYTES);
+        return history.size() >= MAX_HISTORY_ROWS || (!history.isEmpty() && historyBytes > MAX_HISTORY_BYTES);
     }
 }

@@ -7,9 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Bounds the heap that concurrent transfers of files take, and each client's share. Thread-safe.
- */
+/** Bounds the heap that concurrent transfers of files take, and each client's share. Thread-safe. */
 final class ConfigTransferLimiter {
     private static final int MAX_PER_CLIENT = 2;
     private static final long WAIT_SECONDS = 2;
@@ -29,8 +27,7 @@ final class ConfigTransferLimiter {
 
     /** Takes a slot for a node, which may be hostile and must not hold them all. */
     Permit acquire(String node) {
-        Runnable leave =
-                () -> active.computeIfPresent(node, (_, count) -> count == 1 ? null : count - 1);
+        Runnable leave = () -> active.computeIfPresent(node, (_, count) -> count == 1 ? null : count - 1);
         try {
             if (active.merge(node, 1, Integer::sum) > MAX_PER_CLIENT) {
                 throw busy();
@@ -58,9 +55,7 @@ final class ConfigTransferLimiter {
     }
 
     private static ProblemException busy() {
-        return new ProblemException(
-                new Problem.LimitReached(
-                        "busy",
-                        "Expected fewer concurrent transfers of configuration files. Try again."));
+        return new ProblemException(new Problem.LimitReached(
+                "busy", "Expected fewer concurrent transfers of configuration files. Try again."));
     }
 }

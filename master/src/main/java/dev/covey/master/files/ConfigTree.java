@@ -50,8 +50,8 @@ public record ConfigTree(StoreView view) {
     record Superseded(List<ConfigEntry> entries) {}
 
     /**
-     * Returns a number that changes whenever a node has to synchronize: with the files, the rules
-     * or the node's roles and labels. It is 0 while the feature is unused.
+     * Returns a number that changes whenever a node has to synchronize: with the files, the rules or the node's roles
+     * and labels. It is 0 while the feature is unused.
      */
     public long revisionFor(String node) {
         long files = revision(HEAD);
@@ -79,14 +79,12 @@ public record ConfigTree(StoreView view) {
     }
 
     ConfigEntry require(String path) {
-        return entry(path)
-                .orElseThrow(() -> missing("configuration file or directory '" + path + "'"));
+        return entry(path).orElseThrow(() -> missing("configuration file or directory '" + path + "'"));
     }
 
     /** Returns the entries whose paths start with a prefix, parents first. */
     Stream<ConfigEntry> entries(String prefix) {
-        return view.list(ENTRIES + prefix).stream()
-                .map(row -> Json.read(row.value(), ConfigEntry.class));
+        return view.list(ENTRIES + prefix).stream().map(row -> Json.read(row.value(), ConfigEntry.class));
     }
 
     Stream<String> paths() {
@@ -101,11 +99,9 @@ public record ConfigTree(StoreView view) {
 
     /** Returns the retained versions of a path, newest first. */
     List<ConfigEntry> history(String path) {
-        Stream<ConfigEntry> old =
-                view.list(HISTORY).stream()
-                        .filter(row -> pathOf(row).equals(path))
-                        .flatMap(
-                                row -> Json.read(row.value(), Superseded.class).entries().stream());
+        Stream<ConfigEntry> old = view.list(HISTORY).stream()
+                .filter(row -> pathOf(row).equals(path))
+                .flatMap(row -> Json.read(row.value(), Superseded.class).entries().stream());
         return Stream.concat(old, entry(path).stream()).toList().reversed();
     }
 
@@ -113,11 +109,9 @@ public record ConfigTree(StoreView view) {
     ConfigEntry file(String path, long version) {
         return entry(path)
                 .filter(entry -> entry.version() == version)
-                .or(
-                        () ->
-                                history(path).stream()
-                                        .filter(entry -> entry.version() == version)
-                                        .findFirst())
+                .or(() -> history(path).stream()
+                        .filter(entry -> entry.version() == version)
+                        .findFirst())
                 .filter(ConfigEntry::hasContent)
                 .orElseThrow(() -> missing("file '%s' with version %d".formatted(path, version)));
     }

@@ -43,8 +43,7 @@ final class ConfigWriter {
     private final List<Object> appendLocks =
             Stream.generate(Object::new).limit(APPEND_LOCKS).toList();
 
-    ConfigWriter(
-            CommandExecutor executor, ConfigContentCipher cipher, Clock clock, Runnable guard) {
+    ConfigWriter(CommandExecutor executor, ConfigContentCipher cipher, Clock clock, Runnable guard) {
         this.executor = executor;
         this.cipher = cipher;
         this.clock = clock;
@@ -57,22 +56,17 @@ final class ConfigWriter {
 
     /** Every member holds the store in its heap, so files get a third of the smallest heap. */
     long capacityBytes() {
-        long heap =
-                executor.live().quorum().view().members().stream()
-                        .flatMap(member -> executor.live().metrics().latest(member.node()).stream())
-                        .mapToLong(NodeMetrics::memoryTotalBytes)
-                        .filter(memory -> memory > 0)
-                        .map(memory -> Math.max(MIN_HEAP_BYTES, memory / 8))
-                        .reduce(Runtime.getRuntime().maxMemory(), Math::min);
+        long heap = executor.live().quorum().view().members().stream()
+                .flatMap(member -> executor.live().metrics().latest(member.node()).stream())
+                .mapToLong(NodeMetrics::memoryTotalBytes)
+                .filter(memory -> memory > 0)
+                .map(memory -> Math.max(MIN_HEAP_BYTES, memory / 8))
+                .reduce(Runtime.getRuntime().maxMemory(), Math::min);
         return Math.min(ConfigEntry.MAX_TOTAL_BYTES, heap / 3);
     }
 
     CommandResult write(
-            ApiCall call,
-            CommandActor actor,
-            Optional<NodeSpec> node,
-            String source,
-            ConfigWriteRequest request) {
+            ApiCall call, CommandActor actor, Optional<NodeSpec> node, String source, ConfigWriteRequest request) {
         if (request.action() != ConfigWriteRequest.Action.APPEND) {
             return commit(call, actor, node, source, request);
         }
@@ -99,8 +93,7 @@ final class ConfigWriter {
         ConfigTree tree = new ConfigTree(executor.reader().local().view());
         Optional<ConfigEntry> old = tree.entry(append.path());
         ByteArrayOutputStream content = new ByteArrayOutputStream();
-        old.filter(ConfigEntry::hasContent)
-                .ifPresent(file -> content.writeBytes(cipher.read(tree, file)));
+        old.filter(ConfigEntry::hasContent).ifPresent(file -> content.writeBytes(cipher.read(tree, file)));
         content.writeBytes(append.decodeContent());
         return new ConfigWriteRequest(
                 ConfigWriteRequest.Action.PUT,
@@ -116,15 +109,10 @@ final class ConfigWriter {
     }
 
     private CommandResult commit(
-            ApiCall call,
-            CommandActor actor,
-            Optional<NodeSpec> node,
-            String source,
-            ConfigWriteRequest request) {
+            ApiCall call, CommandActor actor, Optional<NodeSpec> node, String source, ConfigWriteRequest request) {
         byte[] content = request.decodeContent();
         String digest = Sha256Digests.hex(content);
-        var upload =
-                new WriteConfigFile.Upload(digest, content.length, cipher.encrypt(digest, content));
+        var upload = new WriteConfigFile.Upload(digest, content.length, cipher.encrypt(digest, content));
         Set<WriteConfigFile.Check> passed = new HashSet<>();
         long started = clock.nanos();
         for (int round = 0; round < MAX_ROUNDS; round++) {
@@ -133,37 +121,24 @@ final class ConfigWriter {
                 return executor.execute(
                         call,
                         actor,
-                        new WriteConfigFile(
-                                request,
-                                upload,
-                                node,
-                                source,
-                                capacityBytes(),
-                                Set.copyOf(passed)));
+                        new WriteConfigFile(request, upload, node, source, capacityBytes(), Set.copyOf(passed)));
             } catch (WriteConfigFile.ChecksRequired required) {
-                required.checks.forEach(
-                        (check, file) -> {
-                            byte[] candidate =
-                                    file.digest().equals(digest)
-                                            ? content
-                                            : cipher.read(required.tree, file);
-                            requireSuccess(
+                required.checks.forEach((check, file) -> {
+                    byte[] candidate = file.digest().equals(digest) ? content : cipher.read(required.tree, file);
+                    requireSuccess(
+                            check,
+                            run(
                                     check,
-                                    run(
-                                            check,
-                                            candidate,
-                                            CHECK_TIMEOUT.minusSeconds(
-                                                    clock.since(started).toSeconds())),
-                                    node);
-                            passed.add(check);
-                        });
+                                    candidate,
+                                    CHECK_TIMEOUT.minusSeconds(
+                                            clock.since(started).toSeconds())),
+                            node);
+                    passed.add(check);
+                });
             }
         }
-        throw new ProblemException(
-                new Problem.Conflict(
-                        "file_changed",
-                        "Expected the files and rules to stay unchanged during the check. Try"
-                                + " again."));
+        throw new ProblemException(new Problem.Conflict(
+                "file_changed", "Expected the files and rules to stay unchanged during the check. Try" + " again."));
     }
 
     private static void requireSuccess(
@@ -171,17 +146,15 @@ final class ConfigWriter {
         if (result.exitCode() != 0) {
             // An include directive could make the validator quote any file of this master.
             String output = node.map(NodeSpec::master).orElse(true) ? result.output() : "";
-            throw new ProblemException(
-                    new Problem.Conflict(
-                            "check_failed",
-                            "Expected '%s' to pass its check, but the check exited with %d. Nothing was saved. %s"
-                                    .formatted(check.path(), result.exitCode(), output)
-                                    .strip()));
+            throw new ProblemException(new Problem.Conflict(
+                    "check_failed",
+                    "Expected '%s' to pass its check, but the check exited with %d. Nothing was saved. %s"
+                            .formatted(check.path(), result.exitCode(), output)
+                            .strip()));
         }
     }
 
-    private static ShellCommand.Result run(
-            WriteConfigFile.Check check, byte[] content, Duration timeout) {
+    private static ShellCommand.Result run(WriteConfigFile.Check check, byte[] content, Duration timeout) {
         if (!timeout.isPositive()) {
             return new ShellCommand.Result(1, "The checks of this change took too long.");
         }
@@ -191,17 +164,14 @@ final class ConfigWriter {
             Path file = Files.createTempFile("covey-check-", extension);
             try {
                 Files.write(file, content);
-                var result =
-                        new ShellCommand(List.of(), timeout)
-                                .run(check.script(), Map.of("FILE", file.toString()));
+                var result = new ShellCommand(List.of(), timeout).run(check.script(), Map.of("FILE", file.toString()));
                 return new ShellCommand.Result(
                         result.exitCode(), result.output().replace(file.toString(), check.path()));
             } finally {
                 Files.deleteIfExists(file);
             }
         } catch (IOException e) {
-            return new ShellCommand.Result(
-                    1, "The master cannot write a temporary file: " + e.getMessage());
+            return new ShellCommand.Result(1, "The master cannot write a temporary file: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new ShellCommand.Result(1, "The master is shutting down.");

@@ -54,11 +54,7 @@ final class NodeConfigEndpoints {
                 endpoint(ConfigProtocol.SYNC, "lists changed files.", JSON_LINES, this::sync),
                 endpoint(ConfigProtocol.READ, "returns a file's content.", BINARY, this::read),
                 endpoint(ConfigProtocol.WRITE, "changes a file.", JSON, this::write),
-                endpoint(
-                        ConfigProtocol.REPORT,
-                        "records the results of on-change commands.",
-                        JSON,
-                        this::report));
+                endpoint(ConfigProtocol.REPORT, "records the results of on-change commands.", JSON, this::report));
     }
 
     private ApiEndpoint endpoint(
@@ -70,11 +66,12 @@ final class NodeConfigEndpoints {
                 path,
                 AccessLevel.PUBLIC,
                 new EndpointDoc(
-                        ConfigEndpoints.TAG,
-                        "For nodes: " + summary,
-                        EndpointDoc.Payload.of(JSON),
-                        200,
-                        EndpointDoc.Payload.of(type)).forNodes(),
+                                ConfigEndpoints.TAG,
+                                "For nodes: " + summary,
+                                EndpointDoc.Payload.of(JSON),
+                                200,
+                                EndpointDoc.Payload.of(type))
+                        .forNodes(),
                 call -> handler.apply(call, authenticate(call.request())));
     }
 
@@ -82,8 +79,7 @@ final class NodeConfigEndpoints {
         var node = ForwardedHeaders.node(request, executor.reader().local());
         if (node.isEmpty()) {
             throw new ProblemException(
-                    new Problem.Forbidden(
-                            "not_a_member", "Expected the certificate of a node of this cluster."));
+                    new Problem.Forbidden("not_a_member", "Expected the certificate of a node of this cluster."));
         }
         request.markAuthenticated();
         requireActive(executor.live().leadership().leadershipState().isActive());
@@ -92,10 +88,8 @@ final class NodeConfigEndpoints {
 
     private static void requireActive(boolean active) {
         if (!active) {
-            throw new ProblemException(
-                    new Problem.Unavailable(
-                            "Expected this master to be active and to have quorum.",
-                            Duration.ofSeconds(1)));
+            throw new ProblemException(new Problem.Unavailable(
+                    "Expected this master to be active and to have quorum.", Duration.ofSeconds(1)));
         }
     }
 
@@ -104,50 +98,36 @@ final class NodeConfigEndpoints {
         ReadResult read = executor.reader().within(CONFIRM_TIMEOUT);
         requireActive(read.confirmed());
         ConfigTree tree = new ConfigTree(read.resources().view());
-        request.writePath()
-                .ifPresent(
-                        path -> {
-                            writer.requireWritable();
-                            tree.policy().requireWrite(node.spec(), ConfigPaths.check(path));
-                        });
-        return ApiResponse.stream(
-                JSON_LINES,
-                out -> {
-                    try (var _ = downloads.acquire(node.id())) {
-                        sendUpdate(tree, node, request.after(), new BufferedOutputStream(out));
-                    }
-                });
+        request.writePath().ifPresent(path -> {
+            writer.requireWritable();
+            tree.policy().requireWrite(node.spec(), ConfigPaths.check(path));
+        });
+        return ApiResponse.stream(JSON_LINES, out -> {
+            try (var _ = downloads.acquire(node.id())) {
+                sendUpdate(tree, node, request.after(), new BufferedOutputStream(out));
+            }
+        });
     }
 
     private void sendUpdate(
-            ConfigTree tree,
-            Resource<NodeSpec, NodeStatus> node,
-            ConfigProtocol.Position after,
-            OutputStream out)
+            ConfigTree tree, Resource<NodeSpec, NodeStatus> node, ConfigProtocol.Position after, OutputStream out)
             throws IOException {
         ConfigPolicy policy = tree.policy();
         ConfigTree.Head head = tree.head();
         // A restore reuses versions, and a new role or rule changes what the node may see.
-        String scope =
-                Sha256Digests.hex(
-                        tree.view().incarnation()
-                                + (node.spec().master() ? "" : Json.text(policy.hiddenPaths())));
+        String scope = Sha256Digests.hex(
+                tree.view().incarnation() + (node.spec().master() ? "" : Json.text(policy.hiddenPaths())));
         boolean full =
-                !scope.equals(after.scope())
-                        || after.version() < head.floor()
-                        || after.version() > head.version();
-        List<String> paths =
-                (full ? tree.paths() : tree.pathsChangedAfter(after.version()))
-                        .filter(path -> policy.mayRead(node.spec(), path))
-                        .toList();
-        out.write(
-                Json.bytes(
-                        new ConfigProtocol.Update(
-                                new ConfigProtocol.Position(scope, head.version()),
-                                full,
-                                paths.size(),
-                                policy.hooks(node),
-                                writer.capacityBytes())));
+                !scope.equals(after.scope()) || after.version() < head.floor() || after.version() > head.version();
+        List<String> paths = (full ? tree.paths() : tree.pathsChangedAfter(after.version()))
+                .filter(path -> policy.mayRead(node.spec(), path))
+                .toList();
+        out.write(Json.bytes(new ConfigProtocol.Update(
+                new ConfigProtocol.Position(scope, head.version()),
+                full,
+                paths.size(),
+                policy.hooks(node),
+                writer.capacityBytes())));
         for (String path : paths) {
             out.write('\n');
             out.write(Json.bytes(new ConfigProtocol.Change(path, tree.entry(path))));
@@ -162,40 +142,30 @@ final class NodeConfigEndpoints {
             throw ConfigTree.missing("file '" + request.path() + "'");
         }
         ConfigEntry file = tree.file(request.path(), request.version());
-        return ApiResponse.stream(
-                BINARY,
-                out -> {
-                    try (var _ = downloads.acquire(node.id())) {
-                        out.write(cipher.read(tree, file));
-                    }
-                });
+        return ApiResponse.stream(BINARY, out -> {
+            try (var _ = downloads.acquire(node.id())) {
+                out.write(cipher.read(tree, file));
+            }
+        });
     }
 
     private ApiResponse write(ApiCall call, Resource<NodeSpec, NodeStatus> node) {
         try (var _ = uploads.acquire(node.id())) {
             var request = call.body(ConfigProtocol.Write.class);
             ConfigPolicy policy = new ConfigTree(executor.reader().local().view()).policy();
-            if (request.placeholder().orElse(false) && policy.hasCommand(request.change().path())) {
+            if (request.placeholder().orElse(false)
+                    && policy.hasCommand(request.change().path())) {
                 throw new ProblemException(
-                        new Problem.Conflict(
-                                ConfigProtocol.HAS_RULE, "A rule's command covers this path."));
+                        new Problem.Conflict(ConfigProtocol.HAS_RULE, "A rule's command covers this path."));
             }
-            return committed(
-                    writer.write(
-                            call,
-                            actor(request.user(), node),
-                            Optional.of(node.spec()),
-                            node.name(),
-                            request.change()));
+            return committed(writer.write(
+                    call, actor(request.user(), node), Optional.of(node.spec()), node.name(), request.change()));
         }
     }
 
     private ApiResponse report(ApiCall call, Resource<NodeSpec, NodeStatus> node) {
-        return committed(
-                executor.execute(
-                        call,
-                        actor("agent", node),
-                        new RecordHookResults(node, call.body(ConfigProtocol.Report.class))));
+        return committed(executor.execute(
+                call, actor("agent", node), new RecordHookResults(node, call.body(ConfigProtocol.Report.class))));
     }
 
     private static CommandActor actor(String user, Resource<NodeSpec, NodeStatus> node) {

@@ -15,8 +15,7 @@ import dev.covey.runtime.store.StoreView;
 import java.util.List;
 
 /** Stores the results of a node's hooks, and drops those of removed nodes. */
-record RecordHookResults(Resource<NodeSpec, NodeStatus> node, ConfigProtocol.Report report)
-        implements Command {
+record RecordHookResults(Resource<NodeSpec, NodeStatus> node, ConfigProtocol.Report report) implements Command {
     private static final int MAX_DROPPED = 100;
 
     @Override
@@ -38,19 +37,15 @@ record RecordHookResults(Resource<NodeSpec, NodeStatus> node, ConfigProtocol.Rep
     public CommandPlan plan(CommandContext context) {
         StoreView view = context.resources().view();
         ConfigTree tree = new ConfigTree(view);
-        List<ConfigProtocol.HookResult> results =
-                tree.policy().hooks(node).stream()
-                        .flatMap(
-                                hook ->
-                                        report.results().stream()
-                                                .filter(result -> result.path().equals(hook.path()))
-                                                .limit(1))
-                        .toList();
+        List<ConfigProtocol.HookResult> results = tree.policy().hooks(node).stream()
+                .flatMap(hook -> report.results().stream()
+                        .filter(result -> result.path().equals(hook.path()))
+                        .limit(1))
+                .toList();
         TransactionBuilder builder = context.newTransaction();
         if (!results.equals(tree.results(node.id()))) {
             context.resources().require(Type.NODE, node.id());
-            builder.put(
-                    ConfigTree.RESULTS + node.id(), Json.bytes(new ConfigProtocol.Report(results)));
+            builder.put(ConfigTree.RESULTS + node.id(), Json.bytes(new ConfigProtocol.Report(results)));
             view.list(ConfigTree.RESULTS).stream()
                     .filter(row -> context.resources().get(Type.NODE, row.id()).isEmpty())
                     .limit(MAX_DROPPED)

@@ -40,10 +40,7 @@ record SetConfigRule(String path, Optional<ConfigRuleRequest> request) implement
             throw ConfigTree.missing("rule for '" + path + "'");
         }
         request.ifPresent(
-                wanted ->
-                        rules.add(
-                                wanted.toRule(transaction.version())
-                                        .mapNodes(name -> selector(resources, name))));
+                wanted -> rules.add(wanted.toRule(transaction.version()).mapNodes(name -> selector(resources, name))));
         FieldChecks.maxCount("rules", rules.size(), ConfigPolicy.MAX_RULES);
         rules.sort(Comparator.comparing(ConfigRule::path));
         return CommandPlan.of(
@@ -52,11 +49,10 @@ record SetConfigRule(String path, Optional<ConfigRuleRequest> request) implement
                 "/" + path);
     }
 
-    /**
-     * Returns a node's id. A text with an equals sign selects a label, unless a node has that name.
-     */
+    /** Returns a node's id. A text with an equals sign selects a label, unless a node has that name. */
     private static String selector(Resources resources, String text) {
-        boolean label = text.matches(".+=.*") && resources.named(Type.NODE, text).isEmpty();
+        boolean label =
+                text.matches(".+=.*") && resources.named(Type.NODE, text).isEmpty();
         return label ? text : resources.find(Type.NODE, text).id();
     }
 }

@@ -37,8 +37,8 @@ record WriteConfigFile(
     record Check(String script, String path, String digest) {}
 
     /**
-     * Planning must not block, so it asks its caller to run checks and to submit the command again.
-     * A commit therefore never relies on a check of other content or under an older rule.
+     * Planning must not block, so it asks its caller to run checks and to submit the command again. A commit therefore
+     * never relies on a check of other content or under an older rule.
      */
     static final class ChecksRequired extends RuntimeException {
         final transient ConfigTree tree;
@@ -75,26 +75,19 @@ record WriteConfigFile(
     public CommandPlan plan(CommandContext context) {
         ConfigTree tree = new ConfigTree(context.resources().view());
         ConfigPolicy policy = tree.policy();
-        node.ifPresent(
-                writer -> {
-                    policy.requireWrite(writer, request.path());
-                    request.target().ifPresent(target -> policy.requireWrite(writer, target));
-                });
+        node.ifPresent(writer -> {
+            policy.requireWrite(writer, request.path());
+            request.target().ifPresent(target -> policy.requireWrite(writer, target));
+        });
         ConfigTransaction transaction = new ConfigTransaction(tree);
         var author = new ConfigEntry.Author(context.actor().name(), source, context.now());
-        new ConfigEditor(tree, transaction, request, author, node.isEmpty())
-                .apply(upload.digest(), upload.sizeBytes());
+        new ConfigEditor(tree, transaction, request, author, node.isEmpty()).apply(upload.digest(), upload.sizeBytes());
         transaction.requireSpace(capacityBytes);
 
         Map<Check, ConfigEntry> checks = new LinkedHashMap<>();
         for (ConfigEntry file : transaction.newFiles()) {
             policy.validators(file)
-                    .forEach(
-                            validator ->
-                                    checks.put(
-                                            new Check(
-                                                    validator.script(), file.path(), file.digest()),
-                                            file));
+                    .forEach(validator -> checks.put(new Check(validator.script(), file.path(), file.digest()), file));
         }
         checks.keySet().removeAll(passed);
         if (!checks.isEmpty()) {

@@ -21,14 +21,13 @@ import java.util.Optional;
  * @param node id of the node that it leads to
  * @param openedAt monotonic time
  */
-record AdministratorSession(
-        String protocol, String node, FirewallEvaluator.Packet packet, long openedAt) {
+record AdministratorSession(String protocol, String node, FirewallEvaluator.Packet packet, long openedAt) {
     /** Stands for the port that a client's next connection will come from. */
     static final int EPHEMERAL_PORT = 49_152;
 
     /**
-     * The SSH session in which the command line runs. It is trusted as stated: the checks guard
-     * against mistakes, and an administrator can skip them anyway.
+     * The SSH session in which the command line runs. It is trusted as stated: the checks guard against mistakes, and
+     * an administrator can skip them anyway.
      *
      * @param client the client's IP address
      * @param server the server's IP address
@@ -41,35 +40,26 @@ record AdministratorSession(
             @IntRange(min = 1, max = 65_535) int port,
             int ageMillis) {}
 
-    /**
-     * Returns a request's sessions. Loopback and other nodes are never filtered, so they are none.
-     */
+    /** Returns a request's sessions. Loopback and other nodes are never filtered, so they are none. */
     static List<AdministratorSession> of(
-            ApiRequest request,
-            Optional<SshSessionRequest> ssh,
-            FirewallInventory inventory,
-            String self,
-            long now) {
+            ApiRequest request, Optional<SshSessionRequest> ssh, FirewallInventory inventory, String self, long now) {
         Resources resources = inventory.resources();
         List<AdministratorSession> sessions = new ArrayList<>();
         InetAddress client = ForwardedHeaders.origin(request, resources);
         if (!client.isLoopbackAddress() && inventory.nodeAt(client).isEmpty()) {
-            var master =
-                    ForwardedHeaders.node(request, resources)
-                            .filter(_ -> ForwardedHeaders.is(request))
-                            .orElseGet(() -> resources.require(Type.NODE, self));
-            InetAddress server =
-                    inventory.addressesOf(master.id()).stream()
-                            .map(InetAddress::ofLiteral)
-                            .filter(client.getClass()::isInstance)
-                            .findFirst()
-                            .orElse(InetAddress.getLoopbackAddress());
-            sessions.add(
-                    new AdministratorSession(
-                            "HTTPS",
-                            master.id(),
-                            tcp(client, server, master.spec().ports().https()),
-                            now - ForwardedHeaders.connectionAge(request, resources).toNanos()));
+            var master = ForwardedHeaders.node(request, resources)
+                    .filter(_ -> ForwardedHeaders.is(request))
+                    .orElseGet(() -> resources.require(Type.NODE, self));
+            InetAddress server = inventory.addressesOf(master.id()).stream()
+                    .map(InetAddress::ofLiteral)
+                    .filter(client.getClass()::isInstance)
+                    .findFirst()
+                    .orElse(InetAddress.getLoopbackAddress());
+            sessions.add(new AdministratorSession(
+                    "HTTPS",
+                    master.id(),
+                    tcp(client, server, master.spec().ports().https()),
+                    now - ForwardedHeaders.connectionAge(request, resources).toNanos()));
         }
         ssh.flatMap(login -> ofSsh(login, inventory, now)).ifPresent(sessions::add);
         return sessions;
@@ -88,8 +78,7 @@ record AdministratorSession(
     }
 
     private static FirewallEvaluator.Packet tcp(InetAddress client, InetAddress server, int port) {
-        return new FirewallEvaluator.Packet(
-                client, server, IpProtocols.TCP, EPHEMERAL_PORT, port, "");
+        return new FirewallEvaluator.Packet(client, server, IpProtocols.TCP, EPHEMERAL_PORT, port, "");
     }
 
     /** Explains why the rules would refuse this connection, now or later, if they would. */
@@ -100,10 +89,9 @@ record AdministratorSession(
     }
 
     private String explain(FirewallEvaluator.Decision decision) {
-        String cause =
-                decision.accepts()
-                        ? "deleting the last VPN inbound"
-                        : "'" + decision.rule().getText() + "'";
+        String cause = decision.accepts()
+                ? "deleting the last VPN inbound"
+                : "'" + decision.rule().getText() + "'";
         return "You would be locked out: %s blocks %s from %s to port %d."
                         .formatted(cause, protocol, packet.source().getHostAddress(), packet.port())
                 + " Allow your address, for example under [IPSET management].";

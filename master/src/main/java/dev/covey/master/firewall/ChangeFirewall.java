@@ -15,8 +15,7 @@ import java.util.function.Function;
  * @param outcome what happened to the change, such as {@code confirmed}
  * @param transition returns the new row, or refuses
  */
-record ChangeFirewall(
-        String verb, String outcome, Function<FirewallSnapshot, StoredFirewall> transition)
+record ChangeFirewall(String verb, String outcome, Function<FirewallSnapshot, StoredFirewall> transition)
         implements Command {
     @Override
     public Kind kind() {
@@ -32,21 +31,16 @@ record ChangeFirewall(
     public CommandPlan plan(CommandContext context) {
         FirewallSnapshot snapshot = FirewallSnapshot.read(context.resources(), context.now());
         StoredFirewall next = transition.apply(snapshot);
-        EventSpec event =
-                new EventSpec(
-                        EventSpec.Severity.NOTICE,
-                        "firewall_" + verb,
-                        "",
-                        "A firewall change was %s by %s."
-                                .formatted(outcome, context.actor().name()));
-        TransactionBuilder builder =
-                next.equals(snapshot.stored())
-                        ? context.newTransaction()
-                        : next.write(context.resources().view())
-                                .event(
-                                        TimeOrderedIds.id(context.now(), context.ids()),
-                                        context.now(),
-                                        event);
+        EventSpec event = new EventSpec(
+                EventSpec.Severity.NOTICE,
+                "firewall_" + verb,
+                "",
+                "A firewall change was %s by %s."
+                        .formatted(outcome, context.actor().name()));
+        TransactionBuilder builder = next.equals(snapshot.stored())
+                ? context.newTransaction()
+                : next.write(context.resources().view())
+                        .event(TimeOrderedIds.id(context.now(), context.ids()), context.now(), event);
         return CommandPlan.of(
                 builder,
                 context.resources().needOwnCluster().key(),

@@ -17,16 +17,14 @@ import java.util.stream.Stream;
  * @param replies by node id
  */
 record FirewallConfirmationCheck(
-        String trial,
-        List<Resource<NodeSpec, NodeStatus>> nodes,
-        Map<String, FirewallInspector.Reply> replies) {
+        String trial, List<Resource<NodeSpec, NodeStatus>> nodes, Map<String, FirewallInspector.Reply> replies) {
     /** Returns why a confirmation over these sessions is refused, if it is. */
     Optional<Problem> refusal(List<AdministratorSession> sessions) {
         if (sessions.isEmpty()) {
             return conflict(
                     "unfiltered_connection",
                     "This connection does not pass through the firewall, so it proves nothing."
-                        + " Confirm from a new SSH login or from another machine, or use --force.");
+                            + " Confirm from a new SSH login or from another machine, or use --force.");
         }
         return Stream.concat(
                         nodes.stream().filter(FirewallInspector::isOnline).map(this::checkNode),
@@ -37,11 +35,10 @@ record FirewallConfirmationCheck(
 
     private Optional<Problem> checkNode(Resource<NodeSpec, NodeStatus> node) {
         FirewallInspector.Reply reply = replies.get(node.id());
-        boolean passes =
-                reply != null
-                        && (reply.report().getTrial().equals(trial)
-                                || reply.report().getState() == FirewallReport.State.STOPPED
-                                || reply.report().getState() == FirewallReport.State.UNSUPPORTED);
+        boolean passes = reply != null
+                && (reply.report().getTrial().equals(trial)
+                        || reply.report().getState() == FirewallReport.State.STOPPED
+                        || reply.report().getState() == FirewallReport.State.UNSUPPORTED);
         return passes
                 ? Optional.empty()
                 : conflict(
@@ -68,8 +65,7 @@ record FirewallConfirmationCheck(
                                 + " again with 'ssh -S none', and confirm there.")
                 : conflict(
                         "old_connection",
-                        "This connection is older than the new rules. Confirm again over a new"
-                                + " one.");
+                        "This connection is older than the new rules. Confirm again over a new" + " one.");
     }
 
     private static Optional<Problem> conflict(String code, String message) {

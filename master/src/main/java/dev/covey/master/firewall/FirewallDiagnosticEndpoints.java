@@ -16,7 +16,6 @@ import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpRoute;
 import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.RequestTarget;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -39,14 +38,17 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Read-only REST endpoints for the firewall: node states, counters, logs, tests and macros. */
-record FirewallDiagnosticEndpoints(
-        CommandExecutor executor, FirewallInspector inspector, InstantSource time) {
+record FirewallDiagnosticEndpoints(CommandExecutor executor, FirewallInspector inspector, InstantSource time) {
     private static final int ECHO_REQUEST = 8;
     private static final int ECHO_REQUEST_V6 = 128;
-    private static final QueryParameter FROM = QueryParameter.text("from", "The source: an IP address, a node, or instance:NAME.");
-    private static final QueryParameter TO = QueryParameter.text("to", "The destination, as HOST:PORT where the protocol has ports.");
-    private static final QueryParameter PROTOCOL = QueryParameter.text("protocol", "The IP protocol's name or number. Default: tcp.");
-    private static final QueryParameter INTERFACE = QueryParameter.text("interface", "The network interface that the packet passes.");
+    private static final QueryParameter FROM =
+            QueryParameter.text("from", "The source: an IP address, a node, or instance:NAME.");
+    private static final QueryParameter TO =
+            QueryParameter.text("to", "The destination, as HOST:PORT where the protocol has ports.");
+    private static final QueryParameter PROTOCOL =
+            QueryParameter.text("protocol", "The IP protocol's name or number. Default: tcp.");
+    private static final QueryParameter INTERFACE =
+            QueryParameter.text("interface", "The network interface that the packet passes.");
 
     List<ApiEndpoint> endpoints() {
         return List.of(
@@ -65,7 +67,13 @@ record FirewallDiagnosticEndpoints(
                 get(
                         "/verdict",
                         ForwardingPolicy.LOCAL,
-                        "Finds the rule that decides a connection.", FirewallVerdictView.class, this::verdict, FROM, TO, PROTOCOL, INTERFACE),
+                        "Finds the rule that decides a connection.",
+                        FirewallVerdictView.class,
+                        this::verdict,
+                        FROM,
+                        TO,
+                        PROTOCOL,
+                        INTERFACE),
                 get(
                         "/macros",
                         ForwardingPolicy.LOCAL,
@@ -79,7 +87,8 @@ record FirewallDiagnosticEndpoints(
             ForwardingPolicy reach,
             String summary,
             Class<V> type,
-            BiFunction<ApiCall, FirewallSnapshot, V> handler, QueryParameter... parameters) {
+            BiFunction<ApiCall, FirewallSnapshot, V> handler,
+            QueryParameter... parameters) {
         return new ApiEndpoint(
                 HttpRoute.of(RequestMethod.GET, FirewallEndpoints.PATH + path),
                 AccessLevel.VIEWER,
@@ -87,46 +96,37 @@ record FirewallDiagnosticEndpoints(
                 EndpointDoc.reads(FirewallEndpoints.TAG, summary, type).with(parameters),
                 call -> {
                     ReadResult read = executor.reading(call);
-                    return read.mark(
-                            ApiResponse.json(
-                                    handler.apply(
-                                            call,
-                                            FirewallSnapshot.read(
-                                                    read.resources(), time.instant()))));
+                    return read.mark(ApiResponse.json(
+                            handler.apply(call, FirewallSnapshot.read(read.resources(), time.instant()))));
                 });
     }
 
     private FirewallNodesView nodes(ApiCall call, FirewallSnapshot snapshot) {
         var nodes = FirewallInspector.nodesByName(snapshot.resources());
         var replies = inspector.ask(nodes, false);
-        return new FirewallNodesView(
-                nodes.stream().map(node -> nodeView(node.name(), replies.get(node.id()))).toList());
+        return new FirewallNodesView(nodes.stream()
+                .map(node -> nodeView(node.name(), replies.get(node.id())))
+                .toList());
     }
 
     private static FirewallNodeView nodeView(String name, FirewallInspector.@Nullable Reply reply) {
         if (reply == null) {
-            return new FirewallNodeView(
-                    name, Enforcement.UNREACHABLE, "It keeps its last confirmed rules.");
+            return new FirewallNodeView(name, Enforcement.UNREACHABLE, "It keeps its last confirmed rules.");
         }
-        Enforcement state =
-                switch (reply.report().getState()) {
-                    case DISABLED -> Enforcement.DISABLED;
-                    case ACTIVE ->
-                            reply.report().getTrial().isEmpty()
-                                    ? Enforcement.ACTIVE
-                                    : Enforcement.TRIAL;
-                    case STOPPED -> Enforcement.STOPPED;
-                    case UNSUPPORTED -> Enforcement.UNSUPPORTED;
-                    case FAILED, UNRECOGNIZED -> Enforcement.FAILED;
-                };
+        Enforcement state = switch (reply.report().getState()) {
+            case DISABLED -> Enforcement.DISABLED;
+            case ACTIVE -> reply.report().getTrial().isEmpty() ? Enforcement.ACTIVE : Enforcement.TRIAL;
+            case STOPPED -> Enforcement.STOPPED;
+            case UNSUPPORTED -> Enforcement.UNSUPPORTED;
+            case FAILED, UNRECOGNIZED -> Enforcement.FAILED;
+        };
         return new FirewallNodeView(name, state, ObservedNode.cut(reply.report().getMessage()));
     }
 
     private FirewallActivityView activity(ApiCall call, FirewallSnapshot snapshot) {
         var node = snapshot.resources().find(Type.NODE, call.variable("node"));
         FirewallInspector.Reply reply = inspector.ask(List.of(node), true).get(node.id());
-        FirewallReport report =
-                reply == null ? FirewallReport.getDefaultInstance() : reply.report();
+        FirewallReport report = reply == null ? FirewallReport.getDefaultInstance() : reply.report();
         Map<String, FirewallCounterView> counters = new LinkedHashMap<>();
         for (FirewallRule rule : snapshot.inForce().compile(node.id()).getRulesList()) {
             counters.putIfAbsent(
@@ -143,52 +143,40 @@ record FirewallDiagnosticEndpoints(
 
     private FirewallVerdictView verdict(ApiCall call, FirewallSnapshot snapshot) {
         FirewallEvaluator.Packet packet = packet(call, snapshot.inventory());
-        var decision =
-                new FirewallEvaluator(snapshot.inventory(), snapshot.inForce()).decide(packet);
+        var decision = new FirewallEvaluator(snapshot.inventory(), snapshot.inForce()).decide(packet);
         return new FirewallVerdictView(
                 decision.map(found -> found.rule().getAction())
                         .orElse(FirewallAction.ACCEPT)
                         .name(),
                 packet.source().getHostAddress(),
                 packet.destination().getHostAddress(),
-                decision.map(found -> snapshot.resources().require(Type.NODE, found.node()).name()),
+                decision.map(found ->
+                        snapshot.resources().require(Type.NODE, found.node()).name()),
                 decision.map(found -> FirewallRuleView.of(found.rule())));
     }
 
-    private static FirewallEvaluator.Packet packet(
-            ApiCall call, FirewallInventory inventory) {
+    private static FirewallEvaluator.Packet packet(ApiCall call, FirewallInventory inventory) {
         int protocol = IpProtocols.parse(PROTOCOL.of(call).orElse("tcp"));
         String to = TO.of(call).orElse("");
         int port = 0;
         if (IpProtocols.hasPorts(protocol)) {
-            FieldChecks.that(
-                    to.matches(".+:[0-9]{1,5}"), "destination", "HOST:PORT, such as berlin:22", to);
+            FieldChecks.that(to.matches(".+:[0-9]{1,5}"), "destination", "HOST:PORT, such as berlin:22", to);
             port = Integer.parseInt(to.substring(to.lastIndexOf(':') + 1));
             FieldChecks.port("port", port);
             to = to.substring(0, to.lastIndexOf(':'));
         }
-        List<InetAddress> destinations =
-                addresses("destination", to.replaceAll("^\\[|]$", ""), inventory);
-        InetAddress source =
-                addresses("source", FROM.of(call).orElse(""), inventory).stream()
-                        .filter(
-                                address ->
-                                        destinations.stream()
-                                                .anyMatch(address.getClass()::isInstance))
-                        .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        new ProblemException(
-                                                new Problem.Invalid(
-                                                        "destination",
-                                                        "a host with an address of the same IP"
-                                                                + " version as the source",
-                                                        "one without")));
-        InetAddress destination =
-                destinations.stream()
-                        .filter(source.getClass()::isInstance)
-                        .findFirst()
-                        .orElseThrow();
+        List<InetAddress> destinations = addresses("destination", to.replaceAll("^\\[|]$", ""), inventory);
+        InetAddress source = addresses("source", FROM.of(call).orElse(""), inventory).stream()
+                .filter(address -> destinations.stream().anyMatch(address.getClass()::isInstance))
+                .findFirst()
+                .orElseThrow(() -> new ProblemException(new Problem.Invalid(
+                        "destination",
+                        "a host with an address of the same IP" + " version as the source",
+                        "one without")));
+        InetAddress destination = destinations.stream()
+                .filter(source.getClass()::isInstance)
+                .findFirst()
+                .orElseThrow();
         if (protocol == IpProtocols.ICMP || protocol == IpProtocols.ICMPV6) {
             protocol = source instanceof Inet4Address ? IpProtocols.ICMP : IpProtocols.ICMPV6;
             port = source instanceof Inet4Address ? ECHO_REQUEST : ECHO_REQUEST_V6;
@@ -202,28 +190,22 @@ record FirewallDiagnosticEndpoints(
                 INTERFACE.of(call).orElse(""));
     }
 
-    private static List<InetAddress> addresses(
-            String field, String host, FirewallInventory inventory) {
-        List<String> addresses =
-                IpAddress.is(host)
-                        ? List.of(host)
-                        : inventory
-                                .find(host.matches("(node|instance):.+") ? host : "node:" + host)
-                                .map(found -> inventory.addressesOf(found.id()))
-                                .orElse(List.of());
+    private static List<InetAddress> addresses(String field, String host, FirewallInventory inventory) {
+        List<String> addresses = IpAddress.is(host)
+                ? List.of(host)
+                : inventory
+                        .find(host.matches("(node|instance):.+") ? host : "node:" + host)
+                        .map(found -> inventory.addressesOf(found.id()))
+                        .orElse(List.of());
         FieldChecks.that(
-                !addresses.isEmpty(),
-                field,
-                "an IP address, a node, or instance:NAME in a private network",
-                host);
+                !addresses.isEmpty(), field, "an IP address, a node, or instance:NAME in a private network", host);
         return addresses.stream().map(InetAddress::ofLiteral).toList();
     }
 
     private static FirewallMacrosView macros() {
-        return new FirewallMacrosView(
-                FirewallMacros.all().entrySet().stream()
-                        .map(macro -> new FirewallMacroView(macro.getKey(), macro.getValue()))
-                        .toList());
+        return new FirewallMacrosView(FirewallMacros.all().entrySet().stream()
+                .map(macro -> new FirewallMacroView(macro.getKey(), macro.getValue()))
+                .toList());
     }
 
     enum Enforcement {
@@ -244,9 +226,7 @@ record FirewallDiagnosticEndpoints(
 
     /** A node's rules in the order of evaluation, and its log with the oldest entry first. */
     record FirewallActivityView(
-            FirewallNodeView node,
-            List<FirewallCounterView> rules,
-            List<FirewallLogEntryView> log) {}
+            FirewallNodeView node, List<FirewallCounterView> rules, List<FirewallLogEntryView> log) {}
 
     /**
      * A rule and how often it matched.
@@ -261,12 +241,7 @@ record FirewallDiagnosticEndpoints(
      * @param line its line in the configuration; null for policies and automatic rules
      */
     record FirewallRuleView(
-            String id,
-            String chain,
-            String section,
-            Optional<Integer> line,
-            String action,
-            String text) {
+            String id, String chain, String section, Optional<Integer> line, String action, String text) {
         static FirewallRuleView of(FirewallRule rule) {
             return new FirewallRuleView(
                     rule.getId(),
@@ -280,12 +255,7 @@ record FirewallDiagnosticEndpoints(
 
     /** A logged packet. */
     record FirewallLogEntryView(
-            Instant at,
-            String action,
-            String protocol,
-            String source,
-            String destination,
-            String rule) {
+            Instant at, String action, String protocol, String source, String destination, String rule) {
         static FirewallLogEntryView of(LoggedPacket packet) {
             return new FirewallLogEntryView(
                     Instant.ofEpochMilli(packet.getAtMillis()),
@@ -303,11 +273,7 @@ record FirewallDiagnosticEndpoints(
      * @param rule the deciding rule; null if the connection is not filtered
      */
     record FirewallVerdictView(
-            String action,
-            String source,
-            String destination,
-            Optional<String> node,
-            Optional<FirewallRuleView> rule) {}
+            String action, String source, String destination, Optional<String> node, Optional<FirewallRuleView> rule) {}
 
     /** All macros. */
     record FirewallMacrosView(List<FirewallMacroView> items) {}

@@ -64,7 +64,8 @@ public final class FirewallEndpoints {
     /** Returns all of the firewall's endpoints. */
     public List<ApiEndpoint> endpoints() {
         var diagnostics = new FirewallDiagnosticEndpoints(executor, inspector, time);
-        return Stream.concat(configuration().stream(), diagnostics.endpoints().stream()).toList();
+        return Stream.concat(configuration().stream(), diagnostics.endpoints().stream())
+                .toList();
     }
 
     private List<ApiEndpoint> configuration() {
@@ -83,8 +84,7 @@ public final class FirewallEndpoints {
                         AccessLevel.ADMIN,
                         EndpointDoc.takes(
                                 TAG,
-                                "Applies a configuration, which is rolled back"
-                                        + " unless confirmed.",
+                                "Applies a configuration, which is rolled back" + " unless confirmed.",
                                 ApplyFirewallRequest.class,
                                 FirewallView.class),
                         this::apply),
@@ -103,8 +103,7 @@ public final class FirewallEndpoints {
                         AccessLevel.ADMIN,
                         EndpointDoc.takes(
                                 TAG,
-                                "Keeps the pending change. After the refusal"
-                                        + " old_connection, repeat the request.",
+                                "Keeps the pending change. After the refusal" + " old_connection, repeat the request.",
                                 ConfirmFirewallRequest.class,
                                 FirewallView.class),
                         this::confirm),
@@ -125,11 +124,8 @@ public final class FirewallEndpoints {
         var body = call.body(ApplyFirewallRequest.class);
         ReadResult read = executor.reading(call);
         var snapshot = FirewallSnapshot.read(read.resources(), time.instant());
-        return read.mark(
-                ApiResponse.json(
-                        new FirewallProposal(
-                                        snapshot, "", body.text(), "", sessions(call, body.ssh()))
-                                .plan()));
+        return read.mark(ApiResponse.json(
+                new FirewallProposal(snapshot, "", body.text(), "", sessions(call, body.ssh())).plan()));
     }
 
     private ApiResponse apply(ApiCall call) {
@@ -142,9 +138,8 @@ public final class FirewallEndpoints {
                 call,
                 "apply",
                 "applied",
-                snapshot ->
-                        new FirewallProposal(snapshot, id, body.text(), author, sessions)
-                                .apply(body.baseVersion(), timeout, body.force().orElse(false)));
+                snapshot -> new FirewallProposal(snapshot, id, body.text(), author, sessions)
+                        .apply(body.baseVersion(), timeout, body.force().orElse(false)));
     }
 
     private ApiResponse confirm(ApiCall call) {
@@ -152,67 +147,46 @@ public final class FirewallEndpoints {
         List<AdministratorSession> sessions = sessions(call, body.ssh());
         Resources resources = executor.reading(call).resources();
         // Without a pending change the command still runs, to recognize a repeated request.
-        Optional<String> checked =
-                StoredFirewall.read(resources.view())
-                        .pendingAt(time.instant())
-                        .map(pending -> pending.version().id())
-                        .filter(id -> body.version().orElse(id).equals(id));
+        Optional<String> checked = StoredFirewall.read(resources.view())
+                .pendingAt(time.instant())
+                .map(pending -> pending.version().id())
+                .filter(id -> body.version().orElse(id).equals(id));
         boolean force = body.force().orElse(false);
         if (checked.isPresent() && !force) {
             var nodes = FirewallInspector.nodesByName(resources);
             Optional<Problem> refusal =
-                    new FirewallConfirmationCheck(checked.get(), nodes, inspector.ask(nodes, false))
-                            .refusal(sessions);
+                    new FirewallConfirmationCheck(checked.get(), nodes, inspector.ask(nodes, false)).refusal(sessions);
             if (refusal.isPresent()) {
                 // A browser cannot be told to open a new connection, except by losing this one.
                 return ProblemResponses.response(refusal.get()).with("Connection", "close");
             }
         }
-        return change(
-                call,
-                "confirm",
-                force ? "confirmed without checks" : "confirmed",
-                snapshot -> {
-                    StoredFirewall.Version version =
-                            snapshot.stored().requirePending(snapshot.now()).version();
-                    if (!checked.equals(Optional.of(version.id()))) {
-                        throw new ProblemException(
-                                new Problem.Conflict(
-                                        "firewall_changed",
-                                        "A different firewall change is pending now. Review it"
-                                                + " first."));
-                    }
-                    return StoredFirewall.of(version);
-                });
+        return change(call, "confirm", force ? "confirmed without checks" : "confirmed", snapshot -> {
+            StoredFirewall.Version version =
+                    snapshot.stored().requirePending(snapshot.now()).version();
+            if (!checked.equals(Optional.of(version.id()))) {
+                throw new ProblemException(new Problem.Conflict(
+                        "firewall_changed", "A different firewall change is pending now. Review it" + " first."));
+            }
+            return StoredFirewall.of(version);
+        });
     }
 
     private ApiResponse rollBack(ApiCall call) {
-        return change(
-                call,
-                "rollback",
-                "rolled back",
-                snapshot -> {
-                    snapshot.stored().requirePending(snapshot.now());
-                    return StoredFirewall.of(snapshot.stored().confirmed());
-                });
+        return change(call, "rollback", "rolled back", snapshot -> {
+            snapshot.stored().requirePending(snapshot.now());
+            return StoredFirewall.of(snapshot.stored().confirmed());
+        });
     }
 
     private List<AdministratorSession> sessions(ApiCall call, Optional<SshSessionRequest> ssh) {
         return AdministratorSession.of(
-                call.request(),
-                ssh,
-                new FirewallInventory(executor.reader().local()),
-                self,
-                clock.nanos());
+                call.request(), ssh, new FirewallInventory(executor.reader().local()), self, clock.nanos());
     }
 
     private ApiResponse change(
-            ApiCall call,
-            String verb,
-            String outcome,
-            Function<FirewallSnapshot, StoredFirewall> transition) {
-        CommandResult result =
-                executor.execute(call, new ChangeFirewall(verb, outcome, transition));
+            ApiCall call, String verb, String outcome, Function<FirewallSnapshot, StoredFirewall> transition) {
+        CommandResult result = executor.execute(call, new ChangeFirewall(verb, outcome, transition));
         return CommandExecutor.withWriteHeaders(view(executor.reader().local()), call, result);
     }
 
@@ -221,17 +195,15 @@ public final class FirewallEndpoints {
         StoredFirewall.Version confirmed = snapshot.stored().confirmed();
         FirewallCompiler compiler = snapshot.inForce();
         Instant now = snapshot.now();
-        var pending =
-                snapshot.stored().pendingAt(now).map(each -> PendingFirewallView.of(each, now));
-        return ApiResponse.json(
-                new FirewallView(
-                        confirmed.id(),
-                        confirmed.text(),
-                        confirmed.author(),
-                        snapshot.stored().isEnabled(),
-                        pending,
-                        Stream.concat(compiler.ineffective().stream(), compiler.warnings().stream())
-                                .toList()));
+        var pending = snapshot.stored().pendingAt(now).map(each -> PendingFirewallView.of(each, now));
+        return ApiResponse.json(new FirewallView(
+                confirmed.id(),
+                confirmed.text(),
+                confirmed.author(),
+                snapshot.stored().isEnabled(),
+                pending,
+                Stream.concat(compiler.ineffective().stream(), compiler.warnings().stream())
+                        .toList()));
     }
 
     /**
@@ -257,8 +229,7 @@ public final class FirewallEndpoints {
      * @param force skip the checks of the connection and of the nodes
      * @param ssh The caller's SSH session, which must be newer than the change.
      */
-    record ConfirmFirewallRequest(
-            Optional<String> version, Optional<Boolean> force, Optional<SshSessionRequest> ssh) {}
+    record ConfirmFirewallRequest(Optional<String> version, Optional<Boolean> force, Optional<SshSessionRequest> ssh) {}
 
     /** The confirmed firewall configuration. */
     record FirewallView(

@@ -27,8 +27,7 @@ public final class FirewallExpiryController implements Controller {
 
     @Override
     public Set<ControllerOutput> outputs() {
-        return Set.of(
-                ControllerOutput.rows(StoredFirewall.ROW), ControllerOutput.creation(Kind.EVENT));
+        return Set.of(ControllerOutput.rows(StoredFirewall.ROW), ControllerOutput.creation(Kind.EVENT));
     }
 
     @Override
@@ -51,13 +50,12 @@ public final class FirewallExpiryController implements Controller {
         if (pending.expiresAt().isAfter(context.time())) {
             return ReconcilePlan.later(Duration.between(context.time(), pending.expiresAt()));
         }
-        EventSpec event =
-                new EventSpec(
-                        EventSpec.Severity.WARNING,
-                        "firewall_expired",
-                        "",
-                        "The firewall change by %s was not confirmed in time and was rolled back."
-                                .formatted(pending.version().author()));
+        EventSpec event = new EventSpec(
+                EventSpec.Severity.WARNING,
+                "firewall_expired",
+                "",
+                "The firewall change by %s was not confirmed in time and was rolled back."
+                        .formatted(pending.version().author()));
         return ReconcilePlan.of(
                 context.event(StoredFirewall.of(stored.confirmed()).write(context.view()), event),
                 "not confirmed in time");

@@ -53,7 +53,9 @@ public final class FirewallInspector {
     }
 
     static boolean isOnline(Resource<NodeSpec, NodeStatus> node) {
-        return node.status().filter(status -> status.state() == NodeStatus.State.READY).isPresent();
+        return node.status()
+                .filter(status -> status.state() == NodeStatus.State.READY)
+                .isPresent();
     }
 
     /** Returns the replies of the online nodes that answer in time, by node id. */
@@ -76,14 +78,11 @@ public final class FirewallInspector {
         return Map.copyOf(replies);
     }
 
-    private void collect(
-            String node, boolean details, Map<String, Reply> replies, CountDownLatch done) {
-        try (var request =
-                broker.ask(
-                        node,
-                        NodeRequest.newBuilder()
-                                .setInspectFirewall(
-                                        InspectFirewall.newBuilder().setDetails(details)))) {
+    private void collect(String node, boolean details, Map<String, Reply> replies, CountDownLatch done) {
+        try (var request = broker.ask(
+                node,
+                NodeRequest.newBuilder()
+                        .setInspectFirewall(InspectFirewall.newBuilder().setDetails(details)))) {
             replies.put(node, new Reply(request.first().getFirewall(), clock.nanos()));
         } catch (ProblemException e) {
             // The node is busy or runs an older version; any other problem means no reply.

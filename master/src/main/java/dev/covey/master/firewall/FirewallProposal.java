@@ -32,10 +32,7 @@ final class FirewallProposal {
      * @param blockers reasons why the change is refused unless it is forced
      */
     record FirewallPlanView(
-            String baseVersion,
-            List<FirewallAccessView> access,
-            List<String> blockers,
-            List<String> warnings) {}
+            String baseVersion, List<FirewallAccessView> access, List<String> blockers, List<String> warnings) {}
 
     /**
      * Who can use some ports, before and after.
@@ -43,37 +40,22 @@ final class FirewallProposal {
      * @param targets the nodes and instances for which this holds
      */
     record FirewallAccessView(
-            List<String> targets,
-            String direction,
-            String ports,
-            String before,
-            String after,
-            boolean changed) {}
+            List<String> targets, String direction, String ports, String before, String after, boolean changed) {}
 
     FirewallProposal(
-            FirewallSnapshot snapshot,
-            String id,
-            String text,
-            String author,
-            List<AdministratorSession> sessions) {
+            FirewallSnapshot snapshot, String id, String text, String author, List<AdministratorSession> sessions) {
         this.snapshot = snapshot;
         config = FirewallConfig.parse(text);
         // An empty or partial file must not turn the firewall off.
         FieldChecks.that(
-                config.shared().options().containsKey("enable"),
-                "enable",
-                "0 or 1 under [OPTIONS]",
-                "missing");
-        Map<String, String> boundIds = new TreeMap<>(snapshot.stored().confirmed().boundIds());
+                config.shared().options().containsKey("enable"), "enable", "0 or 1 under [OPTIONS]", "missing");
+        Map<String, String> boundIds =
+                new TreeMap<>(snapshot.stored().confirmed().boundIds());
         boundIds.keySet().retainAll(config.references());
         config.references()
-                .forEach(
-                        reference ->
-                                snapshot.inventory()
-                                        .find(reference)
-                                        .ifPresent(
-                                                resource ->
-                                                        boundIds.put(reference, resource.id())));
+                .forEach(reference -> snapshot.inventory()
+                        .find(reference)
+                        .ifPresent(resource -> boundIds.put(reference, resource.id())));
         version = new StoredFirewall.Version(id, text, boundIds, author);
         compiler = snapshot.permanent(version);
         if (config.isEnabled()) {
@@ -94,14 +76,12 @@ final class FirewallProposal {
         for (var node : FirewallInspector.nodesByName(snapshot.resources())) {
             nodesByRows
                     .computeIfAbsent(
-                            FirewallPlanner.compare(
-                                    current.compile(node.id()), compiler.compile(node.id())),
+                            FirewallPlanner.compare(current.compile(node.id()), compiler.compile(node.id())),
                             _ -> new ArrayList<>())
                     .add(node.name());
             if (!FirewallInspector.isOnline(node)) {
-                warnings.add(
-                        "Node '%s' is offline. It gets the confirmed rules, untested, when it returns."
-                                .formatted(node.name()));
+                warnings.add("Node '%s' is offline. It gets the confirmed rules, untested, when it returns."
+                        .formatted(node.name()));
             }
         }
         List<FirewallAccessView> access = new ArrayList<>();
@@ -110,19 +90,14 @@ final class FirewallProposal {
     }
 
     private FirewallAccessView view(FirewallPlanner.Row row, List<String> nodes) {
-        List<String> targets =
-                row.instanceAddress().isEmpty()
-                        ? nodes
-                        : List.of(
-                                "instance:"
-                                        + snapshot.inventory()
-                                                .instanceAt(
-                                                        InetAddress.ofLiteral(
-                                                                row.instanceAddress()))
-                                                .orElseThrow()
-                                                .name());
-        return new FirewallAccessView(
-                targets, row.direction(), row.ports(), row.before(), row.after(), row.changed());
+        List<String> targets = row.instanceAddress().isEmpty()
+                ? nodes
+                : List.of("instance:"
+                        + snapshot.inventory()
+                                .instanceAt(InetAddress.ofLiteral(row.instanceAddress()))
+                                .orElseThrow()
+                                .name());
+        return new FirewallAccessView(targets, row.direction(), row.ports(), row.before(), row.after(), row.changed());
     }
 
     /** Returns the row that starts the trial. Disabling locks nobody out, so it needs none. */
@@ -138,14 +113,10 @@ final class FirewallProposal {
             return StoredFirewall.of(version);
         }
         if (stored.pendingAt(snapshot.now()).isPresent()) {
-            throw conflict(
-                    "change_pending",
-                    "Another firewall change is pending. Confirm it or roll it back first.");
+            throw conflict("change_pending", "Another firewall change is pending. Confirm it or roll it back first.");
         }
         if (!force && !blockers.isEmpty()) {
-            throw conflict(
-                    "firewall_unsafe",
-                    blockers.getFirst() + " Use --force to apply the rules anyway.");
+            throw conflict("firewall_unsafe", blockers.getFirst() + " Use --force to apply the rules anyway.");
         }
         // Refuses rules that are too large for some node.
         snapshot.resources().view().ids(Kind.NODE).forEach(compiler::compile);

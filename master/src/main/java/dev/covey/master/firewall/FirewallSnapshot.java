@@ -25,8 +25,7 @@ import java.util.function.Function;
 public record FirewallSnapshot(StoredFirewall stored, FirewallInventory inventory, Instant now) {
     /** Reads the snapshot from the store. */
     public static FirewallSnapshot read(Resources resources, Instant now) {
-        return new FirewallSnapshot(
-                StoredFirewall.read(resources.view()), new FirewallInventory(resources), now);
+        return new FirewallSnapshot(StoredFirewall.read(resources.view()), new FirewallInventory(resources), now);
     }
 
     /** Returns each node's assignment, by node id. */
@@ -36,21 +35,16 @@ public record FirewallSnapshot(StoredFirewall stored, FirewallInventory inventor
         for (String node : resources().view().ids(Kind.NODE)) {
             items.put(
                     node,
-                    assignment(
-                            version ->
-                                    compilers
-                                            .computeIfAbsent(
-                                                    version.id(),
-                                                    _ -> compiler(version, openJoins()))
-                                            .compile(node)));
+                    assignment(version -> compilers
+                            .computeIfAbsent(version.id(), _ -> compiler(version, openJoins()))
+                            .compile(node)));
         }
         return items;
     }
 
     private FirewallItem assignment(Function<StoredFirewall.Version, FirewallRuleset> rules) {
         try {
-            FirewallItem.Builder item =
-                    FirewallItem.newBuilder().setConfirmed(rules.apply(stored.confirmed()));
+            FirewallItem.Builder item = FirewallItem.newBuilder().setConfirmed(rules.apply(stored.confirmed()));
             StoredFirewall.Pending change = stored.pendingAt(now).orElse(null);
             if (change != null) {
                 item.getTrialBuilder()
@@ -87,18 +81,15 @@ public record FirewallSnapshot(StoredFirewall stored, FirewallInventory inventor
     }
 
     private FirewallCompiler compiler(StoredFirewall.Version version, List<JoinStringSpec> joins) {
-        return new FirewallCompiler(
-                FirewallConfig.parse(version.text()), version.boundIds(), inventory, joins);
+        return new FirewallCompiler(FirewallConfig.parse(version.text()), version.boundIds(), inventory, joins);
     }
 
     private List<JoinStringSpec> openJoins() {
         return resources().list(Type.JOIN_STRING).stream()
-                .filter(
-                        join ->
-                                join.status().orElse(JoinStringStatus.NONE).usedBy().stream()
-                                                .filter(node -> !isJoining(node))
-                                                .count()
-                                        < join.spec().uses())
+                .filter(join -> join.status().orElse(JoinStringStatus.NONE).usedBy().stream()
+                                .filter(node -> !isJoining(node))
+                                .count()
+                        < join.spec().uses())
                 .map(Resource::spec)
                 .filter(join -> join.expiresAt().isAfter(now))
                 .toList();
@@ -108,11 +99,9 @@ public record FirewallSnapshot(StoredFirewall stored, FirewallInventory inventor
     private boolean isJoining(String id) {
         return resources()
                 .get(Type.NODE, id)
-                .filter(
-                        node ->
-                                node.status()
-                                        .map(status -> status.state() == NodeStatus.State.JOINING)
-                                        .orElse(true))
+                .filter(node -> node.status()
+                        .map(status -> status.state() == NodeStatus.State.JOINING)
+                        .orElse(true))
                 .isPresent();
     }
 }

@@ -20,8 +20,7 @@ public record StoredFirewall(Version confirmed, Optional<Pending> pending) {
     /** The key of the row. */
     public static final String ROW = "firewall/config";
 
-    private static final String TEMPLATE =
-            """
+    private static final String TEMPLATE = """
             [OPTIONS]
             enable: 0
             log_level_in: info
@@ -61,13 +60,9 @@ public record StoredFirewall(Version confirmed, Optional<Pending> pending) {
 
     Pending requirePending(Instant now) {
         return pendingAt(now)
-                .orElseThrow(
-                        () ->
-                                new ProblemException(
-                                        new Problem.Conflict(
-                                                "nothing_pending",
-                                                "No firewall change is pending: it was confirmed or"
-                                                        + " rolled back. See 'covey events'.")));
+                .orElseThrow(() -> new ProblemException(new Problem.Conflict(
+                        "nothing_pending",
+                        "No firewall change is pending: it was confirmed or" + " rolled back. See 'covey events'.")));
     }
 
     Version inForce(Instant now) {

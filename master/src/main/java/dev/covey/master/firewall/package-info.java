@@ -1,7 +1,7 @@
 /**
- * The cluster firewall's API: plans, applies, confirms and rolls back changes, and asks nodes for
- * their counters and logs. The package {@code rules} parses and compiles the configuration, and
- * {@code dispatch} delivers the result to the agents.
+ * The cluster firewall's API: plans, applies, confirms and rolls back changes, and asks nodes for their counters and
+ * logs. The package {@code rules} parses and compiles the configuration, and {@code dispatch} delivers the result to
+ * the agents.
  */
 @NullMarked
 package dev.covey.master.firewall;

@@ -13,10 +13,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import java.util.Optional;
 
-/**
- * Archives a linked cluster that reports its own deletion, keeping the location of its final
- * backup.
- */
+/** Archives a linked cluster that reports its own deletion, keeping the location of its final backup. */
 record ArchiveDeletedCluster(String cluster, ClusterTombstone tombstone) implements Command {
 
     @Override
@@ -31,8 +28,7 @@ record ArchiveDeletedCluster(String cluster, ClusterTombstone tombstone) impleme
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<ClusterSpec, ClusterStatus> old =
-                context.resources().require(Type.CLUSTER, cluster);
+        Resource<ClusterSpec, ClusterStatus> old = context.resources().require(Type.CLUSTER, cluster);
         RemoteCluster archived = UnlinkCluster.linked(old).archive(Optional.of(tombstone));
         return CommandPlan.of(
                 context.newTransaction().update(old, new LinkedClusterSpec(archived)),

@@ -16,10 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * Links an existing cluster ({@code POST /v1/clusters} with {@code link}) after checking that it
- * responds.
- */
+/** Links an existing cluster ({@code POST /v1/clusters} with {@code link}) after checking that it responds. */
 public final class ClusterLinkHandler {
 
     private static final int MAX_ADDRESSES = 8;
@@ -53,19 +50,15 @@ public final class ClusterLinkHandler {
             FieldChecks.name("name", name);
         }
         LinkedClusterSnapshot snapshot = client.fetchStatus(access);
-        ApiResponse response =
-                executor.accept(
-                        call,
-                        new LinkCluster(
-                                ids.id(),
-                                snapshot.cluster(),
-                                name.isEmpty() ? snapshot.name() : name,
-                                new RemoteClusterAccess(
-                                        access.addresses(),
-                                        access.caDigest(),
-                                        access.token(),
-                                        client.discover(access)),
-                                seals));
+        ApiResponse response = executor.accept(
+                call,
+                new LinkCluster(
+                        ids.id(),
+                        snapshot.cluster(),
+                        name.isEmpty() ? snapshot.name() : name,
+                        new RemoteClusterAccess(
+                                access.addresses(), access.caDigest(), access.token(), client.discover(access)),
+                        seals));
         cache.seen(snapshot.cluster(), snapshot);
         return response;
     }
@@ -82,11 +75,8 @@ public final class ClusterLinkHandler {
                 digest);
         String token = link.token();
         if (!BearerTokens.isApi(token)) {
-            throw new ProblemException(
-                    new Problem.Invalid(
-                            "link.token",
-                            "an API token, as 'covey token create' prints it there",
-                            "something else"));
+            throw new ProblemException(new Problem.Invalid(
+                    "link.token", "an API token, as 'covey token create' prints it there", "something else"));
         }
         return new RemoteClusterAccess(
                 addresses.stream().map(ClusterLinkHandler::endpoint).toList(), digest, token);
@@ -94,12 +84,12 @@ public final class ClusterLinkHandler {
 
     private static HostPort endpoint(String address) {
         String plain = address.replaceFirst("^https://", "").replaceFirst("/$", "");
-        return HostPort.parse("link.address", plain, NodePorts.at(NodePorts.DEFAULT_BASE).https());
+        return HostPort.parse(
+                "link.address", plain, NodePorts.at(NodePorts.DEFAULT_BASE).https());
     }
 
     private static ProblemException missing() {
-        return new ProblemException(
-                new Problem.Invalid("link", "given, or server for a new cluster", "missing"));
+        return new ProblemException(new Problem.Invalid("link", "given, or server for a new cluster", "missing"));
     }
 
     /**
@@ -118,8 +108,7 @@ public final class ClusterLinkHandler {
      * @param caDigest The SHA-256 of its CA, as 'covey cluster show' prints it there.
      * @param token An API token of that cluster.
      */
-    record RemoteAccessRequest(
-            String address, Optional<List<String>> otherAddresses, String caDigest, String token) {
+    record RemoteAccessRequest(String address, Optional<List<String>> otherAddresses, String caDigest, String token) {
         @Override
         public String toString() {
             return "RemoteAccessRequest[redacted]";

@@ -25,9 +25,7 @@ import java.util.stream.Stream;
 
 /** Tells clients where this cluster's masters are, so that they can follow them. Thread-safe. */
 public record DiscoveryEndpoints(
-        CommandExecutor executor,
-        RequestAuthenticator authenticator,
-        Supplier<TrustBundle> authorities) {
+        CommandExecutor executor, RequestAuthenticator authenticator, Supplier<TrustBundle> authorities) {
 
     /** The path of the cluster's {@link ClusterAddresses}. */
     static final String PATH = ApiEndpoint.SELF + "/discovery";
@@ -56,8 +54,7 @@ public record DiscoveryEndpoints(
                         AccessLevel.VIEWER,
                         EndpointDoc.reads(
                                 TAG,
-                                "Returns the addresses and CAs with which a client finds this"
-                                        + " cluster again.",
+                                "Returns the addresses and CAs with which a client finds this" + " cluster again.",
                                 ClusterAddresses.class),
                         this::show),
                 ApiEndpoint.queries(
@@ -75,24 +72,18 @@ public record DiscoveryEndpoints(
     /** Lists the oldest nodes first, so that the answer changes rarely. */
     private ApiResponse show(ApiCall call) {
         ReadResult result = executor.reading(call);
-        List<NodeSpec> nodes =
-                result.resources().list(Type.NODE).stream()
-                        .sorted(Comparator.comparing(node -> node.meta().createdAt()))
-                        .map(Resource::spec)
-                        .toList();
+        List<NodeSpec> nodes = result.resources().list(Type.NODE).stream()
+                .sorted(Comparator.comparing(node -> node.meta().createdAt()))
+                .map(Resource::spec)
+                .toList();
         StableAddress stable = result.resources().needOwnCluster().spec().stableAddress();
         List<NodeSpec> masters = nodes.stream().filter(NodeSpec::master).toList();
-        Stream<HostPort> stableAddresses =
-                masters.stream()
-                        .flatMap(master -> stable.endpoints(master.ports().https()).stream());
-        return result.mark(
-                ApiResponse.json(
-                        new ClusterAddresses(
-                                bounded(
-                                        Stream.concat(
-                                                addresses(masters.stream()), stableAddresses)),
-                                bounded(addresses(nodes.stream().filter(node -> !node.master()))),
-                                authorities.get().pem())));
+        Stream<HostPort> stableAddresses = masters.stream()
+                .flatMap(master -> stable.endpoints(master.ports().https()).stream());
+        return result.mark(ApiResponse.json(new ClusterAddresses(
+                bounded(Stream.concat(addresses(masters.stream()), stableAddresses)),
+                bounded(addresses(nodes.stream().filter(node -> !node.master()))),
+                authorities.get().pem())));
     }
 
     private ApiResponse locate(ApiCall call) {
@@ -100,23 +91,19 @@ public record DiscoveryEndpoints(
         String hash = call.body(LocateMastersRequest.class).credentialHash();
         if (!authenticator.isCredentialHash(hash, resources)) {
             throw new ProblemException(
-                    new Problem.Unauthenticated(
-                            "This is not the hash of a valid token or session."));
+                    new Problem.Unauthenticated("This is not the hash of a valid token or session."));
         }
         String active = executor.live().quorum().view().leader().orElse("");
-        Stream<NodeSpec> masters =
-                resources.list(Type.NODE).stream()
-                        .sorted(Comparator.comparing(node -> !node.id().equals(active)))
-                        .map(Resource::spec)
-                        .filter(NodeSpec::master);
+        Stream<NodeSpec> masters = resources.list(Type.NODE).stream()
+                .sorted(Comparator.comparing(node -> !node.id().equals(active)))
+                .map(Resource::spec)
+                .filter(NodeSpec::master);
         return ApiResponse.json(new MasterLocationsView(bounded(addresses(masters))));
     }
 
     private static Stream<HostPort> addresses(Stream<NodeSpec> nodes) {
-        return nodes.flatMap(
-                node ->
-                        node.hosts().stream()
-                                .map(host -> new HostPort(host, node.ports().https())));
+        return nodes.flatMap(node -> node.hosts().stream()
+                .map(host -> new HostPort(host, node.ports().https())));
     }
 
     private static List<HostPort> bounded(Stream<HostPort> addresses) {

@@ -45,17 +45,15 @@ public final class LinkCheckJob implements OperationJob {
     public String run(JobContext context) throws InterruptedException {
         context.stage(LOOK);
         String id = Objects.requireNonNull(context.spec().parameters().get(LinkCluster.CLUSTER));
-        Resource<ClusterSpec, ClusterStatus> cluster =
-                context.resources().require(Type.CLUSTER, id);
+        Resource<ClusterSpec, ClusterStatus> cluster = context.resources().require(Type.CLUSTER, id);
         LinkedClusterSnapshot snapshot = client.fetchStatus(RemoteClusterAccess.of(cluster, seals));
-        context.log(
-                "'%s' is %s: %s, %s, %s"
-                        .formatted(
-                                snapshot.name(),
-                                EnumNames.of(snapshot.status().state()),
-                                PluralForms.count(snapshot.counts().masters(), "master"),
-                                PluralForms.count(snapshot.counts().workers(), "worker"),
-                                PluralForms.count(snapshot.counts().users(), "user")));
+        context.log("'%s' is %s: %s, %s, %s"
+                .formatted(
+                        snapshot.name(),
+                        EnumNames.of(snapshot.status().state()),
+                        PluralForms.count(snapshot.counts().masters(), "master"),
+                        PluralForms.count(snapshot.counts().workers(), "worker"),
+                        PluralForms.count(snapshot.counts().users(), "user")));
         return cluster.id();
     }
 }

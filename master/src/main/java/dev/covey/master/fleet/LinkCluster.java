@@ -25,19 +25,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Links an existing cluster and starts the operation that checks it. An archived cluster is linked
- * again.
+ * Links an existing cluster and starts the operation that checks it. An archived cluster is linked again.
  *
  * @param operation the id that the operation will have
  * @param cluster the id that the other cluster says it has
  * @param name what it is called here
  */
-public record LinkCluster(
-        String operation,
-        String cluster,
-        String name,
-        RemoteClusterAccess access,
-        StoreSealer seals)
+public record LinkCluster(String operation, String cluster, String name, RemoteClusterAccess access, StoreSealer seals)
         implements Command {
 
     /** The type of the operation. */
@@ -71,41 +65,34 @@ public record LinkCluster(
     public CommandPlan plan(CommandContext context) {
         List<Resource<ClusterSpec, ClusterStatus>> all = context.resources().list(Type.CLUSTER);
         if (all.size() > MOST) {
-            throw new ProblemException(
-                    new Problem.LimitReached(
-                            "too_many_clusters",
-                            "Expected at most " + MOST + " linked clusters. Forget some first."));
+            throw new ProblemException(new Problem.LimitReached(
+                    "too_many_clusters", "Expected at most " + MOST + " linked clusters. Forget some first."));
         }
         Optional<Resource<ClusterSpec, ClusterStatus>> old =
                 all.stream().filter(each -> each.id().equals(cluster)).findFirst();
         old.ifPresent(LinkCluster::checkArchived);
-        TransactionBuilder builder =
-                new StartOperation(operation, TYPE, name, Map.of(CLUSTER, cluster))
-                        .plan(context)
-                        .builder();
+        TransactionBuilder builder = new StartOperation(operation, TYPE, name, Map.of(CLUSTER, cluster))
+                .plan(context)
+                .builder();
         String row = new Key(Kind.CLUSTER, cluster).specRow();
-        RemoteCluster remote =
-                new RemoteCluster(
-                        access.addresses(),
-                        access.caDigest(),
-                        Optional.of(seals.seal(row, access.token())),
-                        Optional.empty(),
-                        access.discovered());
+        RemoteCluster remote = new RemoteCluster(
+                access.addresses(),
+                access.caDigest(),
+                Optional.of(seals.seal(row, access.token())),
+                Optional.empty(),
+                access.discovered());
         ClusterSpec spec = new LinkedClusterSpec(remote);
         old.ifPresentOrElse(
                 was -> builder.update(was, was.meta().named(name).next(), spec),
                 () -> builder.create(ResourceMeta.first(cluster, name, context.now()), spec));
         return CommandPlan.of(
-                builder,
-                new Key(Kind.OPERATION, operation),
-                "name %s, at %s".formatted(name, access.addresses()));
+                builder, new Key(Kind.OPERATION, operation), "name %s, at %s".formatted(name, access.addresses()));
     }
 
     private static void checkArchived(Resource<ClusterSpec, ClusterStatus> old) {
         if (old.spec() instanceof OwnClusterSpec) {
             throw CommandPreconditions.conflict(
-                    "own_cluster",
-                    "Expected another cluster, but that address belongs to this one.");
+                    "own_cluster", "Expected another cluster, but that address belongs to this one.");
         }
         if (old.spec().remote().filter(RemoteCluster::archived).isEmpty()) {
             throw CommandPreconditions.conflict(

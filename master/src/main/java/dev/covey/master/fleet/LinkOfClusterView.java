@@ -10,10 +10,7 @@ import java.util.Optional;
 
 /** The connection to a linked cluster as the API returns it. */
 public record LinkOfClusterView(
-        List<String> addresses,
-        boolean reached,
-        Optional<Instant> seenAt,
-        Optional<Instant> awaySince) {
+        List<String> addresses, boolean reached, Optional<Instant> seenAt, Optional<Instant> awaySince) {
     /** Builds the view from the last poll, if there was one. */
     public static LinkOfClusterView of(RemoteCluster remote, Optional<LinkedClusterHealth> health) {
         Optional<LinkedClusterSnapshot> last = health.flatMap(LinkedClusterHealth::last);
@@ -30,8 +27,7 @@ public record LinkOfClusterView(
         Optional<LinkedClusterSnapshot> last = health.flatMap(LinkedClusterHealth::last);
         Optional<LinkedClusterHealth.Away> away = health.flatMap(LinkedClusterHealth::away);
         if (remote.archived()) {
-            return new ClusterStatus(
-                    State.ARCHIVED, "The cluster is unlinked and runs independently.", List.of());
+            return new ClusterStatus(State.ARCHIVED, "The cluster is unlinked and runs independently.", List.of());
         }
         if (away.isPresent()) {
             return new ClusterStatus(
@@ -43,11 +39,7 @@ public record LinkOfClusterView(
                     List.of());
         }
         return last.map(LinkedClusterSnapshot::status)
-                .orElseGet(
-                        () ->
-                                new ClusterStatus(
-                                        State.PROVISIONING,
-                                        "The cluster has not been checked yet.",
-                                        List.of()));
+                .orElseGet(() ->
+                        new ClusterStatus(State.PROVISIONING, "The cluster has not been checked yet.", List.of()));
     }
 }

@@ -7,10 +7,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Caches the status of linked clusters in memory, so that a poll need not write. Safe from any
- * thread.
- */
+/** Caches the status of linked clusters in memory, so that a poll need not write. Safe from any thread. */
 public final class LinkedClusterCache {
 
     private final Map<String, LinkedClusterHealth> byCluster = new ConcurrentHashMap<>();
@@ -36,17 +33,11 @@ public final class LinkedClusterCache {
     void missed(String cluster, String why, Instant at) {
         byCluster.merge(
                 cluster,
-                new LinkedClusterHealth(
-                        Optional.empty(), Optional.of(new LinkedClusterHealth.Away(at, why))),
-                (was, _) ->
-                        new LinkedClusterHealth(
-                                was.last(),
-                                Optional.of(
-                                        new LinkedClusterHealth.Away(
-                                                was.away()
-                                                        .map(LinkedClusterHealth.Away::since)
-                                                        .orElse(at),
-                                                why))));
+                new LinkedClusterHealth(Optional.empty(), Optional.of(new LinkedClusterHealth.Away(at, why))),
+                (was, _) -> new LinkedClusterHealth(
+                        was.last(),
+                        Optional.of(new LinkedClusterHealth.Away(
+                                was.away().map(LinkedClusterHealth.Away::since).orElse(at), why))));
         changes.incrementAndGet();
     }
 

@@ -26,8 +26,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Polls the linked clusters; it runs on every master, because each serves the API. One cluster that
- * is slow delays no other.
+ * Polls the linked clusters; it runs on every master, because each serves the API. One cluster that is slow delays no
+ * other.
  */
 public final class LinkedClusterPoller {
 
@@ -63,10 +63,9 @@ public final class LinkedClusterPoller {
     }
 
     private void round(TaskRunner tasks) {
-        List<Resource<ClusterSpec, ClusterStatus>> linked =
-                resources.get().list(Type.CLUSTER).stream()
-                        .filter(c -> c.spec().remote().filter(r -> !r.archived()).isPresent())
-                        .toList();
+        List<Resource<ClusterSpec, ClusterStatus>> linked = resources.get().list(Type.CLUSTER).stream()
+                .filter(c -> c.spec().remote().filter(r -> !r.archived()).isPresent())
+                .toList();
         cache.keep(linked.stream().map(Resource::id).collect(Collectors.toSet()));
         client.keep(linked.stream().flatMap(c -> c.spec().remote().stream()).toList());
         for (Resource<ClusterSpec, ClusterStatus> cluster : linked) {
@@ -81,16 +80,12 @@ public final class LinkedClusterPoller {
             RemoteClusterAccess access = RemoteClusterAccess.of(cluster, seals);
             LinkedClusterSnapshot snapshot = status(access);
             if (!snapshot.cluster().equals(cluster.id())) {
-                throw new ProblemException(
-                        new Problem.Failed("another_cluster", "Another cluster answers there."));
+                throw new ProblemException(new Problem.Failed("another_cluster", "Another cluster answers there."));
             }
             cache.seen(cluster.id(), snapshot);
             snapshot.tombstone()
                     .ifPresentOrElse(
-                            tombstone ->
-                                    store(
-                                            cluster,
-                                            new ArchiveDeletedCluster(cluster.id(), tombstone)),
+                            tombstone -> store(cluster, new ArchiveDeletedCluster(cluster.id(), tombstone)),
                             () -> discover(cluster, access));
         } catch (ProblemException e) {
             cache.missed(cluster.id(), e.problem().message(), time.instant());
@@ -132,20 +127,15 @@ public final class LinkedClusterPoller {
         client.discover(access)
                 .filter(found -> !access.discovered().equals(Optional.of(found)))
                 .ifPresent(
-                        found ->
-                                store(
-                                        cluster,
-                                        new RecordClusterAddresses(
-                                                cluster.id(), cluster.revision(), found)));
+                        found -> store(cluster, new RecordClusterAddresses(cluster.id(), cluster.revision(), found)));
     }
 
     /** Succeeds only on the active master. After a failure, the next poll tries again. */
     private void store(Resource<?, ?> cluster, Command command) {
         String id = "%s %s %d".formatted(command.verb(), cluster.id(), cluster.revision());
-        var _ =
-                commands.run(
-                        new CommandActor("cluster:" + cluster.name(), AccessRole.ADMIN),
-                        new IdempotencyKey(id, Json.utf8(id)),
-                        command);
+        var _ = commands.run(
+                new CommandActor("cluster:" + cluster.name(), AccessRole.ADMIN),
+                new IdempotencyKey(id, Json.utf8(id)),
+                command);
     }
 }

@@ -33,8 +33,7 @@ public record LinkedClusterSnapshot(
     private static final int LONGEST = 300;
 
     /** The resource counts in a cluster's summary. */
-    public record Counts(
-            long masters, long workers, long inbounds, long routes, long users, long online) {
+    public record Counts(long masters, long workers, long inbounds, long routes, long users, long online) {
 
         /** All zero, for a cluster that has not responded yet. */
         public static final Counts NONE = new Counts(0, 0, 0, 0, 0, 0);
@@ -44,19 +43,15 @@ public record LinkedClusterSnapshot(
     static LinkedClusterSnapshot of(JsonNode cluster, Instant at) {
         JsonNode status = cluster.path("status");
         JsonNode counts = cluster.path("counts");
-        List<String> warnings =
-                status.path("warnings")
-                        .valueStream()
-                        .limit(MAX_WARNINGS)
-                        .map(LinkedClusterSnapshot::text)
-                        .toList();
+        List<String> warnings = status.path("warnings")
+                .valueStream()
+                .limit(MAX_WARNINGS)
+                .map(LinkedClusterSnapshot::text)
+                .toList();
         return new LinkedClusterSnapshot(
                 text(cluster.path("id")),
                 text(cluster.path("name")),
-                new ClusterStatus(
-                        state(status.path("state").asString("")),
-                        text(status.path("why")),
-                        warnings),
+                new ClusterStatus(state(status.path("state").asString("")), text(status.path("why")), warnings),
                 new Counts(
                         count(counts, "masters"),
                         count(counts, "workers"),
@@ -64,8 +59,7 @@ public record LinkedClusterSnapshot(
                         count(counts, "routes"),
                         count(counts, "users"),
                         count(counts, "online")),
-                Optional.ofNullable(cluster.get("deletion"))
-                        .map(json -> Json.read(json, ClusterTombstone.class)),
+                Optional.ofNullable(cluster.get("deletion")).map(json -> Json.read(json, ClusterTombstone.class)),
                 at);
     }
 
@@ -73,13 +67,8 @@ public record LinkedClusterSnapshot(
         return Arrays.stream(State.values())
                 .filter(state -> EnumNames.of(state).equals(word))
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new ProblemException(
-                                        new Problem.Failed(
-                                                "not_a_cluster",
-                                                "Expected a cluster status, but the response is"
-                                                        + " malformed.")));
+                .orElseThrow(() -> new ProblemException(new Problem.Failed(
+                        "not_a_cluster", "Expected a cluster status, but the response is" + " malformed.")));
     }
 
     private static long count(JsonNode counts, String name) {

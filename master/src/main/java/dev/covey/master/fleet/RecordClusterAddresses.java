@@ -16,8 +16,7 @@ import dev.covey.pki.x509.X509Fingerprint;
 import java.util.OptionalLong;
 
 /** Stores the addresses and CAs that a linked cluster reports, so that they survive a restart. */
-record RecordClusterAddresses(String cluster, long revision, ClusterAddresses found)
-        implements Command {
+record RecordClusterAddresses(String cluster, long revision, ClusterAddresses found) implements Command {
 
     @Override
     public Kind kind() {
@@ -31,16 +30,15 @@ record RecordClusterAddresses(String cluster, long revision, ClusterAddresses fo
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<ClusterSpec, ClusterStatus> old =
-                context.resources().require(Type.CLUSTER, cluster);
+        Resource<ClusterSpec, ClusterStatus> old = context.resources().require(Type.CLUSTER, cluster);
         CommandPreconditions.revision(old, OptionalLong.of(revision));
-        String digest = X509Fingerprint.of(TrustBundle.parse(found.authorities()).current());
+        String digest =
+                X509Fingerprint.of(TrustBundle.parse(found.authorities()).current());
         return CommandPlan.of(
                 context.newTransaction()
                         .update(
                                 old,
-                                new LinkedClusterSpec(
-                                        UnlinkCluster.linked(old).withDiscovered(found, digest))),
+                                new LinkedClusterSpec(UnlinkCluster.linked(old).withDiscovered(found, digest))),
                 old.key(),
                 "name %s, masters %s".formatted(old.name(), found.masters()));
     }

@@ -40,9 +40,8 @@ import javax.net.ssl.SSLHandshakeException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The HTTPS client for linked clusters. Nothing is sent before the server has shown a certificate
- * of the cluster's own authority; redirects are not followed. Blocks for a bounded time; safe from
- * any thread.
+ * The HTTPS client for linked clusters. Nothing is sent before the server has shown a certificate of the cluster's own
+ * authority; redirects are not followed. Blocks for a bounded time; safe from any thread.
  */
 public final class RemoteClient {
 
@@ -89,8 +88,7 @@ public final class RemoteClient {
                 request);
     }
 
-    private RemoteResponse ask(
-            RemoteClusterAccess access, List<HostPort> addresses, RemoteRequest request) {
+    private RemoteResponse ask(RemoteClusterAccess access, List<HostPort> addresses, RemoteRequest request) {
         List<String> why = new ArrayList<>();
         boolean sent = false;
         for (int round = 0; round == 0 || (sent && round < ROUNDS); round++) {
@@ -127,7 +125,8 @@ public final class RemoteClient {
     /** Fetches the status from one master. If it answers, later requests go there first. */
     LinkedClusterSnapshot fetchStatus(RemoteClusterAccess access, HostPort master) {
         return LinkedClusterSnapshot.of(
-                ask(access, List.of(master), RemoteRequest.read(ApiEndpoint.SELF)).json(),
+                ask(access, List.of(master), RemoteRequest.read(ApiEndpoint.SELF))
+                        .json(),
                 time.instant());
     }
 
@@ -145,14 +144,13 @@ public final class RemoteClient {
     }
 
     /**
-     * Asks all known nodes at once where the masters are. They get only the token's hash, and their
-     * answers are only hints: a master must still show its certificate.
+     * Asks all known nodes at once where the masters are. They get only the token's hash, and their answers are only
+     * hints: a master must still show its certificate.
      */
     List<HostPort> locate(RemoteClusterAccess access) {
-        List<FutureTask<List<HostPort>>> answers =
-                access.nodes().stream()
-                        .map(node -> new FutureTask<>(() -> locate(access, node)))
-                        .toList();
+        List<FutureTask<List<HostPort>>> answers = access.nodes().stream()
+                .map(node -> new FutureTask<>(() -> locate(access, node)))
+                .toList();
         answers.forEach(threads::execute);
         return answers.stream()
                 .flatMap(answer -> await(answer).stream())
@@ -173,18 +171,16 @@ public final class RemoteClient {
     }
 
     private List<HostPort> locate(RemoteClusterAccess access, HostPort node) {
-        byte[] body =
-                Json.bytes(
-                        new DiscoveryEndpoints.LocateMastersRequest(
-                                BearerTokens.hash(access.token())));
+        byte[] body = Json.bytes(new DiscoveryEndpoints.LocateMastersRequest(BearerTokens.hash(access.token())));
         try {
-            HttpRequest request =
-                    HttpRequest.newBuilder(uri(access, node, ClusterAddresses.LOCATE_PATH))
-                            .header("Content-Type", "application/json")
-                            .POST(HttpRequest.BodyPublishers.ofByteArray(body))
-                            .build();
-            JsonNode answer = send(trust(access).withAnyNode(true), request, LOCATE).json();
-            return Json.read(answer, DiscoveryEndpoints.MasterLocationsView.class).masters();
+            HttpRequest request = HttpRequest.newBuilder(uri(access, node, ClusterAddresses.LOCATE_PATH))
+                    .header("Content-Type", "application/json")
+                    .POST(HttpRequest.BodyPublishers.ofByteArray(body))
+                    .build();
+            JsonNode answer =
+                    send(trust(access).withAnyNode(true), request, LOCATE).json();
+            return Json.read(answer, DiscoveryEndpoints.MasterLocationsView.class)
+                    .masters();
         } catch (IOException | ProblemException e) {
             return List.of();
         }
@@ -192,18 +188,17 @@ public final class RemoteClient {
 
     /** Closes the connections to all clusters except these. */
     void keep(List<RemoteCluster> linked) {
-        preferred.keySet().retainAll(linked.stream().map(RemoteCluster::addresses).toList());
-        List<RemoteTrust> needed =
-                linked.stream()
-                        .map(remote -> RemoteTrust.of(remote.caDigest(), remote.discovered()))
-                        .toList();
-        clients.forEach(
-                (trust, client) -> {
-                    if (!needed.contains(trust.withAnyNode(false))
-                            && clients.remove(trust, client)) {
-                        client.shutdown();
-                    }
-                });
+        preferred
+                .keySet()
+                .retainAll(linked.stream().map(RemoteCluster::addresses).toList());
+        List<RemoteTrust> needed = linked.stream()
+                .map(remote -> RemoteTrust.of(remote.caDigest(), remote.discovered()))
+                .toList();
+        clients.forEach((trust, client) -> {
+            if (!needed.contains(trust.withAnyNode(false)) && clients.remove(trust, client)) {
+                client.shutdown();
+            }
+        });
     }
 
     private static RemoteTrust trust(RemoteClusterAccess access) {
@@ -212,22 +207,15 @@ public final class RemoteClient {
 
     private RemoteResponse send(RemoteClusterAccess access, HostPort address, RemoteRequest request)
             throws IOException {
-        return send(
-                trust(access),
-                request.request(uri(access, address, request.path()), access.token()),
-                longest);
+        return send(trust(access), request.request(uri(access, address, request.path()), access.token()), longest);
     }
 
-    private RemoteResponse send(RemoteTrust trust, HttpRequest request, Duration timeout)
-            throws IOException {
+    private RemoteResponse send(RemoteTrust trust, HttpRequest request, Duration timeout) throws IOException {
         CompletableFuture<HttpResponse<RemoteResponse.Content>> coming =
-                clients.computeIfAbsent(trust, this::client)
-                        .sendAsync(request, RemoteResponse.handler());
+                clients.computeIfAbsent(trust, this::client).sendAsync(request, RemoteResponse.handler());
         try {
-            HttpResponse<RemoteResponse.Content> answer =
-                    coming.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-            return new RemoteResponse(
-                    answer.statusCode(), answer.headers()::firstValue, answer.body());
+            HttpResponse<RemoteResponse.Content> answer = coming.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            return new RemoteResponse(answer.statusCode(), answer.headers()::firstValue, answer.body());
         } catch (TimeoutException e) {
             throw new HttpTimeoutException("no complete response in " + timeout.toSeconds() + " s");
         } catch (InterruptedException e) {
@@ -252,11 +240,10 @@ public final class RemoteClient {
     }
 
     /**
-     * Uses the IP address, because a host name would override the cluster's SNI name. A cluster
-     * cannot name an address of this machine unless an administrator linked it at one.
+     * Uses the IP address, because a host name would override the cluster's SNI name. A cluster cannot name an address
+     * of this machine unless an administrator linked it at one.
      */
-    private static URI uri(RemoteClusterAccess access, HostPort to, String path)
-            throws IOException {
+    private static URI uri(RemoteClusterAccess access, HostPort to, String path) throws IOException {
         InetAddress address = InetAddress.getByName(to.host());
         if (isLocal(address)
                 && access.addresses().stream().noneMatch(given -> given.host().equals(to.host()))) {
@@ -266,26 +253,23 @@ public final class RemoteClient {
     }
 
     private static boolean isLocal(InetAddress address) {
-        return address.isLoopbackAddress()
-                || address.isLinkLocalAddress()
-                || address.isAnyLocalAddress();
+        return address.isLoopbackAddress() || address.isLinkLocalAddress() || address.isAnyLocalAddress();
     }
 
     private static String reason(IOException e, RemoteClusterAccess access) {
-        if (TlsContexts.problem(e).filter(p -> p.code().equals("authority_unknown")).isPresent()) {
-            return "its CA does not have the SHA-256 digest %s, so nothing was sent"
-                    .formatted(access.caDigest());
+        if (TlsContexts.problem(e)
+                .filter(p -> p.code().equals("authority_unknown"))
+                .isPresent()) {
+            return "its CA does not have the SHA-256 digest %s, so nothing was sent".formatted(access.caDigest());
         }
-        String text =
-                switch (e) {
-                    case SSLHandshakeException _
-                            when e.getCause() instanceof CertificateException ->
-                            "it is not a master of this cluster";
-                    case UnknownHostException _ -> "its name does not resolve";
-                    case HttpConnectTimeoutException _ -> "the connection timed out";
-                    case IOException _ when e.getMessage() != null -> e.getMessage();
-                    default -> "no connection";
-                };
+        String text = switch (e) {
+            case SSLHandshakeException _
+            when e.getCause() instanceof CertificateException -> "it is not a master of this cluster";
+            case UnknownHostException _ -> "its name does not resolve";
+            case HttpConnectTimeoutException _ -> "the connection timed out";
+            case IOException _ when e.getMessage() != null -> e.getMessage();
+            default -> "no connection";
+        };
         String whole = TlsContexts.problem(e).map(Problem::message).orElse(text);
         return DisplayNames.prefix(whole, MAX_REASON);
     }
@@ -297,9 +281,7 @@ public final class RemoteClient {
     }
 
     private static ProblemException unavailable(String why) {
-        return new ProblemException(
-                new Problem.Unavailable(
-                        "No master of the linked cluster answers. " + why + ".",
-                        Duration.ofSeconds(5)));
+        return new ProblemException(new Problem.Unavailable(
+                "No master of the linked cluster answers. " + why + ".", Duration.ofSeconds(5)));
     }
 }

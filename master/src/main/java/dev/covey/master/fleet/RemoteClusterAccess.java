@@ -21,10 +21,7 @@ import java.util.stream.Stream;
  * @param discovered what the cluster said about itself; its CAs replace the digest
  */
 public record RemoteClusterAccess(
-        List<HostPort> addresses,
-        String caDigest,
-        String token,
-        Optional<ClusterAddresses> discovered) {
+        List<HostPort> addresses, String caDigest, String token, Optional<ClusterAddresses> discovered) {
 
     public RemoteClusterAccess {
         addresses = List.copyOf(addresses);
@@ -37,16 +34,14 @@ public record RemoteClusterAccess(
 
     /** Returns the addresses that may be a master's: the given ones, then the discovered ones. */
     List<HostPort> masters() {
-        return Stream.concat(
-                        addresses.stream(), discovered.stream().flatMap(d -> d.masters().stream()))
+        return Stream.concat(addresses.stream(), discovered.stream().flatMap(d -> d.masters().stream()))
                 .distinct()
                 .toList();
     }
 
     /** Returns every known address of the cluster. */
     List<HostPort> nodes() {
-        return Stream.concat(
-                        masters().stream(), discovered.stream().flatMap(d -> d.nodes().stream()))
+        return Stream.concat(masters().stream(), discovered.stream().flatMap(d -> d.nodes().stream()))
                 .distinct()
                 .toList();
     }
@@ -54,22 +49,19 @@ public record RemoteClusterAccess(
     /** Unseals a linked cluster's credentials; throws if it is archived. */
     public static RemoteClusterAccess of(Resource<ClusterSpec, ?> cluster, StoreSealer seals) {
         RemoteCluster remote = cluster.spec().remote().orElseThrow();
-        String token =
-                remote.token()
-                        .map(stored -> seals.open(cluster.key().specRow(), stored))
-                        .orElseThrow(() -> archived(cluster.name(), remote));
-        return new RemoteClusterAccess(
-                remote.addresses(), remote.caDigest(), token, remote.discovered());
+        String token = remote.token()
+                .map(stored -> seals.open(cluster.key().specRow(), stored))
+                .orElseThrow(() -> archived(cluster.name(), remote));
+        return new RemoteClusterAccess(remote.addresses(), remote.caDigest(), token, remote.discovered());
     }
 
     private static ProblemException archived(String name, RemoteCluster remote) {
-        return new ProblemException(
-                new Problem.Conflict(
-                        "cluster_archived",
-                        "Expected a linked cluster, but '%s' is archived. ".formatted(name)
-                                + remote.tombstone()
-                                        .map(ClusterTombstone::notice)
-                                        .orElse("Link it again with 'covey cluster link'.")));
+        return new ProblemException(new Problem.Conflict(
+                "cluster_archived",
+                "Expected a linked cluster, but '%s' is archived. ".formatted(name)
+                        + remote.tombstone()
+                                .map(ClusterTombstone::notice)
+                                .orElse("Link it again with 'covey cluster link'.")));
     }
 
     /** Omits the token. */

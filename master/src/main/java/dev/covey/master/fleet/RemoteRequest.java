@@ -12,8 +12,7 @@ import java.util.Map;
  * @param requestId under which a write is applied once, however often it is sent
  */
 @SuppressWarnings("ArrayRecordComponent") // only sent
-public record RemoteRequest(
-        String method, String path, Map<String, String> headers, byte[] body, String requestId) {
+public record RemoteRequest(String method, String path, Map<String, String> headers, byte[] body, String requestId) {
 
     private static final byte[] NOTHING = {};
 
@@ -32,8 +31,7 @@ public record RemoteRequest(
 
     HttpRequest request(URI uri, String token) {
         HttpRequest.Builder request =
-                HttpRequest.newBuilder(uri)
-                        .method(method, HttpRequest.BodyPublishers.ofByteArray(body));
+                HttpRequest.newBuilder(uri).method(method, HttpRequest.BodyPublishers.ofByteArray(body));
         headers.forEach(request::header);
         if (changes()) {
             request.header("Request-Id", requestId);

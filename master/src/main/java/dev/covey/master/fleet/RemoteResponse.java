@@ -16,8 +16,7 @@ import tools.jackson.databind.JsonNode;
  *
  * @param header finds the first value of a header
  */
-public record RemoteResponse(
-        int status, Function<String, Optional<String>> header, Content content) {
+public record RemoteResponse(int status, Function<String, Optional<String>> header, Content content) {
 
     /** Response size limit, larger than any list page. */
     static final int LARGEST = 8 << 20;
@@ -37,17 +36,14 @@ public record RemoteResponse(
 
     /** Returns a handler that streams events and buffers other bodies up to the size limit. */
     static BodyHandler<Content> handler() {
-        return info ->
-                info.statusCode() == 200
-                                && info.headers()
-                                        .firstValue("Content-Type")
-                                        .filter(type -> type.startsWith(EVENTS))
-                                        .isPresent()
-                        ? BodySubscribers.mapping(
-                                BodySubscribers.ofInputStream(), Content.Events::new)
-                        : BodySubscribers.mapping(
-                                BodySubscribers.limiting(BodySubscribers.ofByteArray(), LARGEST),
-                                Content.Whole::new);
+        return info -> info.statusCode() == 200
+                        && info.headers()
+                                .firstValue("Content-Type")
+                                .filter(type -> type.startsWith(EVENTS))
+                                .isPresent()
+                ? BodySubscribers.mapping(BodySubscribers.ofInputStream(), Content.Events::new)
+                : BodySubscribers.mapping(
+                        BodySubscribers.limiting(BodySubscribers.ofByteArray(), LARGEST), Content.Whole::new);
     }
 
     /** Parses a successful response; throws for any other. */
@@ -57,18 +53,14 @@ public record RemoteResponse(
         }
         close();
         if (status == 401) {
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "link_refused",
-                            "Expected the linked cluster to accept the token, but it does not."
-                                    + " Create one there with 'covey token create' and link it"
-                                    + " again."));
+            throw new ProblemException(new Problem.Failed(
+                    "link_refused",
+                    "Expected the linked cluster to accept the token, but it does not."
+                            + " Create one there with 'covey token create' and link it"
+                            + " again."));
         }
-        throw new ProblemException(
-                new Problem.Failed(
-                        "not_a_cluster",
-                        "Expected a master's API, but it answers with HTTP status %d."
-                                .formatted(status)));
+        throw new ProblemException(new Problem.Failed(
+                "not_a_cluster", "Expected a master's API, but it answers with HTTP status %d.".formatted(status)));
     }
 
     /** Closes the event stream, if there is one. */

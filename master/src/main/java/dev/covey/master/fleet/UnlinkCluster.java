@@ -22,8 +22,7 @@ import java.util.OptionalLong;
  * @param revision the expected revision, if any
  * @param forget whether to delete the entry too
  */
-public record UnlinkCluster(String cluster, OptionalLong revision, boolean forget)
-        implements Command {
+public record UnlinkCluster(String cluster, OptionalLong revision, boolean forget) implements Command {
 
     @Override
     public Kind kind() {
@@ -37,8 +36,7 @@ public record UnlinkCluster(String cluster, OptionalLong revision, boolean forge
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<ClusterSpec, ClusterStatus> old =
-                context.resources().require(Type.CLUSTER, cluster);
+        Resource<ClusterSpec, ClusterStatus> old = context.resources().require(Type.CLUSTER, cluster);
         CommandPreconditions.revision(old, revision);
         RemoteCluster remote = linked(old);
         TransactionBuilder builder = context.newTransaction();
@@ -54,12 +52,9 @@ public record UnlinkCluster(String cluster, OptionalLong revision, boolean forge
     public static RemoteCluster linked(Resource<ClusterSpec, ClusterStatus> cluster) {
         return cluster.spec()
                 .remote()
-                .orElseThrow(
-                        () ->
-                                CommandPreconditions.conflict(
-                                        "own_cluster",
-                                        "Expected a linked cluster, but '%s' is this cluster."
-                                                        .formatted(cluster.name())
-                                                + " To delete it, run 'covey cluster delete'."));
+                .orElseThrow(() -> CommandPreconditions.conflict(
+                        "own_cluster",
+                        "Expected a linked cluster, but '%s' is this cluster.".formatted(cluster.name())
+                                + " To delete it, run 'covey cluster delete'."));
     }
 }

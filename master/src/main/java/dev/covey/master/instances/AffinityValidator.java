@@ -11,8 +11,8 @@ import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 
 /**
- * Rejects contradictory placement constraints of an instance. Constraints that a future worker
- * could satisfy are accepted, and the instance stays pending.
+ * Rejects contradictory placement constraints of an instance. Constraints that a future worker could satisfy are
+ * accepted, and the instance stays pending.
  */
 final class AffinityValidator {
 
@@ -20,10 +20,7 @@ final class AffinityValidator {
 
     /** Validates the constraints and returns them with node names resolved to ids. */
     static Placement feasible(Resources resources, Placement placement) {
-        Placement found =
-                preferring(
-                        resources,
-                        placement.node().isEmpty() ? placement : at(resources, placement));
+        Placement found = preferring(resources, placement.node().isEmpty() ? placement : at(resources, placement));
         if (!placement.together().isEmpty()) {
             resources.list(Type.WORKER_INSTANCE).stream()
                     .filter(other -> other.spec().wish().together().equals(placement.together()))
@@ -41,12 +38,7 @@ final class AffinityValidator {
                 "zone",
                 "that of node " + node.name() + (zone.isEmpty() ? ", which has none" : ": " + zone),
                 placement.zone());
-        return new Placement(
-                node.id(),
-                placement.zone(),
-                placement.apart(),
-                placement.together(),
-                placement.prefer());
+        return new Placement(node.id(), placement.zone(), placement.apart(), placement.together(), placement.prefer());
     }
 
     private static Placement preferring(Resources resources, Placement placement) {
@@ -61,12 +53,10 @@ final class AffinityValidator {
                 placement.prefer());
         Resource<NodeSpec, NodeStatus> node = resources.find(Type.NODE, placement.prefer());
         FieldChecks.that(node.spec().worker(), "prefer", "a worker", node.name());
-        return new Placement(
-                "", placement.zone(), placement.apart(), placement.together(), node.id());
+        return new Placement("", placement.zone(), placement.apart(), placement.together(), node.id());
     }
 
-    private static void agree(
-            Placement placement, Resource<WorkerInstanceSpec, InstanceStatus> other) {
+    private static void agree(Placement placement, Resource<WorkerInstanceSpec, InstanceStatus> other) {
         Placement its = other.spec().wish();
         String like = "compatible with instance " + other.name();
         FieldChecks.that(agree(placement.node(), its.node()), "node", like, "another node");

@@ -38,8 +38,7 @@ import java.util.OptionalLong;
  * @param instance id or name
  * @param revision the expected revision, if any
  */
-public record ChangeInstance(
-        String instance, OptionalLong revision, UpdateInstanceRequest request, StoreSealer seals)
+public record ChangeInstance(String instance, OptionalLong revision, UpdateInstanceRequest request, StoreSealer seals)
         implements Command {
 
     /**
@@ -73,21 +72,17 @@ public record ChangeInstance(
         if (request.settings().running().isPresent()) {
             WorkerInstanceCheck.expect(old);
         }
-        InstanceSpec spec =
-                switch (old.spec()) {
-                    case WorkerInstanceSpec onWorker ->
-                            changed(context.resources(), old.narrowedTo(onWorker), builder);
-                    case CloudServerSpec server -> unchanged(old, server);
-                };
-        ResourceMeta meta =
-                new LabelPatch(request.labels())
-                        .of(old.meta().named(request.name().orElse(old.name())));
+        InstanceSpec spec = switch (old.spec()) {
+            case WorkerInstanceSpec onWorker -> changed(context.resources(), old.narrowedTo(onWorker), builder);
+            case CloudServerSpec server -> unchanged(old, server);
+        };
+        ResourceMeta meta = new LabelPatch(request.labels())
+                .of(old.meta().named(request.name().orElse(old.name())));
         if (!spec.equals(old.spec()) || !meta.equals(old.meta())) {
             InstanceMigration.requireNone(context.resources(), old, builder);
             builder.update(old, meta.next(), spec);
         }
-        return CommandPlan.of(
-                builder, old.key(), "name %s, running %s".formatted(meta.name(), spec.running()));
+        return CommandPlan.of(builder, old.key(), "name %s, running %s".formatted(meta.name(), spec.running()));
     }
 
     private CloudServerSpec unchanged(Resource<?, ?> old, CloudServerSpec server) {
@@ -105,15 +100,11 @@ public record ChangeInstance(
     }
 
     private WorkerInstanceSpec changed(
-            Resources resources,
-            Resource<WorkerInstanceSpec, InstanceStatus> old,
-            TransactionBuilder builder) {
-        WorkerInstanceSpec next =
-                pinned(
-                        resources,
-                        old,
-                        new InstanceEditor(resources, old.key(), request.settings(), seals)
-                                .apply(old.spec(), builder));
+            Resources resources, Resource<WorkerInstanceSpec, InstanceStatus> old, TransactionBuilder builder) {
+        WorkerInstanceSpec next = pinned(
+                resources,
+                old,
+                new InstanceEditor(resources, old.key(), request.settings(), seals).apply(old.spec(), builder));
         changeRootVolume(resources, old.name(), next, builder);
         if (next.running(true).equals(old.spec().running(true))) {
             return next;
@@ -125,10 +116,8 @@ public record ChangeInstance(
         FeatureLevel.LEVEL_2.require(resources.view());
         if (next.kind() != old.spec().kind()
                 && old.status()
-                        .filter(
-                                status ->
-                                        status.state() == InstanceStatus.State.STOPPED
-                                                || status.node().isEmpty())
+                        .filter(status -> status.state() == InstanceStatus.State.STOPPED
+                                || status.node().isEmpty())
                         .isEmpty()) {
             throw CommandPreconditions.conflict(
                     "not_stopped",
@@ -140,54 +129,42 @@ public record ChangeInstance(
     }
 
     private WorkerInstanceSpec pinned(
-            Resources resources,
-            Resource<WorkerInstanceSpec, InstanceStatus> old,
-            WorkerInstanceSpec next) {
+            Resources resources, Resource<WorkerInstanceSpec, InstanceStatus> old, WorkerInstanceSpec next) {
         if (request.node().isEmpty()) {
             return next;
         }
         InstanceSpec.Placement wish = next.wish();
-        var placement =
-                AffinityValidator.feasible(
-                        resources,
-                        new InstanceSpec.Placement(
-                                request.node().get(),
-                                wish.zone(),
-                                wish.apart(),
-                                wish.together(),
-                                wish.prefer()));
+        var placement = AffinityValidator.feasible(
+                resources,
+                new InstanceSpec.Placement(
+                        request.node().get(), wish.zone(), wish.apart(), wish.together(), wish.prefer()));
         String current = old.status().map(InstanceStatus::node).orElse("");
         FieldChecks.that(
-                placement.node().isEmpty() || current.isEmpty() || placement.node().equals(current),
+                placement.node().isEmpty()
+                        || current.isEmpty()
+                        || placement.node().equals(current),
                 "node",
                 "its current worker; 'covey instance migrate' moves it",
                 request.node().get());
         return next.with(placement);
     }
 
-    /**
-     * Grows the root volume, and renames it so that it cannot be confused with a new instance's.
-     */
+    /** Grows the root volume, and renames it so that it cannot be confused with a new instance's. */
     private void changeRootVolume(
-            Resources resources,
-            String oldName,
-            WorkerInstanceSpec next,
-            TransactionBuilder builder) {
+            Resources resources, String oldName, WorkerInstanceSpec next, TransactionBuilder builder) {
         if (next.options().rootVolume().isEmpty()) {
             return;
         }
-        PlacedVolume root = PlacedVolume.find(resources, next.options().rootVolume().get());
+        PlacedVolume root =
+                PlacedVolume.find(resources, next.options().rootVolume().get());
         long bytes = InstanceShape.size(resources, next).diskBytes();
-        boolean grows =
-                request.settings().diskBytes().isPresent()
-                        || (request.settings().flavor().isPresent() && bytes > root.spec().bytes());
-        Optional<String> name =
-                request.name()
-                        .map(each -> DisplayNames.prefix(each, 45) + "-root")
-                        .filter(
-                                other ->
-                                        root.name().startsWith(DisplayNames.prefix(oldName, 45))
-                                                && resources.named(Type.VOLUME, other).isEmpty());
+        boolean grows = request.settings().diskBytes().isPresent()
+                || (request.settings().flavor().isPresent()
+                        && bytes > root.spec().bytes());
+        Optional<String> name = request.name()
+                .map(each -> DisplayNames.prefix(each, 45) + "-root")
+                .filter(other -> root.name().startsWith(DisplayNames.prefix(oldName, 45))
+                        && resources.named(Type.VOLUME, other).isEmpty());
         if (grows || name.isPresent()) {
             builder.update(
                     root.resource(),
@@ -198,30 +175,21 @@ public record ChangeInstance(
 
     /** Refuses a change that the instance's worker cannot honour. */
     private static void requireRoom(
-            Resources resources,
-            Resource<WorkerInstanceSpec, InstanceStatus> old,
-            WorkerInstanceSpec next) {
-        old.status()
-                .map(InstanceStatus::node)
-                .filter(node -> !node.isEmpty())
-                .ifPresent(
-                        node -> {
-                            WorkerInventory workers = WorkerInventory.without(resources, old.id());
-                            Optional<String> before =
-                                    workers.scheduler()
-                                            .whyNotOn(node, workers.need(old.spec()), true);
-                            // A worker that is overfull already must not block a change that has
-                            // nothing to do with it.
-                            workers.scheduler()
-                                    .whyNotOn(node, workers.need(next), true)
-                                    .filter(why -> !before.equals(Optional.of(why)))
-                                    .ifPresent(
-                                            why -> {
-                                                throw CommandPreconditions.conflict(
-                                                        "no_room",
-                                                        "Expected the change to fit, but the instance is on a worker %s. Choose another value, or migrate the instance first."
-                                                                .formatted(why));
-                                            });
-                        });
+            Resources resources, Resource<WorkerInstanceSpec, InstanceStatus> old, WorkerInstanceSpec next) {
+        old.status().map(InstanceStatus::node).filter(node -> !node.isEmpty()).ifPresent(node -> {
+            WorkerInventory workers = WorkerInventory.without(resources, old.id());
+            Optional<String> before = workers.scheduler().whyNotOn(node, workers.need(old.spec()), true);
+            // A worker that is overfull already must not block a change that has
+            // nothing to do with it.
+            workers.scheduler()
+                    .whyNotOn(node, workers.need(next), true)
+                    .filter(why -> !before.equals(Optional.of(why)))
+                    .ifPresent(why -> {
+                        throw CommandPreconditions.conflict(
+                                "no_room",
+                                "Expected the change to fit, but the instance is on a worker %s. Choose another value, or migrate the instance first."
+                                        .formatted(why));
+                    });
+        });
     }
 }

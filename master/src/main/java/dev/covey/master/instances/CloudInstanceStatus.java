@@ -13,11 +13,10 @@ record CloudInstanceStatus(Resources resources) {
 
     /** Returns the last observed status, with the cloud's id in place of a worker's. */
     InstanceStatus computeStatus(Resource<InstanceSpec, InstanceStatus> instance) {
-        Optional<ObservedStack.Server> server =
-                instance.spec()
-                        .owner()
-                        .flatMap(owner -> ObservedStack.of(resources.view(), owner.cluster()))
-                        .flatMap(stack -> Optional.ofNullable(stack.servers().get(instance.id())));
+        Optional<ObservedStack.Server> server = instance.spec()
+                .owner()
+                .flatMap(owner -> ObservedStack.of(resources.view(), owner.cluster()))
+                .flatMap(stack -> Optional.ofNullable(stack.servers().get(instance.id())));
         return new InstanceStatus(
                 server.map(CloudInstanceStatus::state).orElse(State.PENDING),
                 instance.spec().setting().cloud(),

@@ -29,8 +29,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Creates a standalone instance, which is then scheduled on a worker. Its image decides whether it
- * is a container or a virtual machine, and a virtual machine gets a root volume.
+ * Creates a standalone instance, which is then scheduled on a worker. Its image decides whether it is a container or a
+ * virtual machine, and a virtual machine gets a root volume.
  */
 public record CreateInstance(CreateInstanceRequest request, StoreSealer seals) implements Command {
 
@@ -84,8 +84,8 @@ public record CreateInstance(CreateInstanceRequest request, StoreSealer seals) i
     public CommandPlan plan(CommandContext context) {
         Resources resources = context.resources();
         FieldChecks.that(request.settings().image().isPresent(), "image", "given", "missing");
-        Resource<ImageSpec, NoStatus> image =
-                ImageChecks.requireComplete(resources, request.settings().image().orElseThrow());
+        Resource<ImageSpec, NoStatus> image = ImageChecks.requireComplete(
+                resources, request.settings().image().orElseThrow());
         boolean machine = image.spec().layout().isMachine();
         FieldChecks.that(
                 request.vm().orElse(machine) == machine,
@@ -95,12 +95,8 @@ public record CreateInstance(CreateInstanceRequest request, StoreSealer seals) i
         ResourceMeta meta = context.newMeta(request.name());
         Key key = new Key(Kind.INSTANCE, meta.id());
         TransactionBuilder builder = context.newTransaction();
-        WorkerInstanceSpec spec =
-                new InstanceEditor(resources, key, request.settings(), seals)
-                        .apply(
-                                InstanceEditor.defaults(
-                                        resources, image, placement(resources, builder)),
-                                builder);
+        WorkerInstanceSpec spec = new InstanceEditor(resources, key, request.settings(), seals)
+                .apply(InstanceEditor.defaults(resources, image, placement(resources, builder)), builder);
         if (machine && spec.kind() != InstanceClass.REPLICA) {
             spec = withRootVolume(context, meta, spec, image, builder);
         } else {
@@ -116,32 +112,27 @@ public record CreateInstance(CreateInstanceRequest request, StoreSealer seals) i
                     "replica");
         }
         for (MountRequest mount : request.volumes().orElse(List.of())) {
-            spec =
-                    VolumeAttachments.attach(
-                            resources,
-                            meta.id(),
-                            spec,
-                            PlacedVolume.find(resources, mount.volume()),
-                            mount.path().orElse(""),
-                            builder);
+            spec = VolumeAttachments.attach(
+                    resources,
+                    meta.id(),
+                    spec,
+                    PlacedVolume.find(resources, mount.volume()),
+                    mount.path().orElse(""),
+                    builder);
         }
         return CommandPlan.of(
-                builder.create(meta, spec),
-                key,
-                "name %s, image %s".formatted(request.name(), image.name()));
+                builder.create(meta, spec), key, "name %s, image %s".formatted(request.name(), image.name()));
     }
 
     private InstanceSpec.Placement placement(Resources resources, TransactionBuilder builder) {
-        var wanted =
-                new InstanceSpec.Placement(
-                        request.node().orElse(""),
-                        request.zone().orElse(""),
-                        request.apart().orElse(""),
-                        request.together().orElse(""),
-                        request.prefer().orElse(""));
+        var wanted = new InstanceSpec.Placement(
+                request.node().orElse(""),
+                request.zone().orElse(""),
+                request.apart().orElse(""),
+                request.together().orElse(""),
+                request.prefer().orElse(""));
         if (!wanted.together().isEmpty()) {
-            builder.expectUnchanged(
-                    Key.specPrefix(Kind.INSTANCE)); // against conflicting constraints
+            builder.expectUnchanged(Key.specPrefix(Kind.INSTANCE)); // against conflicting constraints
         }
         return AffinityValidator.feasible(resources, wanted);
     }
@@ -157,15 +148,11 @@ public record CreateInstance(CreateInstanceRequest request, StoreSealer seals) i
         Optional<Resource<PoolSpec, NoStatus>> pool =
                 request.pool().map(name -> context.resources().find(Type.POOL, name));
         pool.ifPresent(found -> builder.expect(found.key().specRow(), found.revision()));
-        var origin =
-                new VolumeSpec.Origin("", image.spec().layout().isDisk() ? image.id() : "", "");
+        var origin = new VolumeSpec.Origin("", image.spec().layout().isDisk() ? image.id() : "", "");
         String id = context.ids().id();
         String name = DisplayNames.prefix(instance.name(), 49) + "-root";
         // A renamed instance keeps the name of its root volume.
-        String free =
-                context.resources().named(Type.VOLUME, name).isEmpty()
-                        ? name
-                        : "%s-%.8s".formatted(name, id);
+        String free = context.resources().named(Type.VOLUME, name).isEmpty() ? name : "%s-%.8s".formatted(name, id);
         builder.create(
                 ResourceMeta.first(id, free, context.now()),
                 VolumeSpec.of(
@@ -173,7 +160,6 @@ public record CreateInstance(CreateInstanceRequest request, StoreSealer seals) i
                                 pool.map(Resource::id).orElse(""),
                                 origin)
                         .attachedTo(instance.id()));
-        return spec.with(
-                spec.options().withVolumes(List.of(new VolumeMount(id, VolumeMount.ROOT))));
+        return spec.with(spec.options().withVolumes(List.of(new VolumeMount(id, VolumeMount.ROOT))));
     }
 }

@@ -8,9 +8,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.ResourceSpec;
 
-/**
- * Creates a resource that instances depend on: a flavor, a keypair, or an image awaiting upload.
- */
+/** Creates a resource that instances depend on: a flavor, a keypair, or an image awaiting upload. */
 public record CreateInstanceDependency(String name, ResourceSpec part) implements Command {
 
     @Override
@@ -26,9 +24,6 @@ public record CreateInstanceDependency(String name, ResourceSpec part) implement
     @Override
     public CommandPlan plan(CommandContext context) {
         ResourceMeta meta = context.newMeta(name);
-        return CommandPlan.of(
-                context.newTransaction().create(meta, part),
-                new Key(kind(), meta.id()),
-                "name " + name);
+        return CommandPlan.of(context.newTransaction().create(meta, part), new Key(kind(), meta.id()), "name " + name);
     }
 }

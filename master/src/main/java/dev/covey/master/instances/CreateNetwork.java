@@ -41,14 +41,12 @@ public record CreateNetwork(String name, Optional<PrivateSubnet> range) implemen
     public CommandPlan plan(CommandContext context) {
         List<Resource<NetworkSpec, NoStatus>> others = context.resources().list(Type.NETWORK);
         PrivateSubnet chosen = range.orElseGet(() -> free(others));
-        overlapping(others, chosen)
-                .ifPresent(
-                        other -> {
-                            throw CommandPreconditions.conflict(
-                                    "range_taken",
-                                    "Expected the range %s to be free, but network '%s' has %s."
-                                            .formatted(chosen, other.name(), other.spec().range()));
-                        });
+        overlapping(others, chosen).ifPresent(other -> {
+            throw CommandPreconditions.conflict(
+                    "range_taken",
+                    "Expected the range %s to be free, but network '%s' has %s."
+                            .formatted(chosen, other.name(), other.spec().range()));
+        });
         var meta = context.newMeta(name);
         return CommandPlan.of(
                 context.newTransaction()
@@ -63,12 +61,10 @@ public record CreateNetwork(String name, Optional<PrivateSubnet> range) implemen
                 .mapToObj(number -> PrivateSubnet.parse("10.%d.0.0/16".formatted(number)))
                 .filter(range -> overlapping(others, range).isEmpty())
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                CommandPreconditions.conflict(
-                                        "no_range",
-                                        "Expected a free address range, but there is none from"
-                                                + " 10.200 to 10.249. Specify one with --range."));
+                .orElseThrow(() -> CommandPreconditions.conflict(
+                        "no_range",
+                        "Expected a free address range, but there is none from"
+                                + " 10.200 to 10.249. Specify one with --range."));
     }
 
     private static Optional<Resource<NetworkSpec, NoStatus>> overlapping(

@@ -27,10 +27,7 @@ import java.util.stream.Stream;
  * @param revision the expected revision, if any
  */
 public record DeleteUnused<S extends ResourceSpec>(
-        Type<S, NoStatus> type,
-        Function<InstanceSpec, String> part,
-        String name,
-        OptionalLong revision)
+        Type<S, NoStatus> type, Function<InstanceSpec, String> part, String name, OptionalLong revision)
         implements Command {
 
     @Override
@@ -47,14 +44,11 @@ public record DeleteUnused<S extends ResourceSpec>(
     public CommandPlan plan(CommandContext context) {
         Resource<S, NoStatus> old = context.resources().find(type, name);
         CommandPreconditions.revision(old, revision);
-        List<String> users =
-                Stream.of(
-                                instances(context, old.id()),
-                                clusters(context, old.id()),
-                                volumes(context, old.id()))
-                        .flatMap(names -> names)
-                        .sorted()
-                        .toList();
+        List<String> users = Stream.of(
+                        instances(context, old.id()), clusters(context, old.id()), volumes(context, old.id()))
+                .flatMap(names -> names)
+                .sorted()
+                .toList();
         if (!users.isEmpty()) {
             String more = users.size() == 1 ? "" : " and %d more".formatted(users.size() - 1);
             throw CommandPreconditions.conflict(
@@ -82,17 +76,17 @@ public record DeleteUnused<S extends ResourceSpec>(
     private static Stream<String> volumes(CommandContext context, String id) {
         return context.resources().list(Type.VOLUME).stream()
                 .map(volume -> PlacedVolume.of(context.resources(), volume))
-                .filter(
-                        volume ->
-                                volume.spec().pool().equals(id)
-                                        || (volume.spec().origin().image().equals(id)
-                                                && !volume.location().provisioned()))
+                .filter(volume -> volume.spec().pool().equals(id)
+                        || (volume.spec().origin().image().equals(id)
+                                && !volume.location().provisioned()))
                 .map(PlacedVolume::name);
     }
 
     private boolean has(ElasticSpec elastic, String id) {
         return part.apply(elastic.member()).equals(id)
-                || elastic.bastion().filter(bastion -> bastion.image().equals(id)).isPresent();
+                || elastic.bastion()
+                        .filter(bastion -> bastion.image().equals(id))
+                        .isPresent();
     }
 
     private boolean isRollbackTarget(CommandContext context, String cluster, String id) {
@@ -105,10 +99,8 @@ public record DeleteUnused<S extends ResourceSpec>(
     /** Returns the elastic clusters whose template uses the resource. */
     private Stream<String> clusters(CommandContext context, String id) {
         return context.resources().list(Type.CLUSTER).stream()
-                .filter(
-                        c ->
-                                c.spec().elastic().filter(e -> has(e, id)).isPresent()
-                                        || isRollbackTarget(context, c.id(), id))
+                .filter(c ->
+                        c.spec().elastic().filter(e -> has(e, id)).isPresent() || isRollbackTarget(context, c.id(), id))
                 .map(Resource::name);
     }
 }

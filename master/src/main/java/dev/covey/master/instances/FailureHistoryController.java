@@ -76,53 +76,43 @@ public final class FailureHistoryController implements Controller {
         StoreView view = context.untrackedView();
         Map<String, InstanceFailure> before = new TreeMap<>();
         InstanceFailure.list(view).forEach(failure -> before.put(failure.id(), failure));
-        Map<String, InstanceFailure> after =
-                updated(before, current(view, context.time()), context.time());
+        Map<String, InstanceFailure> after = updated(before, current(view, context.time()), context.time());
         // Deletions come first, so that the bound also holds between two batches.
-        List<String> changed =
-                Stream.concat(before.keySet().stream(), after.keySet().stream())
-                        .distinct()
-                        .filter(id -> !Objects.equals(before.get(id), after.get(id)))
-                        .limit(MAX_CHANGES)
-                        .toList();
+        List<String> changed = Stream.concat(before.keySet().stream(), after.keySet().stream())
+                .distinct()
+                .filter(id -> !Objects.equals(before.get(id), after.get(id)))
+                .limit(MAX_CHANGES)
+                .toList();
         TransactionBuilder builder = context.newTransaction();
         for (String id : changed) {
             String row = InstanceFailure.PREFIX + id;
             builder.expect(row, view.get(row).map(StoreRow::modRevision).orElse(0L));
             Optional.ofNullable(after.get(id))
-                    .ifPresentOrElse(
-                            failure -> builder.put(row, Json.bytes(failure)),
-                            () -> builder.delete(row));
+                    .ifPresentOrElse(failure -> builder.put(row, Json.bytes(failure)), () -> builder.delete(row));
         }
         return ReconcilePlan.of(builder, changed.size() + " failures changed")
-                .withRequeueAfter(
-                        changed.size() == MAX_CHANGES ? Duration.ofMillis(50) : RECHECK_INTERVAL);
+                .withRequeueAfter(changed.size() == MAX_CHANGES ? Duration.ofMillis(50) : RECHECK_INTERVAL);
     }
 
     private static Map<String, InstanceFailure> updated(
             Map<String, InstanceFailure> before, List<InstanceFailure> current, Instant now) {
         Map<String, InstanceFailure> after = new TreeMap<>();
-        current.forEach(
-                failure ->
-                        after.put(
-                                failure.id(),
-                                merged(before.getOrDefault(failure.id(), failure), failure)));
-        List<InstanceFailure> earlier =
-                before.values().stream()
-                        .filter(failure -> !after.containsKey(failure.id()))
-                        .filter(failure -> failure.at().plus(RETENTION).isAfter(now))
-                        .sorted(Comparator.comparing(InstanceFailure::at).reversed())
-                        .limit(MAX_FAILURES - after.size())
-                        .toList();
+        current.forEach(failure ->
+                after.put(failure.id(), merged(before.getOrDefault(failure.id(), failure), failure)));
+        List<InstanceFailure> earlier = before.values().stream()
+                .filter(failure -> !after.containsKey(failure.id()))
+                .filter(failure -> failure.at().plus(RETENTION).isAfter(now))
+                .sorted(Comparator.comparing(InstanceFailure::at).reversed())
+                .limit(MAX_FAILURES - after.size())
+                .toList();
         earlier.forEach(failure -> after.put(failure.id(), failure));
         return after;
     }
 
     /** An instance in a crash loop fails its health check too, but its exit reason says more. */
     private static InstanceFailure merged(InstanceFailure old, InstanceFailure now) {
-        boolean same =
-                old.node().equals(now.node())
-                        && (now.reason().equals(old.reason()) || now.reason().equals(UNHEALTHY));
+        boolean same = old.node().equals(now.node())
+                && (now.reason().equals(old.reason()) || now.reason().equals(UNHEALTHY));
         return same && old.at().plus(REFRESH_INTERVAL).isAfter(now.at()) ? old : now;
     }
 
@@ -131,31 +121,22 @@ public final class FailureHistoryController implements Controller {
         Set<String> unhealthy = unhealthy(view, now);
         return resources.list(Type.INSTANCE).stream()
                 .filter(instance -> !instance.spec().runsInCloud())
-                .filter(
-                        instance ->
-                                isIn(instance, InstanceStatus.State.FAILED)
-                                        || (isIn(instance, InstanceStatus.State.RUNNING)
-                                                && unhealthy.contains(instance.id())))
+                .filter(instance -> isIn(instance, InstanceStatus.State.FAILED)
+                        || (isIn(instance, InstanceStatus.State.RUNNING) && unhealthy.contains(instance.id())))
                 .limit(MAX_FAILURES)
                 .map(instance -> failure(instance, resources, now))
                 .toList();
     }
 
-    private static boolean isIn(
-            Resource<InstanceSpec, InstanceStatus> instance, InstanceStatus.State state) {
+    private static boolean isIn(Resource<InstanceSpec, InstanceStatus> instance, InstanceStatus.State state) {
         return instance.status().filter(status -> status.state() == state).isPresent();
     }
 
     private static Set<String> unhealthy(StoreView view, Instant now) {
         return view.list(ElasticState.PREFIX).stream()
                 .flatMap(row -> ElasticState.of(view, row.id()).stream())
-                .flatMap(
-                        state ->
-                                state.seen().entrySet().stream()
-                                        .filter(
-                                                seen ->
-                                                        !state.leaving()
-                                                                .containsKey(seen.getKey())))
+                .flatMap(state -> state.seen().entrySet().stream()
+                        .filter(seen -> !state.leaving().containsKey(seen.getKey())))
                 .filter(seen -> seen.getValue().presence() == ElasticState.Presence.SILENT)
                 .filter(seen -> seen.getValue().since().plus(UNHEALTHY_AFTER).isBefore(now))
                 .map(Map.Entry::getKey)
@@ -168,7 +149,10 @@ public final class FailureHistoryController implements Controller {
         return new InstanceFailure(
                 instance.id(),
                 instance.name(),
-                resources.get(Type.IMAGE, instance.spec().image()).map(Resource::name).orElse(""),
+                resources
+                        .get(Type.IMAGE, instance.spec().image())
+                        .map(Resource::name)
+                        .orElse(""),
                 status.node(),
                 resources.get(Type.NODE, status.node()).map(Resource::name).orElse(""),
                 status.state() == InstanceStatus.State.FAILED ? status.why() : UNHEALTHY,

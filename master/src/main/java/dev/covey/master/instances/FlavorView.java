@@ -6,14 +6,9 @@ import dev.covey.model.FlavorSpec;
 import dev.covey.model.Resource;
 
 /** A flavor as the API returns it. */
-public record FlavorView(
-        @JsonUnwrapped ResourceHeader header, int cpuMillis, long memoryBytes, long diskBytes) {
+public record FlavorView(@JsonUnwrapped ResourceHeader header, int cpuMillis, long memoryBytes, long diskBytes) {
     /** Builds the view of a stored resource. */
     public static FlavorView of(Resource<?, ?> resource, FlavorSpec spec) {
-        return new FlavorView(
-                ResourceHeader.of(resource),
-                spec.cpuMillis(),
-                spec.memoryBytes(),
-                spec.diskBytes());
+        return new FlavorView(ResourceHeader.of(resource), spec.cpuMillis(), spec.memoryBytes(), spec.diskBytes());
     }
 }

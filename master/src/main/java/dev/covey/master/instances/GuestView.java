@@ -18,8 +18,7 @@ import java.util.Optional;
  * The size, hardware and volumes of an instance on a worker, as the API returns them.
  *
  * @param vm Whether it is a virtual machine.
- * @param diskBytes The size of a virtual machine's root disk, or what a container may write; 0: no
- *     limit.
+ * @param diskBytes The size of a virtual machine's root disk, or what a container may write; 0: no limit.
  * @param shutdownSeconds How long it may take to shut down; 0: the default.
  * @param machine Absent for containers and for members of elastic clusters.
  * @param migration Id of the operation that is migrating it; empty for none.
@@ -49,31 +48,24 @@ public record GuestView(
         Resources resources = context.resources();
         InstanceOptions options = spec.options();
         // A deleted instance is shown once more, when its flavor may be gone as well.
-        Optional<FlavorSpec> size =
-                options.size()
-                        .or(() -> resources.get(Type.FLAVOR, spec.flavor()).map(Resource::spec));
-        List<MountView> volumes =
-                options.volumes().stream()
-                        .flatMap(
-                                mount ->
-                                        resources
-                                                .get(Type.VOLUME, mount.volume())
-                                                .map(
-                                                        volume ->
-                                                                new MountView(
-                                                                        volume.id(),
-                                                                        volume.name(),
-                                                                        mount.path(),
-                                                                        volume.spec().bytes()))
-                                                .stream())
-                        .toList();
-        long disk =
-                volumes.stream()
-                        .filter(volume -> volume.path().equals(VolumeMount.ROOT))
-                        .map(MountView::bytes)
-                        .findFirst()
-                        .or(() -> size.map(FlavorSpec::diskBytes))
-                        .orElse(0L);
+        Optional<FlavorSpec> size = options.size()
+                .or(() -> resources.get(Type.FLAVOR, spec.flavor()).map(Resource::spec));
+        List<MountView> volumes = options.volumes().stream()
+                .flatMap(mount -> resources
+                        .get(Type.VOLUME, mount.volume())
+                        .map(volume -> new MountView(
+                                volume.id(),
+                                volume.name(),
+                                mount.path(),
+                                volume.spec().bytes()))
+                        .stream())
+                .toList();
+        long disk = volumes.stream()
+                .filter(volume -> volume.path().equals(VolumeMount.ROOT))
+                .map(MountView::bytes)
+                .findFirst()
+                .or(() -> size.map(FlavorSpec::diskBytes))
+                .orElse(0L);
         return new GuestView(
                 InstanceShape.isMachine(resources, spec),
                 size.map(FlavorSpec::cpuMillis).orElse(0),

@@ -13,8 +13,8 @@ import java.util.Set;
 import javax.net.ssl.SSLException;
 
 /**
- * The body of an image that a web server is sending. Throws a {@link ProblemException} that names
- * only the server when the transfer fails. For one thread; blocks.
+ * The body of an image that a web server is sending. Throws a {@link ProblemException} that names only the server when
+ * the transfer fails. For one thread; blocks.
  */
 final class ImageDownload implements AutoCloseable {
 
@@ -52,10 +52,7 @@ final class ImageDownload implements AutoCloseable {
             if (!REDIRECTS.contains(status) || location == null) {
                 throw download.failed("it answered with status " + status);
             }
-            url =
-                    url.resolve(location)
-                            .orElseThrow(
-                                    () -> download.failed("it redirects to no http or https URL"));
+            url = url.resolve(location).orElseThrow(() -> download.failed("it redirects to no http or https URL"));
         }
         throw failed(first.uri().getHost(), "it redirects more than " + MAX_REDIRECTS + " times");
     }
@@ -97,8 +94,7 @@ final class ImageDownload implements AutoCloseable {
         return switch (failure) {
             case UnknownHostException _ -> "the active master cannot resolve that name";
             case SocketTimeoutException _ -> "it did not answer in time";
-            case SSLException _, SocketException _ ->
-                    "the connection failed (%s)".formatted(failure.getMessage());
+            case SSLException _, SocketException _ -> "the connection failed (%s)".formatted(failure.getMessage());
             default -> "its answer is not valid HTTP";
         };
     }
@@ -108,10 +104,8 @@ final class ImageDownload implements AutoCloseable {
     }
 
     private static ProblemException failed(String host, String why) {
-        return new ProblemException(
-                new Problem.Failed(
-                        "image_download",
-                        "Expected to download the image from %s, but %s.".formatted(host, why)));
+        return new ProblemException(new Problem.Failed(
+                "image_download", "Expected to download the image from %s, but %s.".formatted(host, why)));
     }
 
     @Override

@@ -27,13 +27,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Downloads an image to the active master. The image exists only once its checksum has matched; a
- * download that is left half-way is begun again.
+ * Downloads an image to the active master. The image exists only once its checksum has matched; a download that is left
+ * half-way is begun again.
  *
  * @param secrets holds the URLs that have a query
  */
-public record ImageDownloadJob(
-        JobCommandRunner steps, BlobStore images, PendingSshCredentials secrets, Clock clock)
+public record ImageDownloadJob(JobCommandRunner steps, BlobStore images, PendingSshCredentials secrets, Clock clock)
         implements OperationJob {
 
     private static final String DOWNLOAD = "Download it";
@@ -88,22 +87,18 @@ public record ImageDownloadJob(
     private ImageUrl url(JobContext context) {
         return ImageUrl.parse(
                 Boolean.parseBoolean(context.parameter(StartImageDownload.HAS_QUERY))
-                                && secrets.take(context.operation())
-                                        instanceof SshCredentials.Password whole
+                                && secrets.take(context.operation()) instanceof SshCredentials.Password whole
                         ? whole.value()
                         : context.parameter(StartImageDownload.URL));
     }
 
-    private ImageSpec fetch(JobContext context, ImageUrl url, Path file)
-            throws InterruptedException, IOException {
-        ImageChecksum checksum =
-                ImageChecksum.parse(context.parameter(StartImageDownload.CHECKSUM));
+    private ImageSpec fetch(JobContext context, ImageUrl url, Path file) throws InterruptedException, IOException {
+        ImageChecksum checksum = ImageChecksum.parse(context.parameter(StartImageDownload.CHECKSUM));
         MessageDigest published = checksum.newDigest();
         MessageDigest own = Sha256Digests.newDigest();
         try (ImageDownload download = ImageDownload.open(url);
                 FileOutputStream out = new FileOutputStream(file.toFile())) {
-            OutputStream digested =
-                    new DigestOutputStream(new DigestOutputStream(out, own), published);
+            OutputStream digested = new DigestOutputStream(new DigestOutputStream(out, own), published);
             copy(context, download, digested, file);
         }
         context.stage(CHECK);
@@ -113,8 +108,7 @@ public record ImageDownloadJob(
         }
         ImageSpec.Layout layout = layout(file, url);
         context.step();
-        return new ImageSpec(
-                HexFormat.of().formatHex(own.digest()), Files.size(file), layout, false);
+        return new ImageSpec(HexFormat.of().formatHex(own.digest()), Files.size(file), layout, false);
     }
 
     private void copy(JobContext context, ImageDownload download, OutputStream out, Path file)
@@ -153,8 +147,7 @@ public record ImageDownloadJob(
         long free = Files.getFileStore(file).getUsableSpace();
         if (free - (bytes - download.receivedBytes()) < RESERVED_BYTES) {
             throw download.failed(
-                    "it would leave less than %d GiB free on the active master's disk"
-                            .formatted(RESERVED_BYTES >> 30));
+                    "it would leave less than %d GiB free on the active master's disk".formatted(RESERVED_BYTES >> 30));
         }
     }
 
@@ -162,18 +155,15 @@ public record ImageDownloadJob(
         long received = Math.ceilDiv(download.receivedBytes(), 1 << 20);
         return download.announcedBytes() < 0
                 ? "Received %d MiB.".formatted(received)
-                : "Received %d of %d MiB."
-                        .formatted(received, Math.ceilDiv(download.announcedBytes(), 1 << 20));
+                : "Received %d of %d MiB.".formatted(received, Math.ceilDiv(download.announcedBytes(), 1 << 20));
     }
 
     private static ImageSpec.Layout layout(Path file, ImageUrl url) {
         try {
             return ImageLayoutDetector.detect(file, url.toString());
         } catch (IOException e) {
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "image_content",
-                            "Expected %s to be an image, but %s.".formatted(url, e.getMessage())));
+            throw new ProblemException(new Problem.Failed(
+                    "image_content", "Expected %s to be an image, but %s.".formatted(url, e.getMessage())));
         }
     }
 }

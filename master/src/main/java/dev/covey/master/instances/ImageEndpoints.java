@@ -81,11 +81,7 @@ public final class ImageEndpoints {
                                 CreateImageRequest.class,
                                 ImageView.class),
                         this::create),
-                starts(
-                        ":pull",
-                        "Pulls an image from a registry, using a worker.",
-                        PullImageRequest.class,
-                        this::pull),
+                starts(":pull", "Pulls an image from a registry, using a worker.", PullImageRequest.class, this::pull),
                 starts(
                         ":download",
                         "Downloads an image from a URL and verifies its checksum.",
@@ -101,38 +97,35 @@ public final class ImageEndpoints {
                         ONE + "/content",
                         AccessLevel.ADMIN,
                         new EndpointDoc(
-                                TAG,
-                                "Uploads up to 256 KiB of content. An empty body returns the upload's progress.",
-                                EndpointDoc.Payload.of(BYTES),
-                                200,
-                                EndpointDoc.Payload.of(ImageProgressView.class)).with(BlobChunks.OFFSET).withoutPlan(),
+                                        TAG,
+                                        "Uploads up to 256 KiB of content. An empty body returns the upload's progress.",
+                                        EndpointDoc.Payload.of(BYTES),
+                                        200,
+                                        EndpointDoc.Payload.of(ImageProgressView.class))
+                                .with(BlobChunks.OFFSET)
+                                .withoutPlan(),
                         this::upload),
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
                         ONE,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Deletes an image that no instance uses.").conditional(),
-                        call ->
-                                executor.finish(
-                                        call,
-                                        new DeleteUnused<>(
-                                                Type.IMAGE,
-                                                InstanceSpec::image,
-                                                call.variable("image"),
-                                                call.ifMatch()))),
+                        EndpointDoc.noContent(TAG, "Deletes an image that no instance uses.")
+                                .conditional(),
+                        call -> executor.finish(
+                                call,
+                                new DeleteUnused<>(
+                                        Type.IMAGE, InstanceSpec::image, call.variable("image"), call.ifMatch()))),
                 ApiEndpoint.reads(
                         "/v1/image-contents/{digest}",
                         AccessLevel.PUBLIC,
-                        EndpointDoc.reads(
-                                TAG,
-                                "Downloads up to 4 MiB of image content.",
-                                BYTES).with(BlobChunks.OFFSET).forNodes(),
+                        EndpointDoc.reads(TAG, "Downloads up to 4 MiB of image content.", BYTES)
+                                .with(BlobChunks.OFFSET)
+                                .forNodes(),
                         this::download));
     }
 
     /** Returns an endpoint that starts an operation. */
-    private static ApiEndpoint starts(
-            String action, String summary, Class<?> request, EndpointHandler handler) {
+    private static ApiEndpoint starts(String action, String summary, Class<?> request, EndpointHandler handler) {
         return ApiEndpoint.writes(
                 RequestMethod.POST,
                 ALL + action,
@@ -160,17 +153,15 @@ public final class ImageEndpoints {
 
     private ApiResponse pull(ApiCall call) {
         var body = call.body(PullImageRequest.class);
-        StartPull start =
-                new StartPull(
-                        ids.id(),
-                        body.name(),
-                        body.reference(),
-                        body.user().orElse(""),
-                        body.node().orElse(""));
+        StartPull start = new StartPull(
+                ids.id(),
+                body.name(),
+                body.reference(),
+                body.user().orElse(""),
+                body.node().orElse(""));
         Optional<String> password = body.password();
         if (start.user().isEmpty() != password.isEmpty()) {
-            throw HttpErrors.malformed(
-                    "half_a_login", "Expected both 'user' and 'password' for a registry, or none.");
+            throw HttpErrors.malformed("half_a_login", "Expected both 'user' and 'password' for a registry, or none.");
         }
         password.filter(_ -> !call.isDryRun()).ifPresent(each -> passwords.remember(start.id(), each));
         return executor.accept(call, start);
@@ -179,13 +170,8 @@ public final class ImageEndpoints {
     private ApiResponse startDownload(ApiCall call) {
         var body = call.body(DownloadImageRequest.class);
         ImageUrl url = ImageUrl.parse(body.url());
-        var start =
-                new StartImageDownload(
-                        ids.id(),
-                        body.name(),
-                        url.toString(),
-                        url.hasQuery(),
-                        ImageChecksum.parse(body.checksum()));
+        var start = new StartImageDownload(
+                ids.id(), body.name(), url.toString(), url.hasQuery(), ImageChecksum.parse(body.checksum()));
         if (url.hasQuery() && !call.isDryRun()) {
             passwords.remember(start.id(), body.url());
         }
@@ -209,11 +195,9 @@ public final class ImageEndpoints {
                     ? blobs.receivedBytes(image.digest())
                     : blobs.append(image.digest(), image.bytes(), offset, ByteBuffer.wrap(content));
         } catch (IOException e) {
-            throw new ProblemException(
-                    new Problem.Conflict(
-                            "image_content",
-                            "Expected to store this part of the image, but: %s. Import it again."
-                                    .formatted(e.getMessage())));
+            throw new ProblemException(new Problem.Conflict(
+                    "image_content",
+                    "Expected to store this part of the image, but: %s. Import it again.".formatted(e.getMessage())));
         }
     }
 
@@ -232,11 +216,7 @@ public final class ImageEndpoints {
      * @param password That user's password or token. Kept in memory until it is used.
      */
     record PullImageRequest(
-            String name,
-            String reference,
-            Optional<String> user,
-            Optional<String> node,
-            Optional<String> password) {
+            String name, String reference, Optional<String> user, Optional<String> node, Optional<String> password) {
 
         @Override
         public String toString() {

@@ -22,36 +22,25 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
     static final String STAGE = "Upload it to the masters";
 
     /** Asks a worker to produce an image and stores it under {@code name}. */
-    void fetch(
-            JobContext context,
-            String node,
-            NodeRequest.Builder errand,
-            String name,
-            ImageSpec.Layout layout)
+    void fetch(JobContext context, String node, NodeRequest.Builder errand, String name, ImageSpec.Layout layout)
             throws InterruptedException, IOException {
         try (JobRequest worker = broker.start(context, "image", node, errand)) {
             Content content = worker.next().getContent();
             context.stage(STAGE);
-            store(
-                    context,
-                    worker,
-                    name,
-                    new ImageSpec(content.getDigest(), content.getLength(), layout, false));
+            store(context, worker, name, new ImageSpec(content.getDigest(), content.getLength(), layout, false));
         }
     }
 
     /**
-     * Stores an image whose content a worker sends next. Leaves no image if that fails. A resumed
-     * job receives the content from its start, because the worker keeps the file.
+     * Stores an image whose content a worker sends next. Leaves no image if that fails. A resumed job receives the
+     * content from its start, because the worker keeps the file.
      */
     public void store(JobContext context, JobRequest worker, String name, ImageSpec image)
             throws InterruptedException, IOException {
         Optional<ImageSpec> earlier =
-                context.resources()
-                        .named(Type.IMAGE, name)
-                        .map(Resource::spec)
-                        .filter(_ -> context.isResumed());
-        boolean same = earlier.filter(found -> found.digest().equals(image.digest())).isPresent();
+                context.resources().named(Type.IMAGE, name).map(Resource::spec).filter(_ -> context.isResumed());
+        boolean same =
+                earlier.filter(found -> found.digest().equals(image.digest())).isPresent();
         if (same && earlier.orElseThrow().whole()) {
             return;
         }
@@ -59,10 +48,7 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
             if (earlier.filter(found -> !found.whole()).isPresent()) {
                 discard(context, "outdated", name); // the worker has restarted and made another
             }
-            steps.run(
-                    context,
-                    "image %.12s".formatted(image.digest()),
-                    new CreateInstanceDependency(name, image));
+            steps.run(context, "image %.12s".formatted(image.digest()), new CreateInstanceDependency(name, image));
         }
         boolean whole = false;
         try {
@@ -83,9 +69,6 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
     }
 
     private void discard(JobContext context, String step, String name) throws InterruptedException {
-        steps.run(
-                context,
-                step,
-                new DeleteUnused<>(Type.IMAGE, InstanceSpec::image, name, OptionalLong.empty()));
+        steps.run(context, step, new DeleteUnused<>(Type.IMAGE, InstanceSpec::image, name, OptionalLong.empty()));
     }
 }

@@ -7,8 +7,8 @@ import java.net.URISyntaxException;
 import java.util.Optional;
 
 /**
- * The address of an image on a web server. Its query may be a credential, as in a presigned URL, so
- * no message and no stored parameter contains more than {@link #toString}.
+ * The address of an image on a web server. Its query may be a credential, as in a presigned URL, so no message and no
+ * stored parameter contains more than {@link #toString}.
  */
 record ImageUrl(URI uri) {
 
@@ -19,12 +19,11 @@ record ImageUrl(URI uri) {
     static Optional<ImageUrl> of(String text) {
         try {
             URI uri = new URI(text);
-            boolean usable =
-                    text.length() <= MAX_LENGTH
-                            && text.matches("(?i)https?://\\p{Graph}+")
-                            && uri.getHost() != null
-                            && uri.getPort() <= 65_535
-                            && uri.getRawUserInfo() == null;
+            boolean usable = text.length() <= MAX_LENGTH
+                    && text.matches("(?i)https?://\\p{Graph}+")
+                    && uri.getHost() != null
+                    && uri.getPort() <= 65_535
+                    && uri.getRawUserInfo() == null;
             return usable ? Optional.of(new ImageUrl(uri)) : Optional.empty();
         } catch (URISyntaxException e) {
             return Optional.empty();
@@ -34,14 +33,11 @@ record ImageUrl(URI uri) {
     /** Like {@link #of}, for what a user has entered; the refusal does not repeat it. */
     static ImageUrl parse(String text) {
         return of(text).filter(url -> url.toString().length() <= MAX_SHOWN_LENGTH)
-                .orElseThrow(
-                        () ->
-                                new ProblemException(
-                                        new Problem.Invalid(
-                                                "url",
-                                                "an http or https URL without a user name or password, at most %d characters before its query"
-                                                        .formatted(MAX_SHOWN_LENGTH),
-                                                "something else")));
+                .orElseThrow(() -> new ProblemException(new Problem.Invalid(
+                        "url",
+                        "an http or https URL without a user name or password, at most %d characters before its query"
+                                .formatted(MAX_SHOWN_LENGTH),
+                        "something else")));
     }
 
     /** Returns where a redirect leads; empty if Covey does not follow it there. */

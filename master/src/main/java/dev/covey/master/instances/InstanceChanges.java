@@ -11,8 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The settings of an instance that can be given at creation and changed later. Absent ones keep
- * their value.
+ * The settings of an instance that can be given at creation and changed later. Absent ones keep their value.
  *
  * @param image Its image. For a virtual machine, "" ejects an ISO or releases the image it came from.
  * @param flavor Its size. The next three fields override parts of it.
@@ -54,12 +53,21 @@ public record InstanceChanges(
         Optional<String> sshKey,
         Optional<String> userData,
         Optional<List<String>> capabilities,
+
         @IntRange(min = 1, max = ContainerPrivileges.HIGHEST_PROCESS_LIMIT)
-                Optional<Integer> maxProcesses,
+        Optional<Integer> maxProcesses,
+
         Optional<InstanceOptions.RestartPolicy> restartPolicy,
-        @IntRange(min = 0, max = InstanceOptions.MAX_SECONDS) Optional<Integer> shutdownSeconds,
-        @IntRange(min = 0, max = InstanceOptions.MAX_BOOT_ORDER) Optional<Integer> bootOrder,
-        @IntRange(min = 0, max = InstanceOptions.MAX_SECONDS) Optional<Integer> bootDelaySeconds,
+
+        @IntRange(min = 0, max = InstanceOptions.MAX_SECONDS)
+        Optional<Integer> shutdownSeconds,
+
+        @IntRange(min = 0, max = InstanceOptions.MAX_BOOT_ORDER)
+        Optional<Integer> bootOrder,
+
+        @IntRange(min = 0, max = InstanceOptions.MAX_SECONDS)
+        Optional<Integer> bootDelaySeconds,
+
         Optional<MachineSettings.Firmware> firmware,
         Optional<String> cpuModel,
         Optional<List<String>> bridges) {

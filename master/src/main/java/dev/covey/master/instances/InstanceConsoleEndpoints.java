@@ -44,8 +44,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * REST endpoints for running instances: logs, exec, consoles, restart and snapshot. The active
- * master relays the worker's output.
+ * REST endpoints for running instances: logs, exec, consoles, restart and snapshot. The active master relays the
+ * worker's output.
  */
 public final class InstanceConsoleEndpoints {
 
@@ -55,7 +55,8 @@ public final class InstanceConsoleEndpoints {
     private static final int MAX_LINES = 100_000;
     private static final int MAX_WORDS = 256;
     private static final int LARGEST_TERMINAL = 1_000;
-    private static final QueryParameter LINES = QueryParameter.number("lines", "How many of the last lines, up to 100000. Default: 100.");
+    private static final QueryParameter LINES =
+            QueryParameter.number("lines", "How many of the last lines, up to 100000. Default: 100.");
     private static final QueryParameter FOLLOW = QueryParameter.flag("follow", "Keeps sending new lines.");
     private static final QueryParameter FAILED = QueryParameter.flag("failed", "Reads the log of its last failure.");
 
@@ -68,8 +69,7 @@ public final class InstanceConsoleEndpoints {
     private record Running(String actor, NodeRequestBroker.ActiveRequest begun) {}
 
     /** Creates the endpoints. */
-    public InstanceConsoleEndpoints(
-            CommandExecutor executor, NodeRequestBroker broker, IdGenerator ids) {
+    public InstanceConsoleEndpoints(CommandExecutor executor, NodeRequestBroker broker, IdGenerator ids) {
         this.executor = executor;
         this.broker = broker;
         this.ids = ids;
@@ -82,10 +82,8 @@ public final class InstanceConsoleEndpoints {
                         HttpRoute.of(RequestMethod.GET, ONE + "/log"),
                         AccessLevel.VIEWER,
                         ForwardingPolicy.ACTIVE,
-                        EndpointDoc.reads(
-                                TAG,
-                                "Streams an instance's log.",
-                                SseWriter.TYPE).with(LINES, FOLLOW, FAILED),
+                        EndpointDoc.reads(TAG, "Streams an instance's log.", SseWriter.TYPE)
+                                .with(LINES, FOLLOW, FAILED),
                         this::log),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -103,11 +101,12 @@ public final class InstanceConsoleEndpoints {
                         COMMANDS + "/{command}",
                         AccessLevel.ADMIN,
                         new EndpointDoc(
-                                TAG,
-                                "Sends input to a running command or an open console.",
-                                EndpointDoc.Payload.of(TerminalInputRequest.class),
-                                204,
-                                EndpointDoc.Payload.NONE).withoutPlan(),
+                                        TAG,
+                                        "Sends input to a running command or an open console.",
+                                        EndpointDoc.Payload.of(TerminalInputRequest.class),
+                                        204,
+                                        EndpointDoc.Payload.NONE)
+                                .withoutPlan(),
                         this::type),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -115,8 +114,7 @@ public final class InstanceConsoleEndpoints {
                         AccessLevel.ADMIN,
                         new EndpointDoc(
                                 TAG,
-                                "Opens a virtual machine's console, which takes input like a"
-                                        + " command.",
+                                "Opens a virtual machine's console, which takes input like a" + " command.",
                                 EndpointDoc.Payload.of(OpenConsoleRequest.class),
                                 200,
                                 EndpointDoc.Payload.of(SseWriter.TYPE)),
@@ -141,18 +139,16 @@ public final class InstanceConsoleEndpoints {
     }
 
     private ApiResponse log(ApiCall call) {
-        ReadLog.Builder what =
-                ReadLog.newBuilder()
-                        .setLines(lines(LINES.of(call).orElse("100")))
-                        .setFollow(FOLLOW.isSet(call));
+        ReadLog.Builder what = ReadLog.newBuilder()
+                .setLines(lines(LINES.of(call).orElse("100")))
+                .setFollow(FOLLOW.isSet(call));
         Optional<InstanceFailure> failure = failure(call);
         if (failure.isPresent()) {
             return failureLog(failure.get(), what);
         }
         NodeRequestBroker.ActiveRequest request =
                 ask(call, NodeRequest.newBuilder().setReadLog(what));
-        return ApiResponse.stream(
-                SseWriter.TYPE, out -> new InstanceOutputRelay(request, new SseWriter(out)).pass());
+        return ApiResponse.stream(SseWriter.TYPE, out -> new InstanceOutputRelay(request, new SseWriter(out)).pass());
     }
 
     /** Returns the failure whose log is meant: on request, or because the instance is gone. */
@@ -162,47 +158,35 @@ public final class InstanceConsoleEndpoints {
         boolean requested = FAILED.isSet(call);
         Optional<InstanceFailure> failure = InstanceFailure.find(resources.view(), instance);
         if (requested && failure.isEmpty()) {
-            throw new ProblemException(
-                    new Problem.Conflict(
-                            "not_failed",
-                            "No such instance failed within a day. See 'covey instance"
-                                    + " failures'."));
+            throw new ProblemException(new Problem.Conflict(
+                    "not_failed", "No such instance failed within a day. See 'covey instance" + " failures'."));
         }
-        return failure.filter(
-                _ ->
-                        requested
-                                || resources.list(Type.INSTANCE).stream()
-                                        .noneMatch(
-                                                each ->
-                                                        each.id().equals(instance)
-                                                                || each.name()
-                                                                        .equalsIgnoreCase(
-                                                                                instance)));
+        return failure.filter(_ -> requested
+                || resources.list(Type.INSTANCE).stream()
+                        .noneMatch(each ->
+                                each.id().equals(instance) || each.name().equalsIgnoreCase(instance)));
     }
 
     /** The reason is shown even if the worker cannot provide the log. */
     private ApiResponse failureLog(InstanceFailure failure, ReadLog.Builder what) {
-        String summary =
-                "Instance '%s' failed on '%s' at %s. Its status then: %s"
-                        .formatted(
-                                failure.name(),
-                                failure.nodeName(),
-                                failure.at().truncatedTo(ChronoUnit.SECONDS),
-                                failure.reason());
+        String summary = "Instance '%s' failed on '%s' at %s. Its status then: %s"
+                .formatted(
+                        failure.name(),
+                        failure.nodeName(),
+                        failure.at().truncatedTo(ChronoUnit.SECONDS),
+                        failure.reason());
         try {
-            NodeRequestBroker.ActiveRequest request =
-                    broker.ask(
-                            failure.node(),
-                            NodeRequest.newBuilder().setInstance(failure.id()).setReadLog(what));
+            NodeRequestBroker.ActiveRequest request = broker.ask(
+                    failure.node(),
+                    NodeRequest.newBuilder().setInstance(failure.id()).setReadLog(what));
             return ApiResponse.stream(
                     SseWriter.TYPE,
-                    out ->
-                            new InstanceOutputRelay(request, new SseWriter(out))
-                                    .note(summary)
-                                    .pass());
+                    out -> new InstanceOutputRelay(request, new SseWriter(out))
+                            .note(summary)
+                            .pass());
         } catch (ProblemException e) {
-            throw new ProblemException(
-                    new Problem.Failed("log_unavailable", summary + " " + e.problem().message()));
+            throw new ProblemException(new Problem.Failed(
+                    "log_unavailable", summary + " " + e.problem().message()));
         }
     }
 
@@ -217,13 +201,10 @@ public final class InstanceConsoleEndpoints {
         WorkerInstanceCheck.expect(instance);
         String node = instance.status().map(InstanceStatus::node).orElse("");
         if (node.isEmpty()) {
-            throw new ProblemException(
-                    new Problem.Conflict(
-                            "not_placed",
-                            "Instance '%s' is not scheduled on a worker yet. See 'covey instance explain %s'."
-                                    .formatted(
-                                            instance.name(),
-                                            ShellWords.lastArgument(instance.name()))));
+            throw new ProblemException(new Problem.Conflict(
+                    "not_placed",
+                    "Instance '%s' is not scheduled on a worker yet. See 'covey instance explain %s'."
+                            .formatted(instance.name(), ShellWords.lastArgument(instance.name()))));
         }
         return broker.ask(node, errand.setInstance(instance.id()));
     }
@@ -235,21 +216,12 @@ public final class InstanceConsoleEndpoints {
         int rows = body.rows().orElse(0);
         FieldChecks.that(!command.isEmpty(), "command", "a program and its arguments", "");
         FieldChecks.maxCount("command", command.size(), MAX_WORDS);
-        command.forEach(
-                word ->
-                        FieldChecks.that(
-                                InstanceSpec.isText(word),
-                                "command",
-                                "short arguments",
-                                "another"));
+        command.forEach(word -> FieldChecks.that(InstanceSpec.isText(word), "command", "short arguments", "another"));
         RunCommand.Builder what = RunCommand.newBuilder().addAllCommand(command);
         if (columns > 0 && rows > 0) {
             what.setTerminal(size(columns, rows));
         }
-        var _ =
-                executor.execute(
-                        call,
-                        new RecordInstanceExec(call.variable("instance"), command.getFirst()));
+        var _ = executor.execute(call, new RecordInstanceExec(call.variable("instance"), command.getFirst()));
         return attach(call, NodeRequest.newBuilder().setRunCommand(what));
     }
 
@@ -266,15 +238,13 @@ public final class InstanceConsoleEndpoints {
         NodeRequestBroker.ActiveRequest request = ask(call, errand);
         String id = ids.id();
         running.put(id, new Running(call.caller().actor().name(), request));
-        return ApiResponse.stream(
-                SseWriter.TYPE,
-                out -> {
-                    try {
-                        new InstanceOutputRelay(request, new SseWriter(out)).begin(id).pass();
-                    } finally {
-                        running.remove(id);
-                    }
-                });
+        return ApiResponse.stream(SseWriter.TYPE, out -> {
+            try {
+                new InstanceOutputRelay(request, new SseWriter(out)).begin(id).pass();
+            } finally {
+                running.remove(id);
+            }
+        });
     }
 
     private static Size.Builder size(int columns, int rows) {
@@ -282,11 +252,10 @@ public final class InstanceConsoleEndpoints {
     }
 
     private ApiResponse type(ApiCall call) {
-        NodeRequestBroker.ActiveRequest request =
-                Optional.ofNullable(running.get(call.variable("command")))
-                        .filter(one -> one.actor().equals(call.caller().actor().name()))
-                        .map(Running::begun)
-                        .orElseThrow(HttpErrors::noSuchPath);
+        NodeRequestBroker.ActiveRequest request = Optional.ofNullable(running.get(call.variable("command")))
+                .filter(one -> one.actor().equals(call.caller().actor().name()))
+                .map(Running::begun)
+                .orElseThrow(HttpErrors::noSuchPath);
         var body = call.body(TerminalInputRequest.class);
         Optional<String> input = body.input();
         boolean end = body.end().orElse(false);
@@ -311,8 +280,7 @@ public final class InstanceConsoleEndpoints {
     }
 
     /** Sends input to a command; drops it if the command has exited. */
-    private static void tell(
-            NodeRequestBroker.ActiveRequest request, NodeRequestInput.Builder what) {
+    private static void tell(NodeRequestBroker.ActiveRequest request, NodeRequestInput.Builder what) {
         try {
             var _ = request.stream().send(what.build());
         } catch (InterruptedException e) {
@@ -333,7 +301,8 @@ public final class InstanceConsoleEndpoints {
                 resources.find(Type.INSTANCE, call.variable("instance")),
                 new TransactionBuilder(resources.view()));
         call.endDryRun("The instance is restarted.");
-        ask(call, NodeRequest.newBuilder().setRestart(Restart.getDefaultInstance())).close();
+        ask(call, NodeRequest.newBuilder().setRestart(Restart.getDefaultInstance()))
+                .close();
         return ApiResponse.empty();
     }
 

@@ -30,8 +30,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * REST endpoints for the flavors, keypairs and networks that instances depend on. Each can be
- * deleted once no instance uses it.
+ * REST endpoints for the flavors, keypairs and networks that instances depend on. Each can be deleted once no instance
+ * uses it.
  */
 public final class InstanceDependencyEndpoints {
 
@@ -70,16 +70,15 @@ public final class InstanceDependencyEndpoints {
                                 NetworkView.class,
                                 CreateNetworkRequest.class,
                                 InstanceDependencyEndpoints::network),
-                        List.of(
-                                ApiEndpoint.reads(
-                                        SELF + "/flavors/{flavor}/room",
-                                        AccessLevel.VIEWER,
-                                        EndpointDoc.reads(
-                                                TAG,
-                                                "Returns how many more instances of a flavor fit on"
-                                                        + " the workers, up to 1000.",
-                                                RoomView.class),
-                                        this::room)))
+                        List.of(ApiEndpoint.reads(
+                                SELF + "/flavors/{flavor}/room",
+                                AccessLevel.VIEWER,
+                                EndpointDoc.reads(
+                                        TAG,
+                                        "Returns how many more instances of a flavor fit on"
+                                                + " the workers, up to 1000.",
+                                        RoomView.class),
+                                this::room)))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -116,13 +115,10 @@ public final class InstanceDependencyEndpoints {
                         RequestMethod.DELETE,
                         one,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(
-                                TAG, "Deletes a %s that no instance uses.".formatted(word)).conditional(),
-                        call ->
-                                executor.finish(
-                                        call,
-                                        new DeleteUnused<>(
-                                                type, part, call.variable(word), call.ifMatch()))));
+                        EndpointDoc.noContent(TAG, "Deletes a %s that no instance uses.".formatted(word))
+                                .conditional(),
+                        call -> executor.finish(
+                                call, new DeleteUnused<>(type, part, call.variable(word), call.ifMatch()))));
     }
 
     private <S extends ResourceSpec> ApiResponse get(ApiCall call, Type<S, NoStatus> type) {
@@ -134,10 +130,9 @@ public final class InstanceDependencyEndpoints {
     private ApiResponse room(ApiCall call) {
         Resources resources = executor.reading(call).resources();
         FlavorSpec flavor = resources.find(Type.FLAVOR, call.variable("flavor")).spec();
-        int room =
-                new WorkerInventory(resources, _ -> false)
-                        .scheduler()
-                        .countFitting(ResourceRequirements.of(flavor), MAX_ROOM);
+        int room = new WorkerInventory(resources, _ -> false)
+                .scheduler()
+                .countFitting(ResourceRequirements.of(flavor), MAX_ROOM);
         return ApiResponse.json(new RoomView(room));
     }
 
@@ -151,7 +146,8 @@ public final class InstanceDependencyEndpoints {
     }
 
     private static Command keypair(CreateKeypairRequest body) {
-        return new CreateInstanceDependency(body.name(), new KeypairSpec(body.publicKey().strip()));
+        return new CreateInstanceDependency(
+                body.name(), new KeypairSpec(body.publicKey().strip()));
     }
 
     private static Command network(CreateNetworkRequest body) {

@@ -41,31 +41,20 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
 
     /** Returns the specification that a new instance starts from. */
     static WorkerInstanceSpec defaults(
-            Resources resources,
-            Resource<ImageSpec, NoStatus> image,
-            InstanceSpec.Placement placement) {
+            Resources resources, Resource<ImageSpec, NoStatus> image, InstanceSpec.Placement placement) {
         boolean machine = image.spec().layout().isMachine();
-        Optional<MachineSettings> hardware =
-                Optional.of(machine)
-                        .filter(yes -> yes)
-                        .map(
-                                _ ->
-                                        new MachineSettings(
-                                                MachineSettings.Firmware.BIOS,
-                                                commonCpuModel(resources),
-                                                List.of()));
-        var options =
-                new InstanceOptions(
-                        Optional.of(machine ? MACHINE_SIZE : CONTAINER_SIZE),
-                        machine
-                                ? InstanceOptions.RestartPolicy.ON_FAILURE
-                                : InstanceOptions.RestartPolicy.ALWAYS,
-                        0,
-                        0,
-                        0,
-                        List.of(),
-                        "",
-                        hardware);
+        Optional<MachineSettings> hardware = Optional.of(machine)
+                .filter(yes -> yes)
+                .map(_ -> new MachineSettings(MachineSettings.Firmware.BIOS, commonCpuModel(resources), List.of()));
+        var options = new InstanceOptions(
+                Optional.of(machine ? MACHINE_SIZE : CONTAINER_SIZE),
+                machine ? InstanceOptions.RestartPolicy.ON_FAILURE : InstanceOptions.RestartPolicy.ALWAYS,
+                0,
+                0,
+                0,
+                List.of(),
+                "",
+                hardware);
         return new WorkerInstanceSpec(
                 image.id(),
                 "",
@@ -82,20 +71,12 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
 
     /** Returns the best processor model that every worker with QEMU can run. */
     private static String commonCpuModel(Resources resources) {
-        int level =
-                resources.list(Type.NODE).stream()
-                        .filter(node -> node.spec().worker())
-                        .flatMap(
-                                node ->
-                                        ObservedNode.of(resources.view(), node.id())
-                                                .machines()
-                                                .stream())
-                        .mapToInt(
-                                machines ->
-                                        MachineSettings.PORTABLE_CPU_MODELS.indexOf(
-                                                machines.cpuModel()))
-                        .min()
-                        .orElse(0);
+        int level = resources.list(Type.NODE).stream()
+                .filter(node -> node.spec().worker())
+                .flatMap(node -> ObservedNode.of(resources.view(), node.id()).machines().stream())
+                .mapToInt(machines -> MachineSettings.PORTABLE_CPU_MODELS.indexOf(machines.cpuModel()))
+                .min()
+                .orElse(0);
         return MachineSettings.PORTABLE_CPU_MODELS.get(Math.max(level, 0));
     }
 
@@ -104,38 +85,28 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
         refuseForeignSettings(old.options().machine().isPresent());
         Optional<Resource<FlavorSpec, NoStatus>> flavor =
                 changes.flavor().map(name -> expected(resources.find(Type.FLAVOR, name), builder));
-        FlavorSpec base =
-                flavor.map(Resource::spec).orElseGet(() -> InstanceShape.size(resources, old));
-        FlavorSpec size =
-                new FlavorSpec(
-                        changes.cpuMillis().orElse(base.cpuMillis()),
-                        changes.memoryBytes().orElse(base.memoryBytes()),
-                        changes.diskBytes().orElse(base.diskBytes()));
+        FlavorSpec base = flavor.map(Resource::spec).orElseGet(() -> InstanceShape.size(resources, old));
+        FlavorSpec size = new FlavorSpec(
+                changes.cpuMillis().orElse(base.cpuMillis()),
+                changes.memoryBytes().orElse(base.memoryBytes()),
+                changes.diskBytes().orElse(base.diskBytes()));
         String flavorId = size.equals(base) ? flavor.map(Resource::id).orElse(old.flavor()) : "";
-        var next =
-                new WorkerInstanceSpec(
-                        changes.image().map(name -> image(old, name, builder)).orElse(old.image()),
-                        flavorId,
-                        changes.running().orElse(old.running()),
-                        changes.command().orElse(old.command()),
-                        SealedEnvironment.changed(
-                                old.environment(), changes.environment(), key.specRow(), seals),
-                        changes.ports()
-                                .map(
-                                        all ->
-                                                all.stream()
-                                                        .map(
-                                                                port ->
-                                                                        new PublishedPort(
-                                                                                port.outside(),
-                                                                                port.inside()))
-                                                        .toList())
-                                .orElse(old.ports()),
-                        old.wish(),
-                        changes.instanceClass().orElse(old.kind()),
-                        old.owner(),
-                        setting(old.setting(), builder),
-                        options(old.options(), Optional.of(size).filter(_ -> flavorId.isEmpty())));
+        var next = new WorkerInstanceSpec(
+                changes.image().map(name -> image(old, name, builder)).orElse(old.image()),
+                flavorId,
+                changes.running().orElse(old.running()),
+                changes.command().orElse(old.command()),
+                SealedEnvironment.changed(old.environment(), changes.environment(), key.specRow(), seals),
+                changes.ports()
+                        .map(all -> all.stream()
+                                .map(port -> new PublishedPort(port.outside(), port.inside()))
+                                .toList())
+                        .orElse(old.ports()),
+                old.wish(),
+                changes.instanceClass().orElse(old.kind()),
+                old.owner(),
+                setting(old.setting(), builder),
+                options(old.options(), Optional.of(size).filter(_ -> flavorId.isEmpty())));
         if (next.options().machine().isPresent()) {
             FieldChecks.that(
                     size.memoryBytes() >= MIN_MACHINE_MEMORY,
@@ -148,8 +119,7 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
                 "class",
                 "keep or singleton, because only one instance may open a volume",
                 "replica");
-        if (!next.options().equals(old.options())
-                && !next.options().equals(InstanceOptions.DEFAULT)) {
+        if (!next.options().equals(old.options()) && !next.options().equals(InstanceOptions.DEFAULT)) {
             FeatureLevel.LEVEL_2.require(resources.view());
         }
         return next;
@@ -158,8 +128,7 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
     private void refuseForeignSettings(boolean machine) {
         if (machine) {
             String expected = "none for a virtual machine; use user data";
-            FieldChecks.that(
-                    changes.command().orElse(List.of()).isEmpty(), "command", expected, "one");
+            FieldChecks.that(changes.command().orElse(List.of()).isEmpty(), "command", expected, "one");
             FieldChecks.that(changes.environment().isEmpty(), "environment", expected, "some");
             FieldChecks.that(
                     changes.capabilities().isEmpty() && changes.maxProcesses().isEmpty(),
@@ -168,10 +137,7 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
                     "some");
         } else {
             FieldChecks.range(
-                    "shutdownSeconds",
-                    changes.shutdownSeconds().orElse(0),
-                    0,
-                    MAX_CONTAINER_SHUTDOWN_SECONDS);
+                    "shutdownSeconds", changes.shutdownSeconds().orElse(0), 0, MAX_CONTAINER_SHUTDOWN_SECONDS);
             FieldChecks.that(
                     changes.firmware().isEmpty()
                             && changes.cpuModel().isEmpty()
@@ -187,8 +153,7 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
         if (name.isEmpty() && hasRoot) {
             return "";
         }
-        Resource<ImageSpec, NoStatus> image =
-                expected(ImageChecks.requireComplete(resources, name), builder);
+        Resource<ImageSpec, NoStatus> image = expected(ImageChecks.requireComplete(resources, name), builder);
         ImageSpec.Layout layout = image.spec().layout();
         boolean machine = old.options().machine().isPresent();
         FieldChecks.that(
@@ -214,49 +179,42 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
                 old.volumes(),
                 changes.sshKey().map(String::strip).orElse(old.sshKey()),
                 old.machine()
-                        .map(
-                                machine ->
-                                        new MachineSettings(
-                                                changes.firmware().orElse(machine.firmware()),
-                                                changes.cpuModel().orElse(machine.cpuModel()),
-                                                changes.bridges().orElse(machine.bridges()))));
+                        .map(machine -> new MachineSettings(
+                                changes.firmware().orElse(machine.firmware()),
+                                changes.cpuModel().orElse(machine.cpuModel()),
+                                changes.bridges().orElse(machine.bridges()))));
     }
 
     private LaunchSettings setting(LaunchSettings old, TransactionBuilder builder) {
-        String network =
-                changes.backendNetwork()
-                        .map(name -> idOf(Type.NETWORK, name, builder))
-                        .orElse(old.network());
+        String network = changes.backendNetwork()
+                .map(name -> idOf(Type.NETWORK, name, builder))
+                .orElse(old.network());
         String address = network.equals(old.network()) ? old.address() : "";
         if (address.isEmpty() && !network.isEmpty()) {
             address = IpAddressAllocator.of(resources, network).next(key.id());
             builder.expectUnchanged(Key.specPrefix(Kind.INSTANCE)); // nobody else gets the address
         }
         changes.userData().ifPresent(InstanceAccessInput::userData);
-        Optional<SealedSecret> userData =
-                changes.userData().isEmpty()
-                        ? old.userData()
-                        : changes.userData()
-                                .filter(text -> !text.isEmpty())
-                                .map(text -> seals.seal(key.specRow(), text));
-        var privileges =
-                new ContainerPrivileges(
-                        changes.capabilities().orElse(old.privileges().capabilities()),
-                        changes.maxProcesses().orElse(old.privileges().maxProcesses()));
+        Optional<SealedSecret> userData = changes.userData().isEmpty()
+                ? old.userData()
+                : changes.userData().filter(text -> !text.isEmpty()).map(text -> seals.seal(key.specRow(), text));
+        var privileges = new ContainerPrivileges(
+                changes.capabilities().orElse(old.privileges().capabilities()),
+                changes.maxProcesses().orElse(old.privileges().maxProcesses()));
         return new LaunchSettings(
                 "",
                 network,
                 address,
-                changes.keypair()
-                        .map(name -> idOf(Type.KEYPAIR, name, builder))
-                        .orElse(old.keypair()),
+                changes.keypair().map(name -> idOf(Type.KEYPAIR, name, builder)).orElse(old.keypair()),
                 userData,
                 privileges,
                 old.cpuReporting());
     }
 
     private String idOf(Type<?, ?> type, String name, TransactionBuilder builder) {
-        return name.isEmpty() ? "" : expected(resources.find(type, name), builder).id();
+        return name.isEmpty()
+                ? ""
+                : expected(resources.find(type, name), builder).id();
     }
 
     private static <R extends Resource<?, ?>> R expected(R resource, TransactionBuilder builder) {

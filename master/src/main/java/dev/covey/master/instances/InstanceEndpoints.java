@@ -48,9 +48,7 @@ public final class InstanceEndpoints {
                         SELF + "/instance-failures",
                         AccessLevel.VIEWER,
                         EndpointDoc.lists(
-                                TAG,
-                                "Lists instances that failed within a day, newest first.",
-                                InstanceFailure.class),
+                                TAG, "Lists instances that failed within a day, newest first.", InstanceFailure.class),
                         this::failures),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -72,24 +70,19 @@ public final class InstanceEndpoints {
                         ONE,
                         AccessLevel.ADMIN,
                         EndpointDoc.takes(
-                                TAG,
-                                "Changes an instance. status.applied lists what waits for a"
-                                        + " restart.",
-                                ChangeInstance.UpdateInstanceRequest.class,
-                                InstanceView.class).conditional(),
+                                        TAG,
+                                        "Changes an instance. status.applied lists what waits for a" + " restart.",
+                                        ChangeInstance.UpdateInstanceRequest.class,
+                                        InstanceView.class)
+                                .conditional(),
                         this::change),
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
                         ONE,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(
-                                TAG,
-                                "Deletes an instance and its own disk, and detaches its volumes.").conditional(),
-                        call ->
-                                executor.finish(
-                                        call,
-                                        new DeleteInstance(
-                                                call.variable("instance"), call.ifMatch()))));
+                        EndpointDoc.noContent(TAG, "Deletes an instance and its own disk, and detaches its volumes.")
+                                .conditional(),
+                        call -> executor.finish(call, new DeleteInstance(call.variable("instance"), call.ifMatch()))));
     }
 
     private ApiResponse failures(ApiCall call) {
@@ -99,19 +92,15 @@ public final class InstanceEndpoints {
 
     private ApiResponse get(ApiCall call) {
         ReadResult result = executor.reading(call);
-        return executor.show(
-                result, result.resources().find(Type.INSTANCE, call.variable("instance")));
+        return executor.show(result, result.resources().find(Type.INSTANCE, call.variable("instance")));
     }
 
     private ApiResponse create(ApiCall call) {
-        return executor.create(
-                call,
-                new CreateInstance(call.body(CreateInstance.CreateInstanceRequest.class), seals));
+        return executor.create(call, new CreateInstance(call.body(CreateInstance.CreateInstanceRequest.class), seals));
     }
 
     private ApiResponse change(ApiCall call) {
         var body = call.body(ChangeInstance.UpdateInstanceRequest.class);
-        return executor.change(
-                call, new ChangeInstance(call.variable("instance"), call.ifMatch(), body, seals));
+        return executor.change(call, new ChangeInstance(call.variable("instance"), call.ifMatch(), body, seals));
     }
 }

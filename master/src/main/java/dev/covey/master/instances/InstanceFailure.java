@@ -8,21 +8,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The last failure of an instance, in the row {@code e/instance-failure/ID}. It outlives the
- * instance, so it holds names. The log stays on the worker.
+ * The last failure of an instance, in the row {@code e/instance-failure/ID}. It outlives the instance, so it holds
+ * names. The log stays on the worker.
  *
  * @param id of the instance
  * @param node id of the worker on which it failed
  * @param at when it was last recorded as failing
  */
 public record InstanceFailure(
-        String id,
-        String name,
-        String imageName,
-        String node,
-        String nodeName,
-        String reason,
-        Instant at) {
+        String id, String name, String imageName, String node, String nodeName, String reason, Instant at) {
     /** The prefix of all these rows. */
     public static final String PREFIX = "e/instance-failure/";
 

@@ -12,9 +12,8 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * Relays a worker's log or exec output to an API client as server-sent events. Sends {@code output}
- * and {@code errors} in base64, then {@code end} with an exit code or {@code failure} with a
- * reason. Not thread-safe.
+ * Relays a worker's log or exec output to an API client as server-sent events. Sends {@code output} and {@code errors}
+ * in base64, then {@code end} with an exit code or {@code failure} with a reason. Not thread-safe.
  */
 public record InstanceOutputRelay(NodeRequestBroker.ActiveRequest begun, SseWriter sse) {
 

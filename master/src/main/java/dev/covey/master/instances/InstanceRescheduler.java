@@ -18,10 +18,9 @@ import java.util.Optional;
 /**
  * Derives the status of a scheduled instance and reschedules it when its class allows.
  *
- * <p>A singleton moves in two steps. First it is Unreachable in the store, from when on nobody
- * confirms it on its worker; only a later look, when all that was confirmed before has run out,
- * gives it to another. So a worker that is heard again between the two can never be confirmed for
- * what is being started elsewhere.
+ * <p>A singleton moves in two steps. First it is Unreachable in the store, from when on nobody confirms it on its
+ * worker; only a later look, when all that was confirmed before has run out, gives it to another. So a worker that is
+ * heard again between the two can never be confirmed for what is being started elsewhere.
  */
 record InstanceRescheduler(
         Resources resources,
@@ -33,8 +32,7 @@ record InstanceRescheduler(
         SpreadPlacer placer) {
 
     /** Returns the instance's new status. */
-    InstanceStatus computeStatus(
-            Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before) {
+    InstanceStatus computeStatus(Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before) {
         InstanceClass kind = instance.spec().kind();
         String node = before.node();
         if (silence.isLeaseRevoked(node)) {
@@ -42,15 +40,13 @@ record InstanceRescheduler(
         }
         if (!kind.moves()) {
             return isReady(node)
-                    ? afterStartFailure(instance, before)
-                            .orElseGet(() -> reported(instance.id(), before))
+                    ? afterStartFailure(instance, before).orElseGet(() -> reported(instance.id(), before))
                     : unreachable(before, "Its worker is not responding; it may be running.");
         }
         InstanceStatus said = reported(instance.id(), before);
-        Optional<String> serving =
-                silence.isLeaseExpired(node) && said.state() == State.RUNNING
-                        ? whyItMayServe(instance, node)
-                        : Optional.empty();
+        Optional<String> serving = silence.isLeaseExpired(node) && said.state() == State.RUNNING
+                ? whyItMayServe(instance, node)
+                : Optional.empty();
         if (serving.isPresent()) {
             return new InstanceStatus(State.RUNNING, node, serving.get(), before.before());
         }
@@ -65,24 +61,19 @@ record InstanceRescheduler(
             return unreachable(before, "Its worker is not responding, and stops it.");
         }
         if (silence.isLeaseExpired(node)) {
-            return unreachable(
-                    before, "Its whole zone fell silent. It is started elsewhere after a minute.");
+            return unreachable(before, "Its whole zone fell silent. It is started elsewhere after a minute.");
         }
         if (before.state() == State.UNREACHABLE && !silence.wasHeard(node)) {
             return before;
         }
         // Elastic clusters replace their own instances.
         boolean mayMove =
-                instance.spec().owner().isEmpty()
-                        && instance.spec().running()
-                        && !movesOnlyByMigration(instance);
-        return (mayMove ? moved(instance, before, said) : afterStartFailure(instance, before))
-                .orElse(said);
+                instance.spec().owner().isEmpty() && instance.spec().running() && !movesOnlyByMigration(instance);
+        return (mayMove ? moved(instance, before, said) : afterStartFailure(instance, before)).orElse(said);
     }
 
     /** Returns the reason to leave an instance on a silent worker, if there is one. */
-    private Optional<String> whyItMayServe(
-            Resource<WorkerInstanceSpec, InstanceStatus> instance, String node) {
+    private Optional<String> whyItMayServe(Resource<WorkerInstanceSpec, InstanceStatus> instance, String node) {
         ServingWitnesses witnesses = new ServingWitnesses(resources, silence);
         if (witnesses.confirm(instance)) {
             return Optional.of("Its worker is not heard from, but it still serves.");
@@ -103,22 +94,18 @@ record InstanceRescheduler(
     private Optional<InstanceStatus> afterStartFailure(
             Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before) {
         String node = before.node();
-        if (!instance.spec().running()
-                || !neverStarted(instance.id(), node)
-                || movesOnlyByMigration(instance)) {
+        if (!instance.spec().running() || !neverStarted(instance.id(), node) || movesOnlyByMigration(instance)) {
             return Optional.empty();
         }
         failures.note(instance.id(), node, true, silence.now());
         if (!failures.shouldMove(instance.id(), node, true)) {
             return Optional.empty();
         }
-        ResourceRequirements requirements =
-                workers.need(instance.spec()).failedOn(failures.of(instance.id()));
-        String why = "Its worker could not start it. " + reported(instance.id(), before).why();
+        ResourceRequirements requirements = workers.need(instance.spec()).failedOn(failures.of(instance.id()));
+        String why = "Its worker could not start it. "
+                + reported(instance.id(), before).why();
         return placer.place(instance.spec(), requirements)
-                .map(
-                        candidateNode ->
-                                new InstanceStatus(State.PENDING, candidateNode.id(), why, node));
+                .map(candidateNode -> new InstanceStatus(State.PENDING, candidateNode.id(), why, node));
     }
 
     /** An instance with volumes would leave its data behind, and a migrating one has a target. */
@@ -133,20 +120,11 @@ record InstanceRescheduler(
                 .isPresent();
     }
 
-    /**
-     * Moves an instance off a drained worker, off one where it keeps failing, or back to its
-     * preferred worker.
-     */
+    /** Moves an instance off a drained worker, off one where it keeps failing, or back to its preferred worker. */
     private Optional<InstanceStatus> moved(
-            Resource<WorkerInstanceSpec, InstanceStatus> instance,
-            InstanceStatus before,
-            InstanceStatus said) {
+            Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before, InstanceStatus said) {
         if (said.state() == State.FAILED) {
-            failures.note(
-                    instance.id(),
-                    before.node(),
-                    neverStarted(instance.id(), before.node()),
-                    silence.now());
+            failures.note(instance.id(), before.node(), neverStarted(instance.id(), before.node()), silence.now());
         }
         WorkerInstanceSpec spec = instance.spec();
         ResourceRequirements requirements = workers.need(spec).failedOn(failures.of(instance.id()));
@@ -160,28 +138,18 @@ record InstanceRescheduler(
             return Optional.of(before);
         }
         return placer.place(spec, requirements)
-                .map(
-                        candidateNode ->
-                                singleton && !moving
-                                        ? new InstanceStatus(
-                                                State.MOVING, before.node(), why, before.before())
-                                        : new InstanceStatus(
-                                                State.PENDING,
-                                                candidateNode.id(),
-                                                why,
-                                                before.node()));
+                .map(candidateNode -> singleton && !moving
+                        ? new InstanceStatus(State.MOVING, before.node(), why, before.before())
+                        : new InstanceStatus(State.PENDING, candidateNode.id(), why, before.node()));
     }
 
     /** Returns the reason to move the instance; empty if it can stay. */
     private String whyNotHere(
-            Resource<WorkerInstanceSpec, InstanceStatus> instance,
-            String node,
-            ResourceRequirements requirements) {
-        boolean emptied =
-                resources
-                        .get(Type.NODE, node)
-                        .filter(n -> n.spec().availability() != NodeSpec.Availability.ACTIVE)
-                        .isPresent();
+            Resource<WorkerInstanceSpec, InstanceStatus> instance, String node, ResourceRequirements requirements) {
+        boolean emptied = resources
+                .get(Type.NODE, node)
+                .filter(n -> n.spec().availability() != NodeSpec.Availability.ACTIVE)
+                .isPresent();
         if (emptied) {
             return "Its worker is drained.";
         }
@@ -206,16 +174,10 @@ record InstanceRescheduler(
     private InstanceStatus failOver(WorkerInstanceSpec instance, InstanceStatus before) {
         ResourceRequirements requirements = workers.needAfterLoss(instance);
         return placer.place(instance, requirements)
-                .map(
-                        candidateNode ->
-                                new InstanceStatus(
-                                        State.PENDING, candidateNode.id(), "", before.node()))
-                .orElseGet(
-                        () ->
-                                unreachable(
-                                        before,
-                                        "Its worker is not responding. "
-                                                + placer.scheduler().why(requirements)));
+                .map(candidateNode -> new InstanceStatus(State.PENDING, candidateNode.id(), "", before.node()))
+                .orElseGet(() -> unreachable(
+                        before,
+                        "Its worker is not responding. " + placer.scheduler().why(requirements)));
     }
 
     private static InstanceStatus unreachable(InstanceStatus before, String why) {
@@ -224,9 +186,8 @@ record InstanceRescheduler(
 
     /** Returns the status reported by the current worker, ignoring earlier workers. */
     private InstanceStatus reported(String instance, InstanceStatus before) {
-        Optional<ObservedInstance> observed =
-                ObservedInstance.of(resources.view(), instance)
-                        .filter(said -> said.node().equals(before.node()));
+        Optional<ObservedInstance> observed = ObservedInstance.of(resources.view(), instance)
+                .filter(said -> said.node().equals(before.node()));
         return new InstanceStatus(
                 observed.map(InstanceRescheduler::state).orElse(State.PENDING),
                 before.node(),

@@ -17,24 +17,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Computes the next status of instances during one pass of the instances controller, and adds to
- * the transaction what must change with it: the instance's volumes and its migration.
+ * Computes the next status of instances during one pass of the instances controller, and adds to the transaction what
+ * must change with it: the instance's volumes and its migration.
  */
 record InstanceStatusPlanner(
-        InstanceRescheduler rescheduler,
-        VolumeStatusPlanner volumes,
-        TransactionBuilder builder,
-        Instant now) {
+        InstanceRescheduler rescheduler, VolumeStatusPlanner volumes, TransactionBuilder builder, Instant now) {
 
     InstanceStatus plan(Resource<InstanceSpec, InstanceStatus> instance) {
         return switch (instance.spec()) {
-            case CloudServerSpec _ ->
-                    new CloudInstanceStatus(rescheduler.resources()).computeStatus(instance);
+            case CloudServerSpec _ -> new CloudInstanceStatus(rescheduler.resources()).computeStatus(instance);
             case WorkerInstanceSpec spec ->
-                    InstanceMigration.active(view(), instance.id())
-                            .map(migration -> migrate(instance.narrowedTo(spec), migration))
-                            .orElseGet(() -> schedule(instance.narrowedTo(spec)))
-                            .after(lastExit(instance));
+                InstanceMigration.active(view(), instance.id())
+                        .map(migration -> migrate(instance.narrowedTo(spec), migration))
+                        .orElseGet(() -> schedule(instance.narrowedTo(spec)))
+                        .after(lastExit(instance));
         };
     }
 
@@ -49,11 +45,9 @@ record InstanceStatusPlanner(
         return rescheduler.resources().view();
     }
 
-    private InstanceStatus migrate(
-            Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceMigration migration) {
-        MigrationArbiter.Decision decision =
-                new MigrationArbiter(rescheduler.resources(), rescheduler, now)
-                        .decide(instance, instance.status().orElseThrow(), migration);
+    private InstanceStatus migrate(Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceMigration migration) {
+        MigrationArbiter.Decision decision = new MigrationArbiter(rescheduler.resources(), rescheduler, now)
+                .decide(instance, instance.status().orElseThrow(), migration);
         if (!decision.migration().equals(migration)) {
             decision.migration().write(view(), instance.id(), builder);
         }
@@ -64,19 +58,13 @@ record InstanceStatusPlanner(
     private InstanceStatus schedule(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
         Optional<InstanceStatus> before =
                 instance.status().filter(status -> !status.node().isEmpty());
-        InstanceStatus next =
-                before.map(status -> rescheduler.computeStatus(instance, status))
-                        .orElseGet(() -> place(instance));
-        boolean leaves =
-                before.filter(
-                                old ->
-                                        !old.node().equals(next.node())
-                                                || (next.state() == InstanceStatus.State.MOVING
-                                                        && !old.equals(next.after(old.lastExit()))))
-                        .isPresent();
+        InstanceStatus next = before.map(status -> rescheduler.computeStatus(instance, status))
+                .orElseGet(() -> place(instance));
+        boolean leaves = before.filter(old -> !old.node().equals(next.node())
+                        || (next.state() == InstanceStatus.State.MOVING && !old.equals(next.after(old.lastExit()))))
+                .isPresent();
         if (leaves) {
-            InstanceMigration.expectUnchanged(
-                    view(), instance.id(), builder); // none begins meanwhile
+            InstanceMigration.expectUnchanged(view(), instance.id(), builder); // none begins meanwhile
         }
         if (!next.node().isEmpty()) {
             volumes.follow(instance.spec(), next.node(), Map.of());
@@ -88,17 +76,13 @@ record InstanceStatusPlanner(
     private InstanceStatus place(Resource<WorkerInstanceSpec, InstanceStatus> resource) {
         WorkerInstanceSpec instance = resource.spec();
         if (instance.owner().isPresent() && !instance.running()) {
-            return new InstanceStatus(
-                    InstanceStatus.State.PENDING, "", "It is waiting for its join string.");
+            return new InstanceStatus(InstanceStatus.State.PENDING, "", "It is waiting for its join string.");
         }
         ResourceRequirements requirements = rescheduler.workers().need(instance);
         SpreadPlacer placer = rescheduler.placer();
         return placer.place(instance, requirements)
                 .map(node -> new InstanceStatus(InstanceStatus.State.PENDING, node.id(), ""))
-                .orElseGet(
-                        () ->
-                                InstanceStatus.unschedulable(
-                                        placer.scheduler().why(requirements),
-                                        resource.meta().generation()));
+                .orElseGet(() -> InstanceStatus.unschedulable(
+                        placer.scheduler().why(requirements), resource.meta().generation()));
     }
 }

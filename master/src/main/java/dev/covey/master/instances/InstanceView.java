@@ -40,12 +40,10 @@ public record InstanceView(
         NamedStatus status) {
     /** Builds the view of a stored resource. */
     public static InstanceView of(Resource<?, ?> resource, InstanceSpec spec, ViewContext context) {
-        var placement =
-                spec.onWorker().map(WorkerInstanceSpec::wish).orElse(InstanceSpec.Placement.NONE);
-        InstanceStatus status =
-                resource.status()
-                        .map(InstanceStatus.class::cast)
-                        .orElse(new InstanceStatus(InstanceStatus.State.PENDING, "", ""));
+        var placement = spec.onWorker().map(WorkerInstanceSpec::wish).orElse(InstanceSpec.Placement.NONE);
+        InstanceStatus status = resource.status()
+                .map(InstanceStatus.class::cast)
+                .orElse(new InstanceStatus(InstanceStatus.State.PENDING, "", ""));
         return new InstanceView(
                 ResourceHeader.of(resource),
                 LaunchFields.of(spec, context),
@@ -59,10 +57,7 @@ public record InstanceView(
                 placement.together(),
                 placement.prefer(),
                 spec.onWorker().map(onWorker -> GuestView.of(resource.id(), onWorker, context)),
-                new NamedStatus(
-                        status,
-                        hostName(status.node(), context),
-                        hostName(status.before(), context)));
+                new NamedStatus(status, hostName(status.node(), context), hostName(status.before(), context)));
     }
 
     private static String hostName(String id, ViewContext context) {
@@ -71,6 +66,5 @@ public record InstanceView(
     }
 
     /** The status, with the names of the workers or clouds that it refers to. */
-    public record NamedStatus(
-            @JsonUnwrapped InstanceStatus stored, String nodeName, String beforeName) {}
+    public record NamedStatus(@JsonUnwrapped InstanceStatus stored, String nodeName, String beforeName) {}
 }

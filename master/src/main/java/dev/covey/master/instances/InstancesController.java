@@ -41,8 +41,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Schedules instances and their volumes onto workers and writes their status. Uses a single key,
- * because instances compete for capacity.
+ * Schedules instances and their volumes onto workers and writes their status. Uses a single key, because instances
+ * compete for capacity.
  */
 public final class InstancesController implements Controller {
 
@@ -125,15 +125,14 @@ public final class InstancesController implements Controller {
         WorkerInventory workers = new WorkerInventory(resources, silence::isLeaseRevoked);
         SpreadPlacer placer = new SpreadPlacer(resources, workers);
 
-        InstanceRescheduler rescheduler =
-                new InstanceRescheduler(
-                        resources,
-                        silence,
-                        new ZoneOutageDetector(resources, silence, context.time(), cutOff),
-                        tracker,
-                        failures,
-                        workers,
-                        placer);
+        InstanceRescheduler rescheduler = new InstanceRescheduler(
+                resources,
+                silence,
+                new ZoneOutageDetector(resources, silence, context.time(), cutOff),
+                tracker,
+                failures,
+                workers,
+                placer);
         TransactionBuilder builder = context.newTransaction();
         VolumeStatusPlanner volumes = new VolumeStatusPlanner(resources, context, builder);
         var planner = new InstanceStatusPlanner(rescheduler, volumes, builder, context.time());
@@ -142,7 +141,8 @@ public final class InstancesController implements Controller {
         Set<String> moving = new HashSet<>();
         int changed = 0;
         for (Resource<InstanceSpec, InstanceStatus> instance : all) {
-            migrating |= InstanceMigration.active(resources.view(), instance.id()).isPresent();
+            migrating |=
+                    InstanceMigration.active(resources.view(), instance.id()).isPresent();
             InstanceStatus status = planner.plan(instance);
             if (moves(instance.spec()) && !status.node().isEmpty()) {
                 watched.add(status.node());
@@ -161,16 +161,12 @@ public final class InstancesController implements Controller {
         }
         volumes.planOthers(() -> !isFull(builder));
         if (isFull(builder)) {
-            return ReconcilePlan.of(builder, "some instances")
-                    .withRequeueAfter(Duration.ofMillis(1));
+            return ReconcilePlan.of(builder, "some instances").withRequeueAfter(Duration.ofMillis(1));
         }
         tracker.keepOnly(moving);
         failures.keepOnly(all.stream().map(Resource::id).collect(toSet()), context.nanos());
         return lookingAgain(
-                ReconcilePlan.of(builder, changed + " instances"),
-                migrating || !moving.isEmpty(),
-                watched,
-                silence);
+                ReconcilePlan.of(builder, changed + " instances"), migrating || !moving.isEmpty(), watched, silence);
     }
 
     private static boolean isFull(TransactionBuilder builder) {
@@ -184,15 +180,15 @@ public final class InstancesController implements Controller {
             return plan.withRequeueAfter(MOVING);
         }
         return Stream.concat(
-                        watched.stream().map(silence::next),
-                        failures.isEmpty() ? Stream.empty() : Stream.of(FAILING))
+                        watched.stream().map(silence::next), failures.isEmpty() ? Stream.empty() : Stream.of(FAILING))
                 .min(Comparator.naturalOrder())
                 .map(plan::withRequeueAfter)
                 .orElse(plan);
     }
 
     private static boolean moves(InstanceSpec instance) {
-        return instance instanceof WorkerInstanceSpec container && container.kind().moves();
+        return instance instanceof WorkerInstanceSpec container
+                && container.kind().moves();
     }
 
     private static void emitEvents(
@@ -203,39 +199,28 @@ public final class InstancesController implements Controller {
         Optional<String> before = instance.status().map(InstanceStatus::node);
         if (before.filter(node -> !node.isEmpty() && !node.equals(now.node())).isPresent()) {
             boolean lost = now.why().isEmpty();
-            String text =
-                    "Instance '%s' was rescheduled to another worker%s"
-                            .formatted(
-                                    instance.name(),
-                                    lost ? ": its own stopped responding." : ". " + now.why());
-            EventSpec.Severity severity =
-                    lost ? EventSpec.Severity.WARNING : EventSpec.Severity.NOTICE;
+            String text = "Instance '%s' was rescheduled to another worker%s"
+                    .formatted(instance.name(), lost ? ": its own stopped responding." : ". " + now.why());
+            EventSpec.Severity severity = lost ? EventSpec.Severity.WARNING : EventSpec.Severity.NOTICE;
             context.event(
                     builder,
                     new EventSpec(severity, "instance_moved", instance.key().toString(), text));
         }
-        boolean failed =
-                now.state() == State.FAILED
-                        && instance.status().filter(s -> s.state() == State.FAILED).isEmpty();
+        boolean failed = now.state() == State.FAILED
+                && instance.status().filter(s -> s.state() == State.FAILED).isEmpty();
         if (failed) {
             String text = "Instance '%s' is not running. %s".formatted(instance.name(), now.why());
             String subject = instance.key().toString();
-            context.event(
-                    builder,
-                    new EventSpec(
-                            EventSpec.Severity.WARNING, "instance_failed", subject, text.strip()));
+            context.event(builder, new EventSpec(EventSpec.Severity.WARNING, "instance_failed", subject, text.strip()));
         } else if (!now.lastExit().equals(instance.status().flatMap(InstanceStatus::lastExit))) {
             InstanceExit exit = now.lastExit().orElseThrow();
             context.event(
                     builder,
                     new EventSpec(
-                            exit.endedCleanly()
-                                    ? EventSpec.Severity.NOTICE
-                                    : EventSpec.Severity.WARNING,
+                            exit.endedCleanly() ? EventSpec.Severity.NOTICE : EventSpec.Severity.WARNING,
                             "instance_exited",
                             instance.key().toString(),
-                            "Instance '%s' has ended. %s"
-                                    .formatted(instance.name(), exit.message())));
+                            "Instance '%s' has ended. %s".formatted(instance.name(), exit.message())));
         }
     }
 }

@@ -28,7 +28,8 @@ public final class IpAddressAllocator {
      */
     public static IpAddressAllocator of(Resources resources, String network) {
         var found = resources.require(Type.NETWORK, network);
-        IpAddressAllocator allocator = new IpAddressAllocator(found.name(), found.spec().subnet());
+        IpAddressAllocator allocator =
+                new IpAddressAllocator(found.name(), found.spec().subnet());
         resources.list(Type.INSTANCE).stream()
                 .map(Resource::spec)
                 .filter(i -> !i.runsInCloud() && i.setting().network().equals(network))
@@ -37,8 +38,8 @@ public final class IpAddressAllocator {
     }
 
     /**
-     * Reserves a free address. The search starts at an offset derived from the instance's id, to
-     * avoid reusing an address that a worker may not have released yet.
+     * Reserves a free address. The search starts at an offset derived from the instance's id, to avoid reusing an
+     * address that a worker may not have released yet.
      */
     public String next(String instance) {
         int room = range.capacity();
@@ -49,10 +50,8 @@ public final class IpAddressAllocator {
                 return address;
             }
         }
-        throw new ProblemException(
-                new Problem.Conflict(
-                        "network_full",
-                        "Expected a free address in network '%s', but all of %s are taken."
-                                .formatted(network, range)));
+        throw new ProblemException(new Problem.Conflict(
+                "network_full",
+                "Expected a free address in network '%s', but all of %s are taken.".formatted(network, range)));
     }
 }

@@ -19,12 +19,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job's request to a worker. It attaches again when the worker's session is lost, and a resumed
- * job finds it by its key and reads its results again (decision 45). One thread reads the replies,
- * and another may send input. The job must close it.
+ * A job's request to a worker. It attaches again when the worker's session is lost, and a resumed job finds it by its
+ * key and reads its results again (decision 45). One thread reads the replies, and another may send input. The job must
+ * close it.
  */
 public final class JobRequest implements AutoCloseable {
-    static final NodeRequestInput RELEASE = NodeRequestInput.newBuilder().setRelease(true).build();
+    static final NodeRequestInput RELEASE =
+            NodeRequestInput.newBuilder().setRelease(true).build();
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
@@ -62,12 +63,7 @@ public final class JobRequest implements AutoCloseable {
         this.outputAcknowledged = after;
     }
 
-    JobRequest(
-            NodeRequestBroker broker,
-            JobContext job,
-            String step,
-            String node,
-            NodeRequest.Builder task) {
+    JobRequest(NodeRequestBroker broker, JobContext job, String step, String node, NodeRequest.Builder task) {
         this(broker, job, step, node, 0);
         this.task = Optional.of(task.build());
     }
@@ -84,25 +80,21 @@ public final class JobRequest implements AutoCloseable {
     }
 
     JobRequest attach() throws InterruptedException {
-        NodeRequest.Builder request =
-                task.map(NodeRequest::toBuilder).orElseGet(NodeRequest::newBuilder);
+        NodeRequest.Builder request = task.map(NodeRequest::toBuilder).orElseGet(NodeRequest::newBuilder);
         request.setAttachment(
                 Attachment.newBuilder().setKey(key).setAfter(received).setStarted(task.isEmpty()));
         NodeRequestBroker.ActiveRequest call = broker.attach(job, node, request);
         if (!call.first().hasAcknowledged()) {
             call.close();
-            throw new ProblemException(
-                    new Problem.Failed(
-                            NodeRequestBroker.RESTARTED,
-                            "Covey restarted on its worker, which ended the work."));
+            throw new ProblemException(new Problem.Failed(
+                    NodeRequestBroker.RESTARTED, "Covey restarted on its worker, which ended the work."));
         }
         task = Optional.empty();
         replace(call.stream(), call.first().getAcknowledged());
         return this;
     }
 
-    private synchronized void replace(
-            BlockingBidiStream<NodeReply, NodeRequestInput> next, long inputRead) {
+    private synchronized void replace(BlockingBidiStream<NodeReply, NodeRequestInput> next, long inputRead) {
         if (stream != null) {
             stream.close();
         }
@@ -110,7 +102,9 @@ public final class JobRequest implements AutoCloseable {
         inputAcknowledged(inputRead);
         unacknowledged.forEach(next::sendNow);
         // The task may be waiting for an acknowledgement that was lost with the last call.
-        next.sendNow(NodeRequestInput.newBuilder().setAcknowledged(outputAcknowledged).build());
+        next.sendNow(NodeRequestInput.newBuilder()
+                .setAcknowledged(outputAcknowledged)
+                .build());
         if (closed) {
             next.close();
         }
@@ -126,8 +120,7 @@ public final class JobRequest implements AutoCloseable {
     /**
      * Waits for the worker's next reply, however long its task takes.
      *
-     * @throws ProblemException if the task fails, the worker restarts or stays away, or the job
-     *     must stop
+     * @throws ProblemException if the task fails, the worker restarts or stays away, or the job must stop
      */
     public NodeReply next() throws InterruptedException {
         NodeReply reply = nextUnacknowledged();
@@ -197,10 +190,11 @@ public final class JobRequest implements AutoCloseable {
      * @param position rises with each input, and is the same for every master that sends it
      * @return false if the request is closed
      */
-    public synchronized boolean send(long position, NodeRequestInput.Builder input)
-            throws InterruptedException {
+    public synchronized boolean send(long position, NodeRequestInput.Builder input) throws InterruptedException {
         while (!closed
-                && unacknowledged.stream().mapToLong(NodeRequestInput::getSerializedSize).sum()
+                && unacknowledged.stream()
+                                .mapToLong(NodeRequestInput::getSerializedSize)
+                                .sum()
                         >= BlockingBidiStream.INPUT_WINDOW_BYTES) {
             wait();
         }

@@ -32,8 +32,7 @@ public record LaunchFields(
     public static LaunchFields of(InstanceSpec spec, ViewContext context) {
         LaunchSettings setting = spec.setting();
         // A cloud server's specification holds the cloud's own names.
-        BiFunction<Type<?, ?>, String, String> name =
-                (type, id) -> spec.runsInCloud() ? id : context.name(type, id);
+        BiFunction<Type<?, ?>, String, String> name = (type, id) -> spec.runsInCloud() ? id : context.name(type, id);
         return new LaunchFields(
                 spec.image(),
                 name.apply(Type.IMAGE, spec.image()),

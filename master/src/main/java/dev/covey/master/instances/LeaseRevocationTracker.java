@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Tracks since when this leader has stopped renewing a singleton's lease; a new leader starts the
- * wait again. For one thread.
+ * Tracks since when this leader has stopped renewing a singleton's lease; a new leader starts the wait again. For one
+ * thread.
  */
 final class LeaseRevocationTracker {
 

@@ -36,8 +36,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Writes one segment per private network and worker, telling the worker how to reach instances on
- * other workers. Keyed by network id; a key remains until its segments are deleted.
+ * Writes one segment per private network and worker, telling the worker how to reach instances on other workers. Keyed
+ * by network id; a key remains until its segments are deleted.
  */
 public final class NetworkController implements Controller {
 
@@ -84,9 +84,7 @@ public final class NetworkController implements Controller {
         resources.list(Type.SEGMENT).stream()
                 .filter(s -> s.spec().network().equals(key))
                 .forEach(s -> present.put(s.spec().node(), s));
-        resources
-                .get(Type.NETWORK, key)
-                .ifPresent(n -> settle(n, resources, present, context, builder));
+        resources.get(Type.NETWORK, key).ifPresent(n -> settle(n, resources, present, context, builder));
         present.values().forEach(builder::delete);
         return ReconcilePlan.of(builder, "network membership changed");
     }
@@ -99,23 +97,21 @@ public final class NetworkController implements Controller {
             ReconcileContext context,
             TransactionBuilder builder) {
         List<Resource<InstanceSpec, InstanceStatus>> members = members(resources, network.id());
-        List<Neighbour> neighbours =
-                members.stream()
-                        .map(i -> new Neighbour(i.name(), i.spec().setting().address()))
-                        .sorted(Comparator.comparing(Neighbour::address))
-                        .toList();
+        List<Neighbour> neighbours = members.stream()
+                .map(i -> new Neighbour(i.name(), i.spec().setting().address()))
+                .sorted(Comparator.comparing(Neighbour::address))
+                .toList();
         Map<String, Set<String>> addresses = addresses(members);
         // Both workers of a migration have tunnels, so that only a route changes at the switch.
         members.stream()
                 .flatMap(member -> InstanceMigration.active(resources.view(), member.id()).stream())
                 .forEach(migration -> addresses.putIfAbsent(migration.standby(), Set.of()));
         for (String node : addresses.keySet()) {
-            List<Peer> peers =
-                    addresses.entrySet().stream()
-                            .filter(other -> !other.getKey().equals(node))
-                            .flatMap(o -> peer(resources, node, o.getKey(), o.getValue()).stream())
-                            .sorted(Comparator.comparing(Peer::key))
-                            .toList();
+            List<Peer> peers = addresses.entrySet().stream()
+                    .filter(other -> !other.getKey().equals(node))
+                    .flatMap(o -> peer(resources, node, o.getKey(), o.getValue()).stream())
+                    .sorted(Comparator.comparing(Peer::key))
+                    .toList();
             SegmentSpec wanted =
                     new SegmentSpec(network.id(), node, network.spec().range(), peers, neighbours);
             Resource<SegmentSpec, NoStatus> is = present.remove(node);
@@ -129,8 +125,7 @@ public final class NetworkController implements Controller {
     }
 
     /** Returns the network's instances that are placed on a worker. */
-    private static List<Resource<InstanceSpec, InstanceStatus>> members(
-            Resources resources, String network) {
+    private static List<Resource<InstanceSpec, InstanceStatus>> members(Resources resources, String network) {
         return resources.list(Type.INSTANCE).stream()
                 .filter(i -> !i.spec().runsInCloud())
                 .filter(i -> i.spec().setting().network().equals(network))
@@ -143,33 +138,24 @@ public final class NetworkController implements Controller {
     }
 
     /** Returns instance addresses grouped by worker. */
-    private static Map<String, Set<String>> addresses(
-            List<Resource<InstanceSpec, InstanceStatus>> members) {
+    private static Map<String, Set<String>> addresses(List<Resource<InstanceSpec, InstanceStatus>> members) {
         Map<String, Set<String>> found = new TreeMap<>();
-        members.forEach(
-                i ->
-                        found.computeIfAbsent(node(i), _ -> new TreeSet<>())
-                                .add(i.spec().setting().address()));
+        members.forEach(i -> found.computeIfAbsent(node(i), _ -> new TreeSet<>())
+                .add(i.spec().setting().address()));
         return found;
     }
 
     /** Returns the worker as a tunnel peer; empty until it reports its key. */
-    private static Optional<Peer> peer(
-            Resources resources, String from, String node, Set<String> addresses) {
+    private static Optional<Peer> peer(Resources resources, String from, String node, Set<String> addresses) {
         Optional<NodeSpec> source = resources.get(Type.NODE, from).map(Resource::spec);
         return ObservedNode.of(resources.view(), node)
                 .capacity()
                 .map(ObservedNode.Capacity::tunnelKey)
                 .filter(key -> !key.isEmpty())
-                .flatMap(
-                        key ->
-                                resources
-                                        .get(Type.NODE, node)
-                                        .map(n -> peer(n.spec(), source, key, addresses)));
+                .flatMap(key -> resources.get(Type.NODE, node).map(n -> peer(n.spec(), source, key, addresses)));
     }
 
-    private static Peer peer(
-            NodeSpec node, Optional<NodeSpec> from, String key, Set<String> addresses) {
+    private static Peer peer(NodeSpec node, Optional<NodeSpec> from, String key, Set<String> addresses) {
         String host = from.map(node::addressFrom).orElse(node.address());
         HostPort at = new HostPort(host, NodePorts.tunnels(node.ports()));
         return new Peer(key, at, List.copyOf(addresses));

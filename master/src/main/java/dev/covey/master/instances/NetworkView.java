@@ -13,27 +13,17 @@ import java.util.List;
  *
  * @param range Address range, such as 10.200.0.0/16.
  */
-public record NetworkView(
-        @JsonUnwrapped ResourceHeader header, String range, List<Attachment> instances) {
+public record NetworkView(@JsonUnwrapped ResourceHeader header, String range, List<Attachment> instances) {
     /** Builds the view of a stored resource. */
     public static NetworkView of(Resource<?, ?> resource, NetworkSpec spec, ViewContext context) {
         return new NetworkView(
                 ResourceHeader.of(resource),
                 spec.range(),
                 context.resources().list(Type.INSTANCE).stream()
-                        .filter(
-                                each ->
-                                        !each.spec().runsInCloud()
-                                                && each.spec()
-                                                        .setting()
-                                                        .network()
-                                                        .equals(resource.id()))
-                        .map(
-                                each ->
-                                        new Attachment(
-                                                each.id(),
-                                                each.name(),
-                                                each.spec().setting().address()))
+                        .filter(each -> !each.spec().runsInCloud()
+                                && each.spec().setting().network().equals(resource.id()))
+                        .map(each -> new Attachment(
+                                each.id(), each.name(), each.spec().setting().address()))
                         .toList());
     }
 

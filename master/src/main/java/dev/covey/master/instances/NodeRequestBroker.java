@@ -25,8 +25,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * Sends requests from the active master to nodes: interactive ones such as logs and exec, which end
- * with their connection, and those of jobs, which survive it. Safe from any thread; blocks.
+ * Sends requests from the active master to nodes: interactive ones such as logs and exec, which end with their
+ * connection, and those of jobs, which survive it. Safe from any thread; blocks.
  */
 public final class NodeRequestBroker implements NodeReplyListener {
     /** The problem code of a request whose outcome is unknown, because its node does not answer. */
@@ -67,8 +67,7 @@ public final class NodeRequestBroker implements NodeReplyListener {
      * @param node the node's id
      * @param first the node's first reply
      */
-    public record ActiveRequest(
-            String node, NodeReply first, BlockingBidiStream<NodeReply, NodeRequestInput> stream)
+    public record ActiveRequest(String node, NodeReply first, BlockingBidiStream<NodeReply, NodeRequestInput> stream)
             implements AutoCloseable {
 
         @Override
@@ -134,8 +133,8 @@ public final class NodeRequestBroker implements NodeReplyListener {
     }
 
     /**
-     * Offers a request until the node has a session, which it may lack for a moment after a master
-     * has failed, and returns its first reply.
+     * Offers a request until the node has a session, which it may lack for a moment after a master has failed, and
+     * returns its first reply.
      */
     private ActiveRequest deliver(NodeRequest request, Waiting one, Duration timeout)
             throws InterruptedException, ExecutionException, TimeoutException {
@@ -175,19 +174,17 @@ public final class NodeRequestBroker implements NodeReplyListener {
      * @param after the sequence number of the last reply to skip
      * @throws ProblemException with {@link #RESTARTED} if the node does not know the request
      */
-    public JobRequest resume(JobContext job, String step, String node, long after)
-            throws InterruptedException {
+    public JobRequest resume(JobContext job, String step, String node, long after) throws InterruptedException {
         return new JobRequest(this, job, step, node, after).attach();
     }
 
     /**
-     * Repeats a request with an attachment until the node answers. It counts attempts instead of
-     * time, so that a pause of this master is not held against the node.
+     * Repeats a request with an attachment until the node answers. It counts attempts instead of time, so that a pause
+     * of this master is not held against the node.
      */
-    ActiveRequest attach(JobContext job, String node, NodeRequest.Builder request)
-            throws InterruptedException {
-        NodeRequest named =
-                request.setId(HexFormat.of().formatHex(ids.secret(SECRET_BYTES))).build();
+    ActiveRequest attach(JobContext job, String node, NodeRequest.Builder request) throws InterruptedException {
+        NodeRequest named = request.setId(HexFormat.of().formatHex(ids.secret(SECRET_BYTES)))
+                .build();
         Waiting one = new Waiting(node, new CompletableFuture<>());
         waiting.put(named.getId(), one);
         try {
@@ -199,11 +196,10 @@ public final class NodeRequestBroker implements NodeReplyListener {
                     // The session that took the request may have been dead already.
                 }
             }
-            throw new ProblemException(
-                    new Problem.Failed(
-                            DISCONNECTED,
-                            "Its worker has not answered for %d s. Check 'covey node list', and try again when it is back."
-                                    .formatted(reconnectTimeout.toSeconds())));
+            throw new ProblemException(new Problem.Failed(
+                    DISCONNECTED,
+                    "Its worker has not answered for %d s. Check 'covey node list', and try again when it is back."
+                            .formatted(reconnectTimeout.toSeconds())));
         } catch (ProblemException | InterruptedException e) {
             var _ = one.begun().thenAccept(ActiveRequest::close);
             throw e;
@@ -233,23 +229,14 @@ public final class NodeRequestBroker implements NodeReplyListener {
         try {
             Optional<NodeReply> first = stream.next(NAMED_WITHIN);
             if (first.filter(NodeReply::hasUnattended)
-                    .filter(
-                            asked ->
-                                    !JobRequest.isWanted(
-                                            new Resources(store.get()), asked.getUnattended()))
+                    .filter(asked -> !JobRequest.isWanted(new Resources(store.get()), asked.getUnattended()))
                     .isPresent()) {
                 stream.sendNow(JobRequest.RELEASE);
             }
-            boolean taken =
-                    first.flatMap(said -> Optional.ofNullable(waiting.get(said.getErrand())))
-                            .filter(one -> one.node().equals(node))
-                            .filter(
-                                    one ->
-                                            one.begun()
-                                                    .complete(
-                                                            new ActiveRequest(
-                                                                    node, first.get(), stream)))
-                            .isPresent();
+            boolean taken = first.flatMap(said -> Optional.ofNullable(waiting.get(said.getErrand())))
+                    .filter(one -> one.node().equals(node))
+                    .filter(one -> one.begun().complete(new ActiveRequest(node, first.get(), stream)))
+                    .isPresent();
             if (!taken) {
                 stream.close();
             }

@@ -33,26 +33,22 @@ record RecordConsoleAccess(String instance, boolean vnc) implements Command {
     public CommandPlan plan(CommandContext context) {
         var found = context.resources().find(Type.INSTANCE, instance);
         WorkerInstanceCheck.expect(found);
-        if (!InstanceShape.isMachine(context.resources(), found.spec().onWorker().orElseThrow())) {
+        if (!InstanceShape.isMachine(
+                context.resources(), found.spec().onWorker().orElseThrow())) {
             throw CommandPreconditions.conflict(
                     "not_a_machine",
                     "Expected a virtual machine, but '%1$s' is a container. Use 'covey instance exec %2$s'."
                             .formatted(found.name(), ShellWords.lastArgument(found.name())));
         }
         String console = vnc ? "graphical" : "serial";
-        EventSpec event =
-                new EventSpec(
-                        EventSpec.Severity.NOTICE,
-                        "instance_entered",
-                        found.key().toString(),
-                        "%s opens the %s console of instance '%s'."
-                                .formatted(context.actor().name(), console, found.name()));
+        EventSpec event = new EventSpec(
+                EventSpec.Severity.NOTICE,
+                "instance_entered",
+                found.key().toString(),
+                "%s opens the %s console of instance '%s'."
+                        .formatted(context.actor().name(), console, found.name()));
         return CommandPlan.of(
-                context.newTransaction()
-                        .event(
-                                TimeOrderedIds.id(context.now(), context.ids()),
-                                context.now(),
-                                event),
+                context.newTransaction().event(TimeOrderedIds.id(context.now(), context.ids()), context.now(), event),
                 found.key(),
                 "name %s, %s".formatted(found.name(), console));
     }

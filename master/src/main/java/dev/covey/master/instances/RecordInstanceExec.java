@@ -39,22 +39,15 @@ public record RecordInstanceExec(String instance, String program) implements Com
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<InstanceSpec, InstanceStatus> in =
-                context.resources().find(Type.INSTANCE, instance);
+        Resource<InstanceSpec, InstanceStatus> in = context.resources().find(Type.INSTANCE, instance);
         WorkerInstanceCheck.expect(in);
-        EventSpec event =
-                new EventSpec(
-                        EventSpec.Severity.NOTICE,
-                        "instance_entered",
-                        in.key().toString(),
-                        "%s runs %s in instance '%s'."
-                                .formatted(context.actor().name(), program, in.name()));
+        EventSpec event = new EventSpec(
+                EventSpec.Severity.NOTICE,
+                "instance_entered",
+                in.key().toString(),
+                "%s runs %s in instance '%s'.".formatted(context.actor().name(), program, in.name()));
         return CommandPlan.of(
-                context.newTransaction()
-                        .event(
-                                TimeOrderedIds.id(context.now(), context.ids()),
-                                context.now(),
-                                event),
+                context.newTransaction().event(TimeOrderedIds.id(context.now(), context.ids()), context.now(), event),
                 in.key(),
                 "name %s, program %s".formatted(in.name(), program));
     }

@@ -20,22 +20,12 @@ public final class SealedEnvironment {
      * @param row that they are sealed for
      */
     public static Map<String, SealedSecret> changed(
-            Map<String, SealedSecret> before,
-            Map<String, Optional<String>> changes,
-            String row,
-            StoreSealer seals) {
+            Map<String, SealedSecret> before, Map<String, Optional<String>> changes, String row, StoreSealer seals) {
         Map<String, SealedSecret> after = new HashMap<>(before);
-        changes.forEach(
-                (name, value) -> {
-                    FieldChecks.that(
-                            InstanceSpec.isText(value.orElse("")),
-                            "environment." + name,
-                            "a short text",
-                            "another");
-                    value.ifPresentOrElse(
-                            text -> after.put(name, seals.seal(row, text)),
-                            () -> after.remove(name));
-                });
+        changes.forEach((name, value) -> {
+            FieldChecks.that(InstanceSpec.isText(value.orElse("")), "environment." + name, "a short text", "another");
+            value.ifPresentOrElse(text -> after.put(name, seals.seal(row, text)), () -> after.remove(name));
+        });
         return after;
     }
 }

@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 /**
- * Finds out whether an elastic instance still serves although its worker's agent is silent, as
- * during a restart of the agent. Only nodes that are heard from themselves are believed.
+ * Finds out whether an elastic instance still serves although its worker's agent is silent, as during a restart of the
+ * agent. Only nodes that are heard from themselves are believed.
  */
 record ServingWitnesses(Resources resources, WorkerSilenceTracker silence) {
 
@@ -23,23 +23,21 @@ record ServingWitnesses(Resources resources, WorkerSilenceTracker silence) {
     boolean confirm(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
         return instance.spec()
                 .owner()
-                .filter(
-                        owner ->
-                                passesChecks(owner.cluster(), instance.id())
-                                        || isHeard(instance.id()))
+                .filter(owner -> passesChecks(owner.cluster(), instance.id()) || isHeard(instance.id()))
                 .isPresent();
     }
 
     /**
-     * Whether the instance has load balancers, but none that is heard from has checked it. That is
-     * so when their agents restart together with its own, until a stand-in reports.
+     * Whether the instance has load balancers, but none that is heard from has checked it. That is so when their agents
+     * restart together with its own, until a stand-in reports.
      */
     boolean awaitsCheck(Resource<WorkerInstanceSpec, InstanceStatus> instance, String node) {
         return !silence.isSilentFor(node, STAND_IN)
                 && instance.spec()
                         .owner()
                         .filter(owner -> balancers(owner.cluster()).findAny().isPresent())
-                        .filter(owner -> checks(owner.cluster(), instance.id()).findAny().isEmpty())
+                        .filter(owner ->
+                                checks(owner.cluster(), instance.id()).findAny().isEmpty())
                         .filter(owner -> owner.memberVersion().isPresent())
                         .isPresent();
     }
@@ -51,10 +49,7 @@ record ServingWitnesses(Resources resources, WorkerSilenceTracker silence) {
     private Stream<ObservedBalancer.Health> checks(String cluster, String instance) {
         return balancers(cluster)
                 .flatMap(balancer -> ObservedBalancer.of(resources.view(), balancer).stream())
-                .filter(
-                        report ->
-                                report.state().equals("active")
-                                        && !silence.isLeaseRevoked(report.node()))
+                .filter(report -> report.state().equals("active") && !silence.isLeaseRevoked(report.node()))
                 .flatMap(report -> Stream.ofNullable(report.members().get(instance)));
     }
 

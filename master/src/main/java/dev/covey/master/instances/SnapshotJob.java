@@ -41,29 +41,19 @@ public record SnapshotJob(ImageReceiver parcels) implements OperationJob {
         String name = Objects.requireNonNull(asked.get(StartSnapshot.IMAGE));
         context.stage(SAVE);
         Resource<InstanceSpec, InstanceStatus> instance =
-                context.resources()
-                        .find(Type.INSTANCE, asked.getOrDefault(StartSnapshot.INSTANCE, ""));
-        String node =
-                parcels.steps()
-                        .once(
-                                context,
-                                "worker",
-                                () -> instance.status().map(InstanceStatus::node).orElse(""));
+                context.resources().find(Type.INSTANCE, asked.getOrDefault(StartSnapshot.INSTANCE, ""));
+        String node = parcels.steps()
+                .once(
+                        context,
+                        "worker",
+                        () -> instance.status().map(InstanceStatus::node).orElse(""));
         NodeRequest.Builder errand =
-                NodeRequest.newBuilder()
-                        .setInstance(instance.id())
-                        .setSnapshot(Snapshot.getDefaultInstance());
-        boolean machine =
-                instance.spec()
-                        .onWorker()
-                        .filter(spec -> InstanceShape.isMachine(context.resources(), spec))
-                        .isPresent();
-        parcels.fetch(
-                context,
-                node,
-                errand,
-                name,
-                machine ? ImageSpec.Layout.QCOW2 : ImageSpec.Layout.ARCHIVE);
+                NodeRequest.newBuilder().setInstance(instance.id()).setSnapshot(Snapshot.getDefaultInstance());
+        boolean machine = instance.spec()
+                .onWorker()
+                .filter(spec -> InstanceShape.isMachine(context.resources(), spec))
+                .isPresent();
+        parcels.fetch(context, node, errand, name, machine ? ImageSpec.Layout.QCOW2 : ImageSpec.Layout.ARCHIVE);
         return "image " + name;
     }
 }

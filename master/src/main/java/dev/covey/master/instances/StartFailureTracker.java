@@ -8,8 +8,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks workers on which an instance keeps failing, so that it can be rescheduled. By this reign's
- * clock; the next one counts again, which costs a move at most. For one thread.
+ * Tracks workers on which an instance keeps failing, so that it can be rescheduled. By this reign's clock; the next one
+ * counts again, which costs a move at most. For one thread.
  */
 final class StartFailureTracker {
 
@@ -49,9 +49,7 @@ final class StartFailureTracker {
         return before != null && before.node().equals(node) ? before.since() : now;
     }
 
-    /**
-     * Discards what was noted on a worker that fell silent: the instance may have started since.
-     */
+    /** Discards what was noted on a worker that fell silent: the instance may have started since. */
     void forget(String instance, String node) {
         trials.remove(instance);
         Optional.ofNullable(failed.get(instance)).ifPresent(on -> on.remove(node));

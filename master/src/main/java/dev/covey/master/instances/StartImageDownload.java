@@ -17,8 +17,7 @@ import java.util.Map;
  * @param url without its query
  * @param hasQuery whether the whole URL is in this master's memory only
  */
-public record StartImageDownload(
-        String id, String image, String url, boolean hasQuery, ImageChecksum checksum)
+public record StartImageDownload(String id, String image, String url, boolean hasQuery, ImageChecksum checksum)
         implements Command {
 
     static final String TYPE = "image-download";
@@ -43,16 +42,15 @@ public record StartImageDownload(
     @Override
     public CommandPlan plan(CommandContext context) {
         ImageChecks.expectFree(context.resources(), image);
-        Map<String, String> parameters =
-                Map.of(
-                        StartSnapshot.IMAGE,
-                        image,
-                        URL,
-                        url,
-                        HAS_QUERY,
-                        String.valueOf(hasQuery),
-                        CHECKSUM,
-                        checksum.toString());
+        Map<String, String> parameters = Map.of(
+                StartSnapshot.IMAGE,
+                image,
+                URL,
+                url,
+                HAS_QUERY,
+                String.valueOf(hasQuery),
+                CHECKSUM,
+                checksum.toString());
         return new StartOperation(id, TYPE, image, parameters).plan(context);
     }
 }

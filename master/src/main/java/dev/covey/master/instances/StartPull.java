@@ -18,8 +18,7 @@ import java.util.Map;
  * @param user of the registry; empty to ask it without a login
  * @param node id or name of the worker that gets it; empty for any
  */
-public record StartPull(String id, String image, String reference, String user, String node)
-        implements Command {
+public record StartPull(String id, String image, String reference, String user, String node) implements Command {
 
     /** The type of operation. */
     public static final String TYPE = "image-pull";
@@ -38,8 +37,7 @@ public record StartPull(String id, String image, String reference, String user, 
     public StartPull {
         FieldChecks.name("name", image);
         FieldChecks.that(
-                reference.length() <= LONGEST
-                        && reference.matches("[A-Za-z0-9][A-Za-z0-9._:/@\\[\\]-]*"),
+                reference.length() <= LONGEST && reference.matches("[A-Za-z0-9][A-Za-z0-9._:/@\\[\\]-]*"),
                 "reference",
                 "an image such as docker.io/library/nginx:stable",
                 reference);
@@ -66,7 +64,8 @@ public record StartPull(String id, String image, String reference, String user, 
     @Override
     public CommandPlan plan(CommandContext context) {
         ImageChecks.expectFree(context.resources(), image);
-        String worker = node.isEmpty() ? "" : context.resources().find(Type.NODE, node).id();
+        String worker =
+                node.isEmpty() ? "" : context.resources().find(Type.NODE, node).id();
         Map<String, String> parameters =
                 Map.of(StartSnapshot.IMAGE, image, REFERENCE, reference, USER, user, NODE, worker);
         return new StartOperation(id, TYPE, image, parameters).plan(context);

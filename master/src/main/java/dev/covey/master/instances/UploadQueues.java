@@ -25,11 +25,8 @@ public final class UploadQueues {
             this.arrived = arrived;
         }
 
-        /**
-         * Takes the chunk if it is the next and finds room in time. Returns the bytes taken so far.
-         */
-        public synchronized long offer(long offset, byte[] chunk, Duration within)
-                throws InterruptedException {
+        /** Takes the chunk if it is the next and finds room in time. Returns the bytes taken so far. */
+        public synchronized long offer(long offset, byte[] chunk, Duration within) throws InterruptedException {
             if (offset == arrived
                     && chunk.length > 0
                     && chunks.offer(chunk, within.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -49,17 +49,9 @@ public final class VolumeAttachments {
                             + " twice and only one instance may open a volume.");
         }
         if (instance.options().machine().isPresent()) {
-            FieldChecks.that(
-                    path.isEmpty(),
-                    "path",
-                    "none, because a virtual machine mounts its disks itself",
-                    path);
+            FieldChecks.that(path.isEmpty(), "path", "none, because a virtual machine mounts its disks itself", path);
         } else {
-            FieldChecks.that(
-                    path.length() > 1,
-                    "path",
-                    "where the container mounts the volume, such as /data",
-                    path);
+            FieldChecks.that(path.length() > 1, "path", "where the container mounts the volume, such as /data", path);
             FieldChecks.that(
                     volume.spec().bytes() >= VolumeSpec.MIN_FILE_SYSTEM_BYTES,
                     "volume",
@@ -74,9 +66,8 @@ public final class VolumeAttachments {
                 "each volume once",
                 volume.name());
         // The disk of a restored instance has kept the serial number of its original.
-        boolean ambiguous =
-                volume.name().equals("root")
-                        || mounts.stream().anyMatch(mount -> mount.serial().equals(volume.name()));
+        boolean ambiguous = volume.name().equals("root")
+                || mounts.stream().anyMatch(mount -> mount.serial().equals(volume.name()));
         mounts.add(new VolumeMount(volume.id(), path, ambiguous ? volume.id() : ""));
         return instance.with(instance.options().withVolumes(mounts));
     }
@@ -85,24 +76,19 @@ public final class VolumeAttachments {
     private static boolean isInOperation(Resources resources, PlacedVolume volume) {
         return resources.list(Type.OPERATION).stream()
                 .filter(operation -> operation.spec().parameters().containsValue(volume.id()))
-                .anyMatch(
-                        operation ->
-                                operation
-                                        .status()
-                                        .filter(status -> status.state().ended())
-                                        .isEmpty());
+                .anyMatch(operation -> operation
+                        .status()
+                        .filter(status -> status.state().ended())
+                        .isEmpty());
     }
 
     /** Refuses a volume that an instance uses. */
     public static void requireDetached(Resources resources, PlacedVolume volume) {
-        resources
-                .get(Type.INSTANCE, volume.spec().instance())
-                .ifPresent(
-                        user -> {
-                            throw CommandPreconditions.conflict(
-                                    "in_use",
-                                    "Expected volume '%s' to be detached, but instance '%s' uses it."
-                                            .formatted(volume.name(), user.name()));
-                        });
+        resources.get(Type.INSTANCE, volume.spec().instance()).ifPresent(user -> {
+            throw CommandPreconditions.conflict(
+                    "in_use",
+                    "Expected volume '%s' to be detached, but instance '%s' uses it."
+                            .formatted(volume.name(), user.name()));
+        });
     }
 }

@@ -5,9 +5,8 @@ import dev.covey.runtime.time.SingletonTimeouts;
 import java.time.Duration;
 
 /**
- * Measures how long each worker has been silent in this leader term, because a stored state may
- * predate the last singleton lease. A worker that speaks and does not hear counts as silent: it is
- * confirmed nothing.
+ * Measures how long each worker has been silent in this leader term, because a stored state may predate the last
+ * singleton lease. A worker that speaks and does not hear counts as silent: it is confirmed nothing.
  *
  * @param now by the monotonic clock, read before what the store says
  */
@@ -54,8 +53,7 @@ record WorkerSilenceTracker(NodeLiveness liveness, long now) {
         if (isLeaseExpired(node)) {
             return AGAIN;
         }
-        Duration next =
-                isLeaseRevoked(node) ? SingletonTimeouts.RESCHEDULED : SingletonTimeouts.WITHDRAWN;
+        Duration next = isLeaseRevoked(node) ? SingletonTimeouts.RESCHEDULED : SingletonTimeouts.WITHDRAWN;
         return next.minus(silent).plus(SOON);
     }
 }

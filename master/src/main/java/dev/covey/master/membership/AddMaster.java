@@ -17,8 +17,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Adds the master role to a node, which then gets the master keys and joins the Raft group as a
- * learner. An observer becomes eligible to vote; other masters are unchanged.
+ * Adds the master role to a node, which then gets the master keys and joins the Raft group as a learner. An observer
+ * becomes eligible to vote; other masters are unchanged.
  *
  * @param node id or name
  * @param operation the id of the operation that asks for it; empty for none
@@ -78,11 +78,12 @@ public record AddMaster(String node, String operation) implements Command {
                             + " first; see 'covey nodes'.");
         }
         NodeAddressCheck.mustServeAllNodes(resources, node.name(), node.spec());
-        long masters = resources.list(Type.NODE).stream().filter(n -> n.spec().master()).count();
+        long masters = resources.list(Type.NODE).stream()
+                .filter(n -> n.spec().master())
+                .count();
         if (masters >= MAX_MASTERS) {
             throw CommandPreconditions.conflict(
-                    "quorum_full",
-                    "Expected at most %d masters. Remove one first.".formatted(MAX_MASTERS));
+                    "quorum_full", "Expected at most %d masters. Remove one first.".formatted(MAX_MASTERS));
         }
     }
 }

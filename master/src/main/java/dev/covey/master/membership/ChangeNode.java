@@ -44,8 +44,7 @@ public record ChangeNode(String node, OptionalLong revision, NodeInput input) im
         List<String> observed = ObservedAddresses.of(context.resources().view(), old.id());
         NodeSpec spec = translated(old.spec(), input.of(old.spec()), observed);
         // A node that reports an address may take it, so that nodes can exchange theirs.
-        boolean holds =
-                spec.links().stream().allMatch(link -> has(observed, link.address()));
+        boolean holds = spec.links().stream().allMatch(link -> has(observed, link.address()));
         NodeAddressCheck.mustNotMoveToLoopback(context.resources(), old, spec);
         if (!spec.links().equals(old.spec().links()) && !holds) {
             NodeAddressCheck.mustBeFree(context.resources(), old.id(), spec);
@@ -59,26 +58,20 @@ public record ChangeNode(String node, OptionalLong revision, NodeInput input) im
             builder.expectUnchanged(Key.specPrefix(Kind.NODE));
         }
         return CommandPlan.of(
-                builder,
-                old.key(),
-                "name " + next.name() + ", availability " + EnumNames.of(spec.availability()));
+                builder, old.key(), "name " + next.name() + ", availability " + EnumNames.of(spec.availability()));
     }
 
     /**
-     * Keeps the private address of a node whose new address is not on its interfaces. That is a new
-     * address of its NAT, or the first public address of a node that had only a private one.
+     * Keeps the private address of a node whose new address is not on its interfaces. That is a new address of its NAT,
+     * or the first public address of a node that had only a private one.
      */
     private NodeSpec translated(NodeSpec was, NodeSpec spec, List<String> observed) {
         NodeLink before = was.bestLink();
         NodeLink link = spec.bestLink();
-        if (spec.links().size() > 1
-                || link.local().isPresent()
-                || !has(observed, before.interfaceAddress())) {
+        if (spec.links().size() > 1 || link.local().isPresent() || !has(observed, before.interfaceAddress())) {
             return spec;
         }
-        boolean firstPublic =
-                link.address().equals(was.publicAddress())
-                        && HostLiterals.isPrivate(link.address());
+        boolean firstPublic = link.address().equals(was.publicAddress()) && HostLiterals.isPrivate(link.address());
         boolean relinked = input.links().isPresent();
         String outside = relinked ? link.address() : spec.publicAddress();
         return (relinked ? before.local().isPresent() : firstPublic)

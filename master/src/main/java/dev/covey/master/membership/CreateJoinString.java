@@ -24,11 +24,7 @@ import java.util.Set;
  * @param admission whether an administrator must approve each machine
  */
 public record CreateJoinString(
-        Set<NodeRole> roles,
-        Duration life,
-        int uses,
-        String cidr,
-        JoinStringSpec.Admission admission)
+        Set<NodeRole> roles, Duration life, int uses, String cidr, JoinStringSpec.Admission admission)
         implements Command {
 
     private static final Duration SHORTEST = Duration.ofMinutes(1);
@@ -64,13 +60,11 @@ public record CreateJoinString(
         String id = context.ids().id();
         ResourceMeta meta = ResourceMeta.first(id, "join-" + id.substring(0, 8), context.now());
         JoinStringSpec spec =
-                new JoinStringSpec(
-                        roles, secret.hash(), context.now().plus(life), uses, cidr, admission);
+                new JoinStringSpec(roles, secret.hash(), context.now().plus(life), uses, cidr, admission);
         return CommandPlan.of(
                         context.newTransaction().create(meta, spec),
                         new Key(Kind.JOIN_STRING, id),
-                        "roles %s, uses %d%s"
-                                .formatted(roles, uses, spec.approval() ? ", by approval" : ""))
+                        "roles %s, uses %d%s".formatted(roles, uses, spec.approval() ? ", by approval" : ""))
                 .withSecret(secret.text());
     }
 }

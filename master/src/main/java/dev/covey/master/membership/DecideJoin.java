@@ -17,8 +17,8 @@ import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
 
 /**
- * Approves or rejects a pending join. An approved machine joins on its next attempt, if its join
- * string, name and address are still valid.
+ * Approves or rejects a pending join. An approved machine joins on its next attempt, if its join string, name and
+ * address are still valid.
  *
  * @param joinString id or name
  * @param request id of the request
@@ -37,20 +37,16 @@ public record DecideJoin(String joinString, String request, boolean approved) im
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<JoinStringSpec, JoinStringStatus> string =
-                context.resources().find(Type.JOIN_STRING, joinString);
+        Resource<JoinStringSpec, JoinStringStatus> string = context.resources().find(Type.JOIN_STRING, joinString);
         JoinStringStatus status = string.status().orElse(JoinStringStatus.NONE);
-        JoinRequest asked =
-                status.requests().stream()
-                        .filter(r -> r.id().equals(request) && r.isValidAt(context.now()))
-                        .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        CommandPreconditions.conflict(
-                                                "not_waiting",
-                                                "Expected a pending join request, but the machine"
-                                                    + " has joined or the request has expired. See"
-                                                    + " 'covey join-info --pending'."));
+        JoinRequest asked = status.requests().stream()
+                .filter(r -> r.id().equals(request) && r.isValidAt(context.now()))
+                .findFirst()
+                .orElseThrow(() -> CommandPreconditions.conflict(
+                        "not_waiting",
+                        "Expected a pending join request, but the machine"
+                                + " has joined or the request has expired. See"
+                                + " 'covey join-info --pending'."));
         Decision decision = approved ? Decision.APPROVED : Decision.REJECTED;
         String detail = "name %s, from %s".formatted(asked.title(), asked.from());
         TransactionBuilder builder = context.newTransaction();
@@ -58,10 +54,9 @@ public record DecideJoin(String joinString, String request, boolean approved) im
             return CommandPlan.of(builder, string.key(), detail);
         }
         String by = context.actor().name();
-        List<JoinRequest> requests =
-                status.requests().stream()
-                        .map(r -> r.equals(asked) ? r.decided(decision, by) : r)
-                        .toList();
+        List<JoinRequest> requests = status.requests().stream()
+                .map(r -> r.equals(asked) ? r.decided(decision, by) : r)
+                .toList();
         builder.status(string.key(), status.withRequests(requests));
         builder.event(
                 TimeOrderedIds.id(context.now(), context.ids()),
@@ -71,11 +66,7 @@ public record DecideJoin(String joinString, String request, boolean approved) im
                         approved ? "join_approved" : "join_rejected",
                         string.key().toString(),
                         "%s %s '%s' at %s."
-                                .formatted(
-                                        by,
-                                        approved ? "approves" : "rejects",
-                                        asked.title(),
-                                        asked.from())));
+                                .formatted(by, approved ? "approves" : "rejects", asked.title(), asked.from())));
         return CommandPlan.of(builder, string.key(), detail);
     }
 }

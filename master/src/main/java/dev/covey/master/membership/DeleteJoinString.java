@@ -28,9 +28,7 @@ public record DeleteJoinString(String joinString) implements Command {
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<JoinStringSpec, JoinStringStatus> old =
-                context.resources().find(Type.JOIN_STRING, joinString);
-        return CommandPlan.of(
-                context.newTransaction().delete(old), old.key(), "name " + old.name());
+        Resource<JoinStringSpec, JoinStringStatus> old = context.resources().find(Type.JOIN_STRING, joinString);
+        return CommandPlan.of(context.newTransaction().delete(old), old.key(), "name " + old.name());
     }
 }

@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Permanently removes a node and its inbounds. Its key is no longer accepted and its id is never
- * reused. The last master cannot be removed.
+ * Permanently removes a node and its inbounds. Its key is no longer accepted and its id is never reused. The last
+ * master cannot be removed.
  *
  * @param node id or name
  * @param revision the expected revision, if any
@@ -70,12 +70,10 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
      *
      * @param operation the id of the operation that asks for it; empty for none
      */
-    public static void check(
-            Resources resources, Resource<NodeSpec, NodeStatus> node, String operation) {
+    public static void check(Resources resources, Resource<NodeSpec, NodeStatus> node, String operation) {
         CommandPreconditions.unlocked(resources, operation);
         boolean another =
-                resources.list(Type.NODE).stream()
-                        .anyMatch(n -> n.spec().master() && !n.id().equals(node.id()));
+                resources.list(Type.NODE).stream().anyMatch(n -> n.spec().master() && !n.id().equals(node.id()));
         if (node.spec().master() && !another) {
             throw CommandPreconditions.conflict(
                     "last_master",
@@ -89,13 +87,14 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
     public static void checkEmpty(Resources resources, Resource<NodeSpec, NodeStatus> node) {
         checkNoInstances(resources, node);
         checkNoVolumes(resources, node);
-        boolean draining =
-                resources.list(Type.LOAD_BALANCER).stream()
-                        .map(Resource::spec)
-                        .filter(balancer -> balancer.node().equals(node.id()))
-                        .anyMatch(b -> b.isIn(Phase.WITHDRAWN) || b.isIn(Phase.CLOSING));
+        boolean draining = resources.list(Type.LOAD_BALANCER).stream()
+                .map(Resource::spec)
+                .filter(balancer -> balancer.node().equals(node.id()))
+                .anyMatch(b -> b.isIn(Phase.WITHDRAWN) || b.isIn(Phase.CLOSING));
         if (draining
-                && node.status().filter(s -> s.state() == NodeStatus.State.READY).isPresent()) {
+                && node.status()
+                        .filter(s -> s.state() == NodeStatus.State.READY)
+                        .isPresent()) {
             throw CommandPreconditions.conflict(
                     "balancer_draining",
                     "Expected no requests on '%s', but a load balancer there is still draining. Try again when 'covey loadbalancer list' shows it as stopped."
@@ -104,20 +103,18 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
     }
 
     /**
-     * Rejects a node that still has instances. Standalone ones must be deleted explicitly; those of
-     * elastic clusters move when the node is drained.
+     * Rejects a node that still has instances. Standalone ones must be deleted explicitly; those of elastic clusters
+     * move when the node is drained.
      */
     private static void checkNoInstances(Resources resources, Resource<NodeSpec, NodeStatus> node) {
-        List<Resource<InstanceSpec, InstanceStatus>> all =
-                resources.list(Type.INSTANCE).stream()
-                        .filter(i -> i.status().filter(s -> s.node().equals(node.id())).isPresent())
-                        .toList();
-        List<String> guests =
-                all.stream()
-                        .filter(i -> i.spec().owner().isEmpty())
-                        .map(Resource::name)
-                        .sorted()
-                        .toList();
+        List<Resource<InstanceSpec, InstanceStatus>> all = resources.list(Type.INSTANCE).stream()
+                .filter(i -> i.status().filter(s -> s.node().equals(node.id())).isPresent())
+                .toList();
+        List<String> guests = all.stream()
+                .filter(i -> i.spec().owner().isEmpty())
+                .map(Resource::name)
+                .sorted()
+                .toList();
         if (guests.size() < all.size()) {
             throw CommandPreconditions.conflict(
                     "has_instances",
@@ -134,16 +131,12 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
 
     /** Rejects a node that has the only current copy of a volume. */
     private static void checkNoVolumes(Resources resources, Resource<NodeSpec, NodeStatus> node) {
-        List<String> names =
-                resources.list(Type.VOLUME).stream()
-                        .map(volume -> PlacedVolume.of(resources, volume))
-                        .filter(
-                                volume ->
-                                        volume.location().node().equals(node.id())
-                                                && !volume.isShared())
-                        .map(PlacedVolume::name)
-                        .sorted()
-                        .toList();
+        List<String> names = resources.list(Type.VOLUME).stream()
+                .map(volume -> PlacedVolume.of(resources, volume))
+                .filter(volume -> volume.location().node().equals(node.id()) && !volume.isShared())
+                .map(PlacedVolume::name)
+                .sorted()
+                .toList();
         if (!names.isEmpty()) {
             throw CommandPreconditions.conflict(
                     "has_volumes",
@@ -153,8 +146,7 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
     }
 
     /** The inbounds that go with a node. */
-    public static List<Resource<InboundSpec, InboundStatus>> inbounds(
-            Resources resources, String node) {
+    public static List<Resource<InboundSpec, InboundStatus>> inbounds(Resources resources, String node) {
         return resources.list(Type.INBOUND).stream()
                 .filter(i -> i.spec().node().equals(node))
                 .toList();

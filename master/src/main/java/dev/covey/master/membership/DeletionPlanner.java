@@ -22,10 +22,7 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Describes the effects of a deletion for {@code ?plan=true}, without changing anything. Not
- * thread-safe.
- */
+/** Describes the effects of a deletion for {@code ?plan=true}, without changing anything. Not thread-safe. */
 public final class DeletionPlanner {
 
     private final Resources resources;
@@ -40,8 +37,7 @@ public final class DeletionPlanner {
     }
 
     ObjectNode node(Resource<NodeSpec, NodeStatus> node) {
-        List<Resource<InboundSpec, InboundStatus>> inbounds =
-                DeleteNode.inbounds(resources, node.id());
+        List<Resource<InboundSpec, InboundStatus>> inbounds = DeleteNode.inbounds(resources, node.id());
         removes(node);
         inbounds.forEach(this::removes);
         emptied(inbounds);
@@ -56,8 +52,7 @@ public final class DeletionPlanner {
     /** Returns the effects of demoting a master to worker. */
     ObjectNode master(Resource<NodeSpec, NodeStatus> node) {
         effects.add(
-                "Node '%s' continues as a worker; its copy of the database and its master keys"
-                                .formatted(node.name())
+                "Node '%s' continues as a worker; its copy of the database and its master keys".formatted(node.name())
                         + " are deleted.");
         effects.add(oneLess(node));
         QuorumView group = live.quorum().view();
@@ -99,23 +94,18 @@ public final class DeletionPlanner {
 
     public ObjectNode route(Resource<RouteSpec, RouteStatus> route) {
         removes(route);
-        long inbounds =
-                resources.list(Type.INBOUND).stream()
-                        .filter(i -> i.spec().route().equals(route.id()))
-                        .count();
+        long inbounds = resources.list(Type.INBOUND).stream()
+                .filter(i -> i.spec().route().equals(route.id()))
+                .count();
         if (inbounds > 0) {
-            effects.add(
-                    PluralForms.count(inbounds, "inbound stays", "inbounds stay")
-                            + " without a route, hidden from users.");
+            effects.add(PluralForms.count(inbounds, "inbound stays", "inbounds stay")
+                    + " without a route, hidden from users.");
         }
-        long users =
-                resources.list(Type.USER).stream()
-                        .filter(u -> u.spec().routes().equals(List.of(route.id())))
-                        .count();
+        long users = resources.list(Type.USER).stream()
+                .filter(u -> u.spec().routes().equals(List.of(route.id())))
+                .count();
         if (users > 0) {
-            effects.add(
-                    PluralForms.count(users, "user")
-                            + " may use this route only and will be left with none.");
+            effects.add(PluralForms.count(users, "user") + " may use this route only and will be left with none.");
         }
         return plan;
     }
@@ -129,12 +119,9 @@ public final class DeletionPlanner {
 
     private void emptied(List<Resource<InboundSpec, InboundStatus>> going) {
         Set<String> ids = going.stream().map(Resource::id).collect(Collectors.toSet());
-        Map<String, Long> left =
-                resources.list(Type.INBOUND).stream()
-                        .filter(i -> !ids.contains(i.id()))
-                        .collect(
-                                Collectors.groupingBy(
-                                        i -> i.spec().route(), Collectors.counting()));
+        Map<String, Long> left = resources.list(Type.INBOUND).stream()
+                .filter(i -> !ids.contains(i.id()))
+                .collect(Collectors.groupingBy(i -> i.spec().route(), Collectors.counting()));
         going.stream()
                 .map(i -> i.spec().route())
                 .filter(route -> !route.isEmpty() && !left.containsKey(route))
@@ -144,11 +131,10 @@ public final class DeletionPlanner {
     }
 
     private void connected(List<Resource<InboundSpec, InboundStatus>> going) {
-        int online =
-                going.stream()
-                        .flatMap(i -> live.metrics().inbound(i.id()).stream())
-                        .mapToInt(NodeMetrics.InboundMetrics::online)
-                        .sum();
+        int online = going.stream()
+                .flatMap(i -> live.metrics().inbound(i.id()).stream())
+                .mapToInt(NodeMetrics.InboundMetrics::online)
+                .sum();
         if (online > 0) {
             effects.add(online + " connected users are disconnected.");
         }

@@ -33,14 +33,6 @@ public record JoinCandidate(
 
     /** Returns the validated spec of the future node. */
     public NodeSpec spec() {
-        return new NodeSpec(
-                roles,
-                zone,
-                links,
-                publicAddress,
-                ports,
-                keyPin,
-                NodeSpec.Availability.ACTIVE,
-                1000);
+        return new NodeSpec(roles, zone, links, publicAddress, ports, keyPin, NodeSpec.Availability.ACTIVE, 1000);
     }
 }

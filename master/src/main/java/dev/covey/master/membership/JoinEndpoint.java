@@ -32,10 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Serves {@code POST /v1/join} and its preflight checks, which admit a machine that has a join
- * string.
- */
+/** Serves {@code POST /v1/join} and its preflight checks, which admit a machine that has a join string. */
 public final class JoinEndpoint {
 
     private static final String TAG = "join";
@@ -69,30 +66,33 @@ public final class JoinEndpoint {
                         "/v1/join",
                         AccessLevel.PUBLIC,
                         EndpointDoc.takes(
-                                TAG,
-                                "Joins a machine to the cluster with a join string.",
-                                ParsedJoinRequest.JoinClusterRequest.class,
-                                NodeCredentialIssuer.JoinedView.class).forNodes(),
+                                        TAG,
+                                        "Joins a machine to the cluster with a join string.",
+                                        ParsedJoinRequest.JoinClusterRequest.class,
+                                        NodeCredentialIssuer.JoinedView.class)
+                                .forNodes(),
                         this::join),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         "/v1/join:check",
                         AccessLevel.PUBLIC,
                         EndpointDoc.takes(
-                                TAG,
-                                "Reports what would prevent a join, without joining.",
-                                ParsedJoinRequest.JoinClusterRequest.class,
-                                JoinCheckView.class).forNodes(),
+                                        TAG,
+                                        "Reports what would prevent a join, without joining.",
+                                        ParsedJoinRequest.JoinClusterRequest.class,
+                                        JoinCheckView.class)
+                                .forNodes(),
                         this::check),
                 ApiEndpoint.queries(
                         "/v1/join:dial",
                         AccessLevel.PUBLIC,
                         EndpointDoc.takes(
-                                TAG,
-                                "Checks that this master can reach the ports of a joining master or"
-                                        + " witness.",
-                                ParsedJoinRequest.JoinClusterRequest.class,
-                                JoinDialledView.class).forNodes(),
+                                        TAG,
+                                        "Checks that this master can reach the ports of a joining master or"
+                                                + " witness.",
+                                        ParsedJoinRequest.JoinClusterRequest.class,
+                                        JoinDialledView.class)
+                                .forNodes(),
                         this::dial));
     }
 
@@ -109,16 +109,11 @@ public final class JoinEndpoint {
     private ApiResponse join(ApiCall call) {
         ParsedJoinRequest wish = wish(call);
         clockFault(wish).ifPresent(JoinEndpoint::refuse);
-        JoinNode.ApprovalState state =
-                executor.dryRun(
-                        call,
-                        wish.actor(),
-                        context -> {
-                            JoinNode.ApprovalState found = wish.join().waiting(context);
-                            VersionSkewPolicy.fault(wish.version(), context.resources())
-                                    .ifPresent(JoinEndpoint::refuse);
-                            return found;
-                        });
+        JoinNode.ApprovalState state = executor.dryRun(call, wish.actor(), context -> {
+            JoinNode.ApprovalState found = wish.join().waiting(context);
+            VersionSkewPolicy.fault(wish.version(), context.resources()).ifPresent(JoinEndpoint::refuse);
+            return found;
+        });
         if (state.required()) {
             if (state.request().isEmpty()) {
                 var _ = executor.execute(call, wish.actor(), wish.asking());
@@ -144,41 +139,24 @@ public final class JoinEndpoint {
     private ApiResponse dial(ApiCall call) {
         ParsedJoinRequest wish = wish(call);
         var proof =
-                wish.proof()
-                        .orElseThrow(
-                                () ->
-                                        new ProblemException(
-                                                new Problem.Invalid("nonce", "given", "missing")));
-        var _ =
-                executor.dryRun(
-                        call,
-                        wish.actor(),
-                        context -> {
-                            wish.join().checkInvited(context);
-                            return true;
-                        });
+                wish.proof().orElseThrow(() -> new ProblemException(new Problem.Invalid("nonce", "given", "missing")));
+        var _ = executor.dryRun(call, wish.actor(), context -> {
+            wish.join().checkInvited(context);
+            return true;
+        });
         JoinCandidate candidate = wish.join().joiner();
-        List<DialBackTarget> aims =
-                DialBackTarget.at(candidate.roles(), candidate.links(), candidate.ports());
+        List<DialBackTarget> aims = DialBackTarget.at(candidate.roles(), candidate.links(), candidate.ports());
         List<DialResult> results = new ArrayList<>();
         for (var found :
                 dialBack.dial(wish.join().secretId(), wish.join().attempt().from(), aims, proof)) {
             DialBackTarget target = found.aim();
-            results.add(
-                    new DialResult(
-                            target.link().number(),
-                            target.link().address(),
-                            target.use(),
-                            target.port(),
-                            found.reached()));
+            results.add(new DialResult(
+                    target.link().number(), target.link().address(), target.use(), target.port(), found.reached()));
         }
         return ApiResponse.json(new JoinDialledView(results));
     }
 
-    /**
-     * Returns every obstacle to the join and, for authorized callers, the masters' addresses to
-     * probe.
-     */
+    /** Returns every obstacle to the join and, for authorized callers, the masters' addresses to probe. */
     private JoinCheckView preflight(ParsedJoinRequest wish, CommandContext context) {
         List<Problem> faults = wish.join().faults(context);
         boolean stranger = faults.stream().anyMatch(JoinEndpoint::isAuthFailure);
@@ -191,7 +169,9 @@ public final class JoinEndpoint {
                     .forEach(node -> masters.add(master(node)));
         }
         return new JoinCheckView(
-                faults.stream().map(each -> new Fault(each.code(), each.message())).toList(),
+                faults.stream()
+                        .map(each -> new Fault(each.code(), each.message()))
+                        .toList(),
                 masters,
                 !stranger && awaits(wish, context),
                 HostLiterals.text(wish.join().attempt().from()));
@@ -240,13 +220,11 @@ public final class JoinEndpoint {
         Duration offset = Duration.ofMillis(Math.abs(wish.clockMillis() - now.toEpochMilli()));
         return offset.compareTo(MAX_CLOCK_OFFSET) <= 0
                 ? Optional.empty()
-                : Optional.of(
-                        new Problem.Conflict(
-                                "clock_offset",
-                                "Expected this machine's clock to agree with the cluster's (%s), but"
-                                                .formatted(now)
-                                        + " it is %d s off. Set it and join again. If it is right, see 'covey time show' on a master."
-                                                .formatted(offset.toSeconds())));
+                : Optional.of(new Problem.Conflict(
+                        "clock_offset",
+                        "Expected this machine's clock to agree with the cluster's (%s), but".formatted(now)
+                                + " it is %d s off. Set it and join again. If it is right, see 'covey time show' on a master."
+                                        .formatted(offset.toSeconds())));
     }
 
     /**
@@ -254,20 +232,14 @@ public final class JoinEndpoint {
      *
      * @param source the address that the request came from, which reveals NAT
      */
-    record JoinCheckView(
-            List<Fault> faults, List<MemberAddress> masters, boolean approval, String source) {}
+    record JoinCheckView(List<Fault> faults, List<MemberAddress> masters, boolean approval, String source) {}
 
     /** A reason why the join would fail. */
     record Fault(String code, String detail) {}
 
     /** A member that the joining machine must reach. */
     record MemberAddress(
-            String name,
-            boolean witness,
-            String address,
-            boolean lost,
-            NodePorts ports,
-            List<NodeLink> links) {}
+            String name, boolean witness, String address, boolean lost, NodePorts ports, List<NodeLink> links) {}
 
     /** The results of connecting back to a joining machine. */
     record JoinDialledView(List<DialResult> results) {}

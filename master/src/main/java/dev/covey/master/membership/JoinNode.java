@@ -23,13 +23,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Adds a machine as a node and consumes one use of its join string in the same transaction. A
- * machine that joined with the same key but never reported rejoins as the same node.
+ * Adds a machine as a node and consumes one use of its join string in the same transaction. A machine that joined with
+ * the same key but never reported rejoins as the same node.
  *
  * @param secretId id of the join string
  */
-public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joiner)
-        implements Command {
+public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joiner) implements Command {
 
     /** The message for a machine that awaits approval. */
     public static final String AWAITED =
@@ -92,8 +91,7 @@ public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joine
     /** Returns whether approval is needed, and any existing request. Throws if it was rejected. */
     public ApprovalState waiting(CommandContext context) {
         ValidatedJoinString string = invitation(context);
-        return new ApprovalState(
-                string.mustWait(joiner, context.now()), string.request(joiner, context.now()));
+        return new ApprovalState(string.mustWait(joiner, context.now()), string.request(joiner, context.now()));
     }
 
     /** The approval state of a joining machine. */
@@ -114,10 +112,9 @@ public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joine
         JoinStringStatus status = string.status().with(meta.id());
         builder.status(
                 string.string().key(),
-                status.withRequests(
-                        status.requests().stream()
-                                .filter(r -> !r.keyPin().equals(joiner.keyPin()))
-                                .toList()));
+                status.withRequests(status.requests().stream()
+                        .filter(r -> !r.keyPin().equals(joiner.keyPin()))
+                        .toList()));
         builder.expectUnchanged(Key.specPrefix(Kind.NODE));
         return CommandPlan.of(
                 builder,
@@ -125,13 +122,11 @@ public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joine
                 "name " + meta.name() + ", join string " + string.string().name());
     }
 
-    private ResourceMeta node(
-            CommandContext context, ValidatedJoinString string, TransactionBuilder builder) {
+    private ResourceMeta node(CommandContext context, ValidatedJoinString string, TransactionBuilder builder) {
         Optional<Resource<NodeSpec, NodeStatus>> earlier = string.earlier();
         if (earlier.isEmpty()) {
             ResourceMeta meta =
-                    ResourceMeta.first(
-                            joiner.id(), freeName(context.resources(), joiner.id()), context.now());
+                    ResourceMeta.first(joiner.id(), freeName(context.resources(), joiner.id()), context.now());
             builder.create(meta, joiner.spec());
             return meta;
         }
@@ -139,23 +134,14 @@ public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joine
         if (ValidatedJoinString.isRestoredWorker(context.resources(), node)) {
             return node.meta(); // it keeps the name, addresses and settings from the backup
         }
-        ResourceMeta meta =
-                joiner.name().isEmpty()
-                        ? node.meta().next()
-                        : node.meta().next().named(freeName(context.resources(), node.id()));
+        ResourceMeta meta = joiner.name().isEmpty()
+                ? node.meta().next()
+                : node.meta().next().named(freeName(context.resources(), node.id()));
         builder.update(node, meta, joiner.spec());
         // Restarts the ten-minute join timeout.
         node.status()
-                .ifPresent(
-                        s ->
-                                builder.status(
-                                        node.key(),
-                                        new NodeStatus(
-                                                s.state(),
-                                                context.now(),
-                                                s.why(),
-                                                s.version(),
-                                                s.warnings())));
+                .ifPresent(s -> builder.status(
+                        node.key(), new NodeStatus(s.state(), context.now(), s.why(), s.version(), s.warnings())));
         return meta;
     }
 
@@ -164,8 +150,7 @@ public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joine
         List<Resource<NodeSpec, NodeStatus>> nodes = resources.list(Type.NODE);
         String self = string.nodeId(joiner);
         if (nodes.size() >= MAX_NODES) {
-            throw CommandPreconditions.conflict(
-                    "too_many_nodes", "Expected fewer than " + MAX_NODES + " nodes.");
+            throw CommandPreconditions.conflict("too_many_nodes", "Expected fewer than " + MAX_NODES + " nodes.");
         }
         for (Resource<NodeSpec, NodeStatus> node : nodes) {
             if (node.spec().keyPin().equals(joiner.keyPin()) && !node.id().equals(self)) {
@@ -190,13 +175,15 @@ public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joine
     }
 
     private static boolean isTaken(Resources resources, String name, String self) {
-        return resources.named(Type.NODE, name).filter(node -> !node.id().equals(self)).isPresent();
+        return resources
+                .named(Type.NODE, name)
+                .filter(node -> !node.id().equals(self))
+                .isPresent();
     }
 
     /** Returns the requested or a generated name, with the lowest suffix that makes it unique. */
     private String freeName(Resources resources, String self) {
-        String wanted =
-                joiner.name().isEmpty() ? "node-" + joiner.id().substring(0, 8) : joiner.name();
+        String wanted = joiner.name().isEmpty() ? "node-" + joiner.id().substring(0, 8) : joiner.name();
         String stem = wanted.substring(0, Math.min(wanted.length(), MAX_STEM));
         String name = wanted;
         for (int i = 2; isTaken(resources, name, self); i++) {

@@ -34,8 +34,7 @@ public final class JoinStringEndpoints {
     private final JoinCommandFormatter formatter;
 
     /** Creates the endpoints. */
-    public JoinStringEndpoints(
-            CommandExecutor executor, ListHandler lists, JoinCommandFormatter formatter) {
+    public JoinStringEndpoints(CommandExecutor executor, ListHandler lists, JoinCommandFormatter formatter) {
         this.executor = executor;
         this.lists = lists;
         this.formatter = formatter;
@@ -47,8 +46,7 @@ public final class JoinStringEndpoints {
                 ApiEndpoint.reads(
                         ALL,
                         AccessLevel.VIEWER,
-                        EndpointDoc.pages(
-                                TAG, "Lists join strings, without secrets.", JoinStringView.class),
+                        EndpointDoc.pages(TAG, "Lists join strings, without secrets.", JoinStringView.class),
                         call -> lists.of(call, Kind.JOIN_STRING)),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -65,9 +63,7 @@ public final class JoinStringEndpoints {
                         ALL + "/{joinString}",
                         AccessLevel.ADMIN,
                         EndpointDoc.noContent(TAG, "Revokes a join string."),
-                        call ->
-                                executor.finish(
-                                        call, new DeleteJoinString(call.variable("joinString")))),
+                        call -> executor.finish(call, new DeleteJoinString(call.variable("joinString")))),
                 decides(":approve", "Approves a pending join request.", true),
                 decides(":reject", "Rejects a pending join request.", false));
     }
@@ -81,20 +77,18 @@ public final class JoinStringEndpoints {
                 call -> {
                     var body = call.body(DecideJoinRequest.class);
                     String request = body.request();
-                    return executor.change(
-                            call, new DecideJoin(call.variable("joinString"), request, approved));
+                    return executor.change(call, new DecideJoin(call.variable("joinString"), request, approved));
                 });
     }
 
     private ApiResponse create(ApiCall call) {
         var body = call.body(CreateJoinStringRequest.class);
-        CreateJoinString create =
-                new CreateJoinString(
-                        NodeInputParser.roles(body.role()),
-                        Duration.ofSeconds(body.ttlSeconds().map(Integer::longValue).orElse(HOUR)),
-                        body.uses().orElse(1),
-                        body.cidr().orElse(""),
-                        body.approval().orElse(false) ? Admission.APPROVED : Admission.AT_ONCE);
+        CreateJoinString create = new CreateJoinString(
+                NodeInputParser.roles(body.role()),
+                Duration.ofSeconds(body.ttlSeconds().map(Integer::longValue).orElse(HOUR)),
+                body.uses().orElse(1),
+                body.cidr().orElse(""),
+                body.approval().orElse(false) ? Admission.APPROVED : Admission.AT_ONCE);
         CommandResult result = executor.execute(call, create);
         if (result.secret().isEmpty()) {
             throw CommandPreconditions.conflict(
@@ -104,12 +98,10 @@ public final class JoinStringEndpoints {
         }
         Resources resources = executor.reader().local();
         var string = resources.require(Type.JOIN_STRING, result.key().id());
-        String text = formatter.text(resources, string.id(), string.spec(), result.secret().get());
-        var view =
-                new JoinStringWithSecretView(
-                        JoinStringView.of(string, string.spec()),
-                        text,
-                        formatter.command(resources, text));
+        String text = formatter.text(
+                resources, string.id(), string.spec(), result.secret().get());
+        var view = new JoinStringWithSecretView(
+                JoinStringView.of(string, string.spec()), text, formatter.command(resources, text));
         return CommandExecutor.withWriteHeaders(ApiResponse.json(201, view), call, result);
     }
 
@@ -137,8 +129,7 @@ public final class JoinStringEndpoints {
     record DecideJoinRequest(String request) {}
 
     /** A new join string with its secret and install command. */
-    record JoinStringWithSecretView(
-            @JsonUnwrapped JoinStringView stored, String joinString, String command) {
+    record JoinStringWithSecretView(@JsonUnwrapped JoinStringView stored, String joinString, String command) {
 
         @Override
         public String toString() {

@@ -24,13 +24,9 @@ public record JoinStringView(
     public static JoinStringView of(Resource<?, ?> resource, JoinStringSpec spec) {
         JoinStringStatus status =
                 resource.status().map(JoinStringStatus.class::cast).orElse(JoinStringStatus.NONE);
-        var requests =
-                status.requests().stream()
-                        .map(
-                                each ->
-                                        new JoinRequestView(
-                                                each, X509Fingerprint.brief(each.keyPin())))
-                        .toList();
+        var requests = status.requests().stream()
+                .map(each -> new JoinRequestView(each, X509Fingerprint.brief(each.keyPin())))
+                .toList();
         return new JoinStringView(
                 ResourceHeader.of(resource),
                 spec.roles().stream().sorted().toList(),

@@ -23,11 +23,10 @@ import java.util.Optional;
 /** Handles requests to transfer leadership, and checks that a master can be removed safely. */
 public final class LeadershipTransferHandler {
 
-    private static final Problem DEPOSED =
-            new Problem.Unavailable(
-                    "Expected this master to be active, but another one has just taken over. Check"
-                            + " which one is active and try again.",
-                    Duration.ofSeconds(1));
+    private static final Problem DEPOSED = new Problem.Unavailable(
+            "Expected this master to be active, but another one has just taken over. Check"
+                    + " which one is active and try again.",
+            Duration.ofSeconds(1));
 
     private final CommandExecutor executor;
     private final QuorumMembership quorum;
@@ -43,14 +42,10 @@ public final class LeadershipTransferHandler {
         this.ids = ids;
     }
 
-    /**
-     * Transfers leadership to a standby. For a worker or observer, starts a swap that waits for
-     * confirmation.
-     */
+    /** Transfers leadership to a standby. For a worker or observer, starts a swap that waits for confirmation. */
     ApiResponse makeMaster(ApiCall call) {
         ReadResult result = executor.reading(call);
-        Resource<NodeSpec, NodeStatus> node =
-                result.resources().find(Type.NODE, call.variable("node"));
+        Resource<NodeSpec, NodeStatus> node = result.resources().find(Type.NODE, call.variable("node"));
         CommandPreconditions.unlocked(result.resources());
         QuorumView view = quorum.view();
         if (!node.spec().master() || node.spec().observer()) {
@@ -80,18 +75,14 @@ public final class LeadershipTransferHandler {
         if (member.filter(QuorumMember::votes).isEmpty()) {
             throw CommandPreconditions.conflict(
                     "not_a_standby",
-                    "Expected node '%s' to be a standby master that votes, but it is not."
-                                    .formatted(node.name())
+                    "Expected node '%s' to be a standby master that votes, but it is not.".formatted(node.name())
                             + " Wait for it to catch up, or for a third master to join: with two"
                             + " masters, only one votes. To make it active anyway, run 'covey"
                             + " master remove' and then 'covey master swap' for it.");
         }
     }
 
-    /**
-     * Rejects removing the active master and, unless forced, any removal that reduces fault
-     * tolerance.
-     */
+    /** Rejects removing the active master and, unless forced, any removal that reduces fault tolerance. */
     void checkRemovable(String name, boolean forced) {
         Resources resources = executor.reader().local();
         Resource<NodeSpec, NodeStatus> node = resources.find(Type.NODE, name);

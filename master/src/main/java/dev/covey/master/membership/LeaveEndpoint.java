@@ -22,12 +22,13 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Serves {@code POST /v1/leave}, with which a node removes itself. The node must call the active
- * master directly, because it authenticates by client certificate, which forwarding would replace.
+ * Serves {@code POST /v1/leave}, with which a node removes itself. The node must call the active master directly,
+ * because it authenticates by client certificate, which forwarding would replace.
  */
 public final class LeaveEndpoint {
 
-    private static final QueryParameter FORCE = QueryParameter.flag("force", "Accepts that the cluster survives fewer losses.");
+    private static final QueryParameter FORCE =
+            QueryParameter.flag("force", "Accepts that the cluster survives fewer losses.");
 
     private final CommandExecutor executor;
     private final LeadershipTransferHandler transfer;
@@ -40,40 +41,35 @@ public final class LeaveEndpoint {
 
     /** Returns the endpoint. */
     public List<ApiEndpoint> endpoints() {
-        return List.of(
-                ApiEndpoint.writes(
-                        RequestMethod.POST,
-                        "/v1/leave",
-                        AccessLevel.PUBLIC,
-                        EndpointDoc.noContent(
-                                "join",
-                                "Removes the calling node, identified by its client certificate.").with(FORCE).forNodes(),
-                        this::leave));
+        return List.of(ApiEndpoint.writes(
+                RequestMethod.POST,
+                "/v1/leave",
+                AccessLevel.PUBLIC,
+                EndpointDoc.noContent("join", "Removes the calling node, identified by its client certificate.")
+                        .with(FORCE)
+                        .forNodes(),
+                this::leave));
     }
 
     private ApiResponse leave(ApiCall call) {
         if (ForwardedHeaders.is(call.request())) {
-            throw new ProblemException(
-                    new Problem.Unavailable(
-                            "Expected this master to be active, but another one is. Send the"
-                                    + " request to the active master.",
-                            Duration.ofSeconds(1)));
+            throw new ProblemException(new Problem.Unavailable(
+                    "Expected this master to be active, but another one is. Send the"
+                            + " request to the active master.",
+                    Duration.ofSeconds(1)));
         }
         Resource<NodeSpec, NodeStatus> node =
-                ForwardedHeaders.node(call.request(), executor.reader().local())
-                        .orElseThrow(LeaveEndpoint::stranger);
+                ForwardedHeaders.node(call.request(), executor.reader().local()).orElseThrow(LeaveEndpoint::stranger);
         transfer.checkRemovable(node.id(), FORCE.isSet(call));
         CommandActor actor = new CommandActor("node:" + node.name(), AccessRole.ADMIN);
-        CommandResult result =
-                executor.execute(call, actor, new DeleteNode(node.id(), OptionalLong.empty()));
+        CommandResult result = executor.execute(call, actor, new DeleteNode(node.id(), OptionalLong.empty()));
         return CommandExecutor.withWriteHeaders(ApiResponse.empty(), call, result);
     }
 
     private static ProblemException stranger() {
-        return new ProblemException(
-                new Problem.Forbidden(
-                        "not_a_member",
-                        "Expected the certificate of a node of this cluster, but there is none. If"
-                                + " the node was removed already, 'covey uninstall' is enough."));
+        return new ProblemException(new Problem.Forbidden(
+                "not_a_member",
+                "Expected the certificate of a node of this cluster, but there is none. If"
+                        + " the node was removed already, 'covey uninstall' is enough."));
     }
 }

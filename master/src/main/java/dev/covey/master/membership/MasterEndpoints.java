@@ -45,15 +45,11 @@ public final class MasterEndpoints {
 
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
-        return List.of(
-                ApiEndpoint.live(
-                        SELF + "/masters",
-                        AccessLevel.VIEWER,
-                        EndpointDoc.reads(
-                                "masters",
-                                "Returns the masters and the state of their quorum.",
-                                MastersView.class),
-                        this::list));
+        return List.of(ApiEndpoint.live(
+                SELF + "/masters",
+                AccessLevel.VIEWER,
+                EndpointDoc.reads("masters", "Returns the masters and the state of their quorum.", MastersView.class),
+                this::list));
     }
 
     private ApiResponse list(ApiCall call) {
@@ -66,18 +62,20 @@ public final class MasterEndpoints {
     public MastersView document(ReadResult result, QuorumState quorum) {
         LiveState live = executor.live();
         QuorumView view = quorum.view();
-        long ownVote = view.member(view.self()).filter(QuorumMember::votes).stream().count();
+        long ownVote =
+                view.member(view.self()).filter(QuorumMember::votes).stream().count();
         FaultTolerance tolerance = view.tolerance(node -> zone(node, result));
-        Votes votes =
-                new Votes(
-                        tolerance.votes().size(),
-                        quorum.ok() ? tolerance.reached() : ownVote,
-                        tolerance.needed(),
-                        quorum.ok() ? tolerance.mayLose() : 0,
-                        quorum.ok(),
-                        tolerance.fatalZones());
+        Votes votes = new Votes(
+                tolerance.votes().size(),
+                quorum.ok() ? tolerance.reached() : ownVote,
+                tolerance.needed(),
+                quorum.ok() ? tolerance.mayLose() : 0,
+                quorum.ok(),
+                tolerance.fatalZones());
         return new MastersView(
-                view.members().stream().map(member -> item(member, quorum, result)).toList(),
+                view.members().stream()
+                        .map(member -> item(member, quorum, result))
+                        .toList(),
                 live.leadership()
                         .leadershipState()
                         .epoch()
@@ -139,9 +137,7 @@ public final class MasterEndpoints {
     /** A witness may lead briefly, but is never shown as active. */
     private static MemberState witnessState(QuorumMember member, QuorumState quorum) {
         MemberState state = state(member, quorum);
-        return state == MemberState.ACTIVE || state == MemberState.STANDBY
-                ? MemberState.WITNESS
-                : state;
+        return state == MemberState.ACTIVE || state == MemberState.STANDBY ? MemberState.WITNESS : state;
     }
 
     private static MemberState state(QuorumMember member, QuorumState quorum) {
@@ -161,8 +157,8 @@ public final class MasterEndpoints {
     /**
      * The database members and their quorum.
      *
-     * @param electionTimeoutMillis How long the active master may be silent before the others elect
-     *     a new one: 500 to 30000.
+     * @param electionTimeoutMillis How long the active master may be silent before the others elect a new one: 500 to
+     *     30000.
      */
     public record MastersView(
             List<MasterStatus> items,
@@ -192,13 +188,7 @@ public final class MasterEndpoints {
             Optional<Long> clockAheadMillis) {}
 
     /** The votes and the fault tolerance. */
-    record Votes(
-            int voters,
-            long reached,
-            int needed,
-            int mayLose,
-            boolean ok,
-            List<String> fatalZones) {}
+    record Votes(int voters, long reached, int needed, int mayLose, boolean ok, List<String> fatalZones) {}
 
     /** The most recent forced recovery. */
     record LastRecovery(String epoch, Instant at, String by, String on, List<String> without) {}

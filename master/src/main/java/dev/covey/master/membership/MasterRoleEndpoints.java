@@ -23,7 +23,8 @@ public final class MasterRoleEndpoints {
 
     private static final String TAG = "masters";
     private static final String ALL = SELF + "/masters";
-    private static final QueryParameter FORCE = QueryParameter.flag("force", "Accepts that the cluster survives fewer losses.");
+    private static final QueryParameter FORCE =
+            QueryParameter.flag("force", "Accepts that the cluster survives fewer losses.");
 
     private final CommandExecutor executor;
     private final QuorumMembership quorum;
@@ -41,17 +42,15 @@ public final class MasterRoleEndpoints {
                         RequestMethod.POST,
                         ALL,
                         AccessLevel.ADMIN,
-                        EndpointDoc.takes(
-                                TAG,
-                                "Promotes a node to master.",
-                                AddMasterRequest.class,
-                                NodeView.class),
+                        EndpointDoc.takes(TAG, "Promotes a node to master.", AddMasterRequest.class, NodeView.class),
                         this::add),
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
                         ALL + "/{node}",
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Demotes a master to worker.").with(FORCE).withOwnPlan(),
+                        EndpointDoc.noContent(TAG, "Demotes a master to worker.")
+                                .with(FORCE)
+                                .withOwnPlan(),
                         this::remove));
     }
 
@@ -63,15 +62,13 @@ public final class MasterRoleEndpoints {
 
     private ApiResponse remove(ApiCall call) {
         ReadResult result = executor.reading(call);
-        Resource<NodeSpec, NodeStatus> node =
-                result.resources().find(Type.NODE, call.variable("node"));
+        Resource<NodeSpec, NodeStatus> node = result.resources().find(Type.NODE, call.variable("node"));
         RemoveMaster.mustBeNoWitness(node);
         if (call.isDryRun()) {
             DeletionPlanner plans = new DeletionPlanner(result.resources(), executor.live());
             return result.mark(ApiResponse.json(plans.master(node)));
         }
-        new VoterRemovalCheck(quorum.view(), result.resources())
-                .check(node, FORCE.isSet(call));
+        new VoterRemovalCheck(quorum.view(), result.resources()).check(node, FORCE.isSet(call));
         return executor.finish(call, new RemoveMaster(node.id(), ""));
     }
 

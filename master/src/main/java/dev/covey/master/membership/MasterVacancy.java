@@ -32,8 +32,8 @@ record MasterVacancy(Resource<NodeSpec, NodeStatus> lost, Resource<NodeSpec, Nod
     private static final Duration PAUSE = Duration.ofHours(1);
 
     /**
-     * Returns the next vacancy to fill. Prefers a stand-in in a zone without a ready master, then
-     * the one with the shortest delay.
+     * Returns the next vacancy to fill. Prefers a stand-in in a zone without a ready master, then the one with the
+     * shortest delay.
      *
      * @param now cluster time
      */
@@ -54,7 +54,9 @@ record MasterVacancy(Resource<NodeSpec, NodeStatus> lost, Resource<NodeSpec, Nod
     }
 
     private static long voters(List<Resource<NodeSpec, NodeStatus>> nodes) {
-        return nodes.stream().filter(n -> n.spec().mayVote() && !n.spec().observer()).count();
+        return nodes.stream()
+                .filter(n -> n.spec().mayVote() && !n.spec().observer())
+                .count();
     }
 
     private static boolean isLost(Resource<NodeSpec, NodeStatus> node) {
@@ -76,23 +78,18 @@ record MasterVacancy(Resource<NodeSpec, NodeStatus> lost, Resource<NodeSpec, Nod
     }
 
     private static Optional<MasterVacancy> fill(
-            Resource<NodeSpec, NodeStatus> lost,
-            List<Resource<NodeSpec, NodeStatus>> nodes,
-            Instant now) {
-        Set<String> covered =
-                nodes.stream()
-                        .filter(n -> n.spec().master() && is(n, NodeStatus.State.READY))
-                        .map(n -> n.spec().zone())
-                        .collect(Collectors.toSet());
+            Resource<NodeSpec, NodeStatus> lost, List<Resource<NodeSpec, NodeStatus>> nodes, Instant now) {
+        Set<String> covered = nodes.stream()
+                .filter(n -> n.spec().master() && is(n, NodeStatus.State.READY))
+                .map(n -> n.spec().zone())
+                .collect(Collectors.toSet());
         long since = lost.status().orElseThrow().since().until(now).toSeconds();
         return nodes.stream()
                 .filter(n -> mayStandIn(n) && n.spec().standInSeconds().orElseThrow() <= since)
-                .min(
-                        Comparator.comparing(
-                                        (Resource<NodeSpec, NodeStatus> n) ->
-                                                covered.contains(n.spec().zone()))
-                                .thenComparing(n -> n.spec().standInSeconds().orElseThrow())
-                                .thenComparing(Resource::name))
+                .min(Comparator.comparing((Resource<NodeSpec, NodeStatus> n) ->
+                                covered.contains(n.spec().zone()))
+                        .thenComparing(n -> n.spec().standInSeconds().orElseThrow())
+                        .thenComparing(Resource::name))
                 .map(standIn -> new MasterVacancy(lost, standIn));
     }
 

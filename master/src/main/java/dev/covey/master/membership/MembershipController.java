@@ -32,9 +32,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * Writes each node's status from its heartbeats and rolls back abandoned joins. Keyed by node id.
- */
+/** Writes each node's status from its heartbeats and rolls back abandoned joins. Keyed by node id. */
 public final class MembershipController implements Controller {
     /** The controller's name, used to request a reconciliation. */
     public static final String NAME = "membership";
@@ -115,11 +113,7 @@ public final class MembershipController implements Controller {
         builder.status(node.get().key(), status);
         emitEvents(context, builder, node.get(), status);
         return ReconcilePlan.of(
-                        builder,
-                        node.get().name()
-                                + " is "
-                                + EnumNames.of(status.state())
-                                + because(status.why()))
+                        builder, node.get().name() + " is " + EnumNames.of(status.state()) + because(status.why()))
                 .withRequeueAfter(nextLook(condition, nodeTimeout));
     }
 
@@ -139,8 +133,7 @@ public final class MembershipController implements Controller {
 
     /** Nothing announces a change in the database's view of a member, so that is polled. */
     private static Duration nextLook(NodeCondition condition, Duration nodeTimeout) {
-        Duration poll =
-                condition.quorum().member(condition.node()).isPresent() ? MEMBER_LOOK : CLOCK_LOOK;
+        Duration poll = condition.quorum().member(condition.node()).isPresent() ? MEMBER_LOOK : CLOCK_LOOK;
         return Stream.of(nodeTimeout, condition.timeout(nodeTimeout))
                 .map(limit -> limit.minus(condition.silence()).plusMillis(1))
                 .filter(left -> left.isPositive() && left.compareTo(poll) < 0)
@@ -173,34 +166,28 @@ public final class MembershipController implements Controller {
                 .filter(alert -> !alert.cause().slowsNode())
                 .forEach(alert -> warnings.add(alert.text()));
         clockWarning(node).ifPresent(warnings::add);
-        String why =
-                switch (now) {
-                    case JOINING -> waiting(condition);
-                    case READY ->
-                            condition.slowness(
-                                    before.flatMap(NodeStatus::slowness).orElse(""), nodeTimeout);
-                    case LOST ->
-                            same
-                                    ? before.get().why()
-                                    : "Its agent has not been heard from for %d seconds."
-                                            .formatted(condition.silence().toSeconds());
-                    case REMOVED -> "";
-                };
+        String why = switch (now) {
+            case JOINING -> waiting(condition);
+            case READY ->
+                condition.slowness(before.flatMap(NodeStatus::slowness).orElse(""), nodeTimeout);
+            case LOST ->
+                same
+                        ? before.get().why()
+                        : "Its agent has not been heard from for %d seconds."
+                                .formatted(condition.silence().toSeconds());
+            case REMOVED -> "";
+        };
         return new NodeStatus(now, since, why, observed.version(), warnings);
     }
 
     private static String waiting(NodeCondition condition) {
         return condition.quorum().member(condition.node()).isPresent()
                 ? "Its agent has not been heard from yet."
-                : ("The node was admitted but has not connected yet. It is removed after %d"
-                                + " minutes.")
+                : ("The node was admitted but has not connected yet. It is removed after %d" + " minutes.")
                         .formatted(AbandonedJoinCleanup.WITHIN.toMinutes());
     }
 
-    /**
-     * Returns the clock skew warning, with hysteresis and stable text so that drift causes no
-     * churn.
-     */
+    /** Returns the clock skew warning, with hysteresis and stable text so that drift causes no churn. */
     private Optional<String> clockWarning(Resource<NodeSpec, NodeStatus> node) {
         Optional<String> before = node.status().flatMap(MembershipController::clockWarning);
         Optional<Duration> ahead = liveness.clockOffset(node.id());
@@ -213,18 +200,17 @@ public final class MembershipController implements Controller {
         }
         String direction = ahead.get().isNegative() ? "behind" : "ahead of";
         return before.filter(b -> b.contains(direction))
-                .or(
-                        () ->
-                                Optional.of(
-                                        CLOCK_WARNING
-                                                + shown(ahead.get().abs())
-                                                + " "
-                                                + direction
-                                                + " cluster time. Expiry dates follow cluster time."));
+                .or(() -> Optional.of(CLOCK_WARNING
+                        + shown(ahead.get().abs())
+                        + " "
+                        + direction
+                        + " cluster time. Expiry dates follow cluster time."));
     }
 
     private static Optional<String> clockWarning(NodeStatus status) {
-        return status.warnings().stream().filter(w -> w.startsWith(CLOCK_WARNING)).findFirst();
+        return status.warnings().stream()
+                .filter(w -> w.startsWith(CLOCK_WARNING))
+                .findFirst();
     }
 
     private static String shown(Duration time) {
@@ -235,10 +221,7 @@ public final class MembershipController implements Controller {
     }
 
     private static void emitEvents(
-            ReconcileContext context,
-            TransactionBuilder builder,
-            Resource<NodeSpec, NodeStatus> node,
-            NodeStatus now) {
+            ReconcileContext context, TransactionBuilder builder, Resource<NodeSpec, NodeStatus> node, NodeStatus now) {
         Optional<NodeStatus> before = node.status();
         boolean changed = before.filter(s -> s.state() == now.state()).isEmpty();
         boolean slownessChanged = !now.slowness().equals(before.flatMap(NodeStatus::slowness));
@@ -254,7 +237,8 @@ public final class MembershipController implements Controller {
             context.event(builder, new EventSpec(Severity.NOTICE, "node_ready", subject, text));
         }
         Optional<String> warning = clockWarning(now);
-        if (warning.isPresent() && before.flatMap(MembershipController::clockWarning).isEmpty()) {
+        if (warning.isPresent()
+                && before.flatMap(MembershipController::clockWarning).isEmpty()) {
             String text = "Node '%s': %s".formatted(node.name(), warning.get());
             context.event(builder, new EventSpec(Severity.ALARM, "clock_offset", subject, text));
         }

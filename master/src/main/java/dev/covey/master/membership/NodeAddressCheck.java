@@ -23,9 +23,8 @@ final class NodeAddressCheck {
      */
     static void mustBeFree(Resources resources, String self, NodeSpec wanted) {
         for (Resource<NodeSpec, NodeStatus> node : resources.list(Type.NODE)) {
-            boolean apart =
-                    node.id().equals(self)
-                            || node.spec().ports().agents() != wanted.ports().agents();
+            boolean apart = node.id().equals(self)
+                    || node.spec().ports().agents() != wanted.ports().agents();
             Optional<NodeLink> shared = apart ? Optional.empty() : shared(wanted, node.spec());
             if (shared.isPresent()) {
                 throw CommandPreconditions.conflict(
@@ -39,10 +38,12 @@ final class NodeAddressCheck {
 
     /** Rejects a move to loopback in a cluster that has other machines. */
     static void mustNotMoveToLoopback(Resources resources, Resource<NodeSpec, NodeStatus> node, NodeSpec wanted) {
-        boolean remote =
-                resources.list(Type.NODE).stream()
-                        .anyMatch(other -> !other.id().equals(node.id()) && !HostLiterals.isLoopback(other.spec().address()));
-        if (remote && HostLiterals.isLoopback(wanted.address()) && !HostLiterals.isLoopback(node.spec().address())) {
+        boolean remote = resources.list(Type.NODE).stream()
+                .anyMatch(other -> !other.id().equals(node.id())
+                        && !HostLiterals.isLoopback(other.spec().address()));
+        if (remote
+                && HostLiterals.isLoopback(wanted.address())
+                && !HostLiterals.isLoopback(node.spec().address())) {
             throw CommandPreconditions.conflict(
                     "address_loopback",
                     "The other nodes cannot reach '%s' at %s, which is loopback. Give an address of its network."
@@ -52,7 +53,8 @@ final class NodeAddressCheck {
 
     /** Rejects a master that some node cannot dial, because one has only IPv4 and the other IPv6. */
     static void mustServeAllNodes(Resources resources, String name, NodeSpec master) {
-        List<String> offered = master.links().stream().flatMap(link -> link.hosts().stream()).toList();
+        List<String> offered =
+                master.links().stream().flatMap(link -> link.hosts().stream()).toList();
         if (offered.stream().anyMatch(host -> HostLiterals.parse(host).isEmpty())) {
             return; // a host name may have addresses of both families
         }
@@ -73,13 +75,15 @@ final class NodeAddressCheck {
 
     private static Optional<NodeLink> shared(NodeSpec wanted, NodeSpec there) {
         return wanted.links().stream()
-                .filter(link -> there.links().stream().anyMatch(other -> isSame(link, other) || (wanted.mayVote() && isHeld(link, other))))
+                .filter(link -> there.links().stream()
+                        .anyMatch(other -> isSame(link, other) || (wanted.mayVote() && isHeld(link, other))))
                 .findFirst();
     }
 
     /** A voter is dialled, and an address on another node's interface leads to that node. */
     private static boolean isHeld(NodeLink link, NodeLink other) {
-        return HostLiterals.same(link.address(), other.interfaceAddress()) && other.local().isEmpty();
+        return HostLiterals.same(link.address(), other.interfaceAddress())
+                && other.local().isEmpty();
     }
 
     /** Machines behind one NAT share its address, and unrelated networks share private ones. */

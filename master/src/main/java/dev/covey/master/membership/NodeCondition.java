@@ -12,8 +12,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Tells a slow node from a lost one, by its heartbeats, its own alerts and the database's view of
- * it.
+ * Tells a slow node from a lost one, by its heartbeats, its own alerts and the database's view of it.
  *
  * @param heard whether its agent has registered in this leader term
  * @param silence time since its last heartbeat, or since the term began
@@ -41,13 +40,12 @@ record NodeCondition(
 
     /** Returns how long the node may be silent, which is longer if it is known to be slow. */
     Duration timeout(Duration nodeTimeout) {
-        boolean slow =
-                late
-                        || !measured().isEmpty()
-                        || (masterIsSlow && !heard)
-                        || quorum.member(node)
-                                .filter(member -> member.health() != MemberHealth.UNREACHABLE)
-                                .isPresent();
+        boolean slow = late
+                || !measured().isEmpty()
+                || (masterIsSlow && !heard)
+                || quorum.member(node)
+                        .filter(member -> member.health() != MemberHealth.UNREACHABLE)
+                        .isPresent();
         return nodeTimeout.multipliedBy(slow ? OwnClusterSpec.SLOW_NODE_FACTOR : 1);
     }
 
@@ -82,8 +80,7 @@ record NodeCondition(
         if (late || silence.compareTo(nodeTimeout) >= 0) {
             return masterIsSlow && !node.equals(quorum.self())
                     ? "Its heartbeats arrive late, perhaps because the active master is slow."
-                    : "Its heartbeats arrive late. Run 'covey doctor' there, and check the"
-                            + " network.";
+                    : "Its heartbeats arrive late. Run 'covey doctor' there, and check the" + " network.";
         }
         return recent ? "" : before;
     }

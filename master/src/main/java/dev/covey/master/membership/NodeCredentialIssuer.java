@@ -20,10 +20,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/**
- * Issues a joining node's credentials: its certificates, the list of masters and, for a master, the
- * master keys.
- */
+/** Issues a joining node's credentials: its certificates, the list of masters and, for a master, the master keys. */
 public final class NodeCredentialIssuer {
 
     private final Supplier<MasterKeys> keys;
@@ -51,14 +48,11 @@ public final class NodeCredentialIssuer {
         this.ids = ids;
     }
 
-    JoinedView issue(
-            Resources resources, Resource<NodeSpec, NodeStatus> node, SigningRequest signing) {
+    JoinedView issue(Resources resources, Resource<NodeSpec, NodeStatus> node, SigningRequest signing) {
         var cluster = resources.needOwnCluster();
         CertificateTemplate order =
-                CertificateTemplate.node(
-                        cluster.id(), node.id(), signing.key(), Set.of(), Set.of());
-        List<X509Certificate> chain =
-                keys.get().authority().issue(order, time.instant(), ids::secret);
+                CertificateTemplate.node(cluster.id(), node.id(), signing.key(), Set.of(), Set.of());
+        List<X509Certificate> chain = keys.get().authority().issue(order, time.instant(), ids::secret);
         return new JoinedView(
                 cluster.id(),
                 cluster.name(),
@@ -67,13 +61,13 @@ public final class NodeCredentialIssuer {
                 certificates(chain),
                 certificates(authorities.get().certificates()),
                 base64(masters.apply(resources)),
-                node.spec().master()
-                        ? Optional.of(base64(keys.get().wrapFor(signing.key())))
-                        : Optional.empty());
+                node.spec().master() ? Optional.of(base64(keys.get().wrapFor(signing.key()))) : Optional.empty());
     }
 
     private static List<String> certificates(List<X509Certificate> certificates) {
-        return certificates.stream().map(each -> base64(X509Fingerprint.der(each))).toList();
+        return certificates.stream()
+                .map(each -> base64(X509Fingerprint.der(each)))
+                .toList();
     }
 
     private static String base64(byte[] content) {

@@ -34,7 +34,8 @@ public final class NodeEndpoints {
     private static final String TAG = "nodes";
     private static final String ALL = SELF + "/nodes";
     private static final String ONE = ALL + "/{node}";
-    private static final QueryParameter FORCE = QueryParameter.flag("force", "Accepts that the cluster survives fewer losses.");
+    private static final QueryParameter FORCE =
+            QueryParameter.flag("force", "Accepts that the cluster survives fewer losses.");
 
     private final CommandExecutor executor;
     private final ListHandler lists;
@@ -73,33 +74,28 @@ public final class NodeEndpoints {
                                 EndpointDoc.Payload.of(OperationView.class)),
                         handler::connect),
                 ApiEndpoint.live(
-                        ONE,
-                        AccessLevel.VIEWER,
-                        EndpointDoc.reads(TAG, "Returns a node.", NodeView.class),
-                        this::get),
+                        ONE, AccessLevel.VIEWER, EndpointDoc.reads(TAG, "Returns a node.", NodeView.class), this::get),
                 ApiEndpoint.writes(
                         RequestMethod.PATCH,
                         ONE,
                         AccessLevel.ADMIN,
-                        EndpointDoc.takes(
-                                TAG, "Updates a node.", UpdateNodeRequest.class, NodeView.class).conditional(),
+                        EndpointDoc.takes(TAG, "Updates a node.", UpdateNodeRequest.class, NodeView.class)
+                                .conditional(),
                         this::change),
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
                         ONE,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Permanently removes a node and its inbounds.").with(FORCE).conditional()
+                        EndpointDoc.noContent(TAG, "Permanently removes a node and its inbounds.")
+                                .with(FORCE)
+                                .conditional()
                                 .withOwnPlan(),
                         this::delete),
                 verb(
                         ":drain",
-                        "Drains a node: it gets no new users, and its movable instances are"
-                                + " rescheduled.",
+                        "Drains a node: it gets no new users, and its movable instances are" + " rescheduled.",
                         NodeSpec.Availability.DRAINED),
-                verb(
-                        ":maintenance",
-                        "Puts a node into maintenance.",
-                        NodeSpec.Availability.MAINTENANCE),
+                verb(":maintenance", "Puts a node into maintenance.", NodeSpec.Availability.MAINTENANCE),
                 verb(
                         ":resume",
                         "Returns a node to service after draining or maintenance.",
@@ -111,8 +107,8 @@ public final class NodeEndpoints {
                         EndpointDoc.reads(
                                 TAG,
                                 "Makes a standby the active master (200, Node). For a worker,"
-                                    + " starts a swap that waits for its confirmation code (202,"
-                                    + " Operation).",
+                                        + " starts a swap that waits for its confirmation code (202,"
+                                        + " Operation).",
                                 NodeView.class),
                         transfer::makeMaster));
     }
@@ -123,13 +119,8 @@ public final class NodeEndpoints {
                 ONE + verb,
                 AccessLevel.ADMIN,
                 EndpointDoc.reads(TAG, summary, NodeView.class).conditional(),
-                call ->
-                        executor.change(
-                                call,
-                                new ChangeNode(
-                                        call.variable("node"),
-                                        call.ifMatch(),
-                                        NodeInput.of(availability))));
+                call -> executor.change(
+                        call, new ChangeNode(call.variable("node"), call.ifMatch(), NodeInput.of(availability))));
     }
 
     private ApiResponse get(ApiCall call) {
@@ -139,16 +130,15 @@ public final class NodeEndpoints {
 
     private ApiResponse change(ApiCall call) {
         var body = call.body(UpdateNodeRequest.class);
-        NodeInput input =
-                new NodeInput(
-                        body.name(),
-                        body.zone(),
-                        body.links().map(NodeInputParser::links),
-                        body.publicAddress(),
-                        body.coefficientMilli(),
-                        body.availability(),
-                        body.standInSeconds(),
-                        new LabelPatch(body.labels()));
+        NodeInput input = new NodeInput(
+                body.name(),
+                body.zone(),
+                body.links().map(NodeInputParser::links),
+                body.publicAddress(),
+                body.coefficientMilli(),
+                body.availability(),
+                body.standInSeconds(),
+                new LabelPatch(body.labels()));
         Optional<String> role = body.role();
         role.ifPresent(words -> keepsRole(call, words));
         return executor.change(call, new ChangeNode(call.variable("node"), call.ifMatch(), input));
@@ -156,8 +146,7 @@ public final class NodeEndpoints {
 
     /** Rejects role changes, which go through {@link MasterRoleEndpoints}. */
     private void keepsRole(ApiCall call, String words) {
-        Resource<NodeSpec, NodeStatus> node =
-                executor.reader().local().find(Type.NODE, call.variable("node"));
+        Resource<NodeSpec, NodeStatus> node = executor.reader().local().find(Type.NODE, call.variable("node"));
         Set<NodeRole> roles = NodeInputParser.roles(Optional.of(words));
         if (!roles.equals(node.spec().roles())) {
             String name = node.name();
@@ -174,26 +163,22 @@ public final class NodeEndpoints {
 
     private static String way(String node, Set<NodeRole> from, Set<NodeRole> to) {
         String name = ShellWords.lastArgument(node);
-        if (to.equals(Set.of(NodeRole.MASTER, NodeRole.WORKER))
-                && !from.contains(NodeRole.WITNESS)) {
+        if (to.equals(Set.of(NodeRole.MASTER, NodeRole.WORKER)) && !from.contains(NodeRole.WITNESS)) {
             return " Use 'covey master add %s'.".formatted(name);
         }
         if (to.equals(Set.of(NodeRole.WORKER)) && from.contains(NodeRole.MASTER)) {
             return " Use 'covey master remove %s'.".formatted(name);
         }
         return " Remove it with 'covey node remove %s', then let its machine join".formatted(name)
-                + " again with a join string from 'covey join-info --role %s'."
-                        .formatted(NodeInputParser.words(to));
+                + " again with a join string from 'covey join-info --role %s'.".formatted(NodeInputParser.words(to));
     }
 
     private ApiResponse delete(ApiCall call) {
         String node = call.variable("node");
         if (call.isDryRun()) {
             ReadResult result = executor.reading(call);
-            return result.mark(
-                    ApiResponse.json(
-                            new DeletionPlanner(result.resources(), executor.live())
-                                    .node(result.resources().find(Type.NODE, node))));
+            return result.mark(ApiResponse.json(new DeletionPlanner(result.resources(), executor.live())
+                    .node(result.resources().find(Type.NODE, node))));
         }
         transfer.checkRemovable(node, FORCE.isSet(call));
         return executor.finish(call, new DeleteNode(node, call.ifMatch()));
@@ -208,7 +193,8 @@ public final class NodeEndpoints {
      * @param publicAddress The address that VPN users connect to.
      * @param coefficientMilli Weight of its traffic in thousandths: 2000 counts it twice.
      * @param availability Whether it takes users and instances.
-     * @param standInSeconds 10 or more: how long another master must be lost before this worker takes its place. 0: never.
+     * @param standInSeconds 10 or more: how long another master must be lost before this worker takes its place. 0:
+     *     never.
      * @param labels Labels to set; null removes one.
      * @param role Must be its present role; other operations change that.
      */

@@ -49,26 +49,24 @@ public record NodeInput(
     }
 
     NodeSpec of(NodeSpec was) {
-        NodeSpec now =
-                new NodeSpec(
-                        was.roles(),
-                        zone.orElse(was.zone()),
-                        links.orElse(was.links()),
-                        publicAddress.orElseGet(() -> publicAddress(was)),
-                        was.ports(),
-                        was.keyPin(),
-                        availability.orElse(was.availability()),
-                        coefficientMilli.orElse(was.coefficientMilli()),
-                        was.standInSeconds());
+        NodeSpec now = new NodeSpec(
+                was.roles(),
+                zone.orElse(was.zone()),
+                links.orElse(was.links()),
+                publicAddress.orElseGet(() -> publicAddress(was)),
+                was.ports(),
+                was.keyPin(),
+                availability.orElse(was.availability()),
+                coefficientMilli.orElse(was.coefficientMilli()),
+                was.standInSeconds());
         return standInSeconds.map(now::standingIn).orElse(now);
     }
 
     /** If the public address was that of a removed link, it moves to the new best link. */
     private String publicAddress(NodeSpec was) {
-        boolean goes =
-                links.isPresent()
-                        && dials(was.links(), was.publicAddress())
-                        && !dials(links.get(), was.publicAddress());
+        boolean goes = links.isPresent()
+                && dials(was.links(), was.publicAddress())
+                && !dials(links.get(), was.publicAddress());
         return goes ? was.withLinks(links.get()).address() : was.publicAddress();
     }
 

@@ -22,30 +22,24 @@ public final class NodeInputParser {
     private NodeInputParser() {}
 
     public static ServerProvisioner.Access access(SshServerRequest server) {
-        ServerProvisioner.Access access =
-                new ServerProvisioner.Access(
-                        server.host(),
-                        server.port().orElse(SSH),
-                        server.user().orElse("root"),
-                        server.password(),
-                        server.privateKey(),
-                        server.hostKey());
+        ServerProvisioner.Access access = new ServerProvisioner.Access(
+                server.host(),
+                server.port().orElse(SSH),
+                server.user().orElse("root"),
+                server.password(),
+                server.privateKey(),
+                server.hostKey());
         FieldChecks.host("server.host", access.host());
         FieldChecks.that(
-                access.user().matches("[a-z_][a-zA-Z0-9._-]{0,31}"),
-                "server.user",
-                "a user name",
-                access.user());
+                access.user().matches("[a-z_][a-zA-Z0-9._-]{0,31}"), "server.user", "a user name", access.user());
         boolean one = access.password().isPresent() != access.privateKey().isPresent();
         FieldChecks.that(one, "server", "with either password or privateKey", "neither or both");
         access.hostKey()
-                .ifPresent(
-                        key ->
-                                FieldChecks.that(
-                                        key.matches("SHA256:[A-Za-z0-9+/]{43}=?"),
-                                        "server.hostKey",
-                                        "SHA256: and 43 characters of base64",
-                                        key));
+                .ifPresent(key -> FieldChecks.that(
+                        key.matches("SHA256:[A-Za-z0-9+/]{43}=?"),
+                        "server.hostKey",
+                        "SHA256: and 43 characters of base64",
+                        key));
         return access;
     }
 
@@ -55,13 +49,12 @@ public final class NodeInputParser {
     }
 
     private static NodeLink link(NodeLinkRequest body) {
-        NodeLink link =
-                new NodeLink(
-                        body.number().orElseThrow(NodeInputParser::noNumber),
-                        body.address(),
-                        body.priority().orElse(0),
-                        body.local(),
-                        body.ipv6());
+        NodeLink link = new NodeLink(
+                body.number().orElseThrow(NodeInputParser::noNumber),
+                body.address(),
+                body.priority().orElse(0),
+                body.local(),
+                body.ipv6());
         return link;
     }
 
@@ -75,21 +68,16 @@ public final class NodeInputParser {
     static Set<NodeRole> roles(Optional<String> words) {
         Set<NodeRole> roles = EnumSet.noneOf(NodeRole.class);
         for (String word : words.orElse("worker").split(",", -1)) {
-            Optional<NodeRole> role =
-                    Arrays.stream(NodeRole.values())
-                            .filter(r -> r.name().toLowerCase(Locale.ROOT).equals(word.strip()))
-                            .findFirst();
+            Optional<NodeRole> role = Arrays.stream(NodeRole.values())
+                    .filter(r -> r.name().toLowerCase(Locale.ROOT).equals(word.strip()))
+                    .findFirst();
             FieldChecks.that(role.isPresent(), "role", ROLES, word);
             roles.add(role.orElseThrow());
         }
         if (roles.contains(NodeRole.OBSERVER)) {
             roles.add(NodeRole.MASTER);
         }
-        FieldChecks.that(
-                !roles.contains(NodeRole.WITNESS) || roles.size() == 1,
-                "role",
-                ROLES,
-                words.orElse(""));
+        FieldChecks.that(!roles.contains(NodeRole.WITNESS) || roles.size() == 1, "role", ROLES, words.orElse(""));
         return roles;
     }
 

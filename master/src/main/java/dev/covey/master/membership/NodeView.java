@@ -19,8 +19,7 @@ import java.util.Optional;
 /**
  * A node as the API returns it.
  *
- * @param standInSeconds How long another master must be lost before this worker takes its place;
- *     null: never.
+ * @param standInSeconds How long another master must be lost before this worker takes its place; null: never.
  * @param slow Why a ready node is slow; absent if it is not.
  * @param machines What it offers to virtual machines; absent if it cannot run any.
  */
@@ -44,13 +43,8 @@ public record NodeView(
         Optional<ObservedNode.Machines> machines) {
     /** Builds the view of a stored resource. */
     public static NodeView of(Resource<?, ?> resource, NodeSpec spec, ViewContext context) {
-        NodeStatus joining =
-                new NodeStatus(
-                        NodeStatus.State.JOINING,
-                        resource.meta().createdAt(),
-                        "It has not reported yet.",
-                        "",
-                        List.of());
+        NodeStatus joining = new NodeStatus(
+                NodeStatus.State.JOINING, resource.meta().createdAt(), "It has not reported yet.", "", List.of());
         NodeStatus status = resource.status().map(NodeStatus.class::cast).orElse(joining);
         return new NodeView(
                 ResourceHeader.of(resource),

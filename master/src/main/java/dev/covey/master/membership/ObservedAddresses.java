@@ -8,8 +8,8 @@ import java.net.InetAddress;
 import java.util.List;
 
 /**
- * The addresses that an agent found on its machine when it last registered, in the row {@code
- * o/addresses/ID}. They include addresses that the node's links do not name.
+ * The addresses that an agent found on its machine when it last registered, in the row {@code o/addresses/ID}. They
+ * include addresses that the node's links do not name.
  */
 public record ObservedAddresses(List<String> addresses) {
     private static final int MAX_ADDRESSES = 64;
@@ -28,14 +28,13 @@ public record ObservedAddresses(List<String> addresses) {
 
     /** Returns the change that stores what an agent reports, without anything malformed. */
     public static RowMutation update(String node, List<String> reported) {
-        List<String> addresses =
-                reported.stream()
-                        .filter(IpAddress::is)
-                        .map(InetAddress::ofLiteral)
-                        .limit(MAX_ADDRESSES)
-                        .map(InetAddress::getHostAddress)
-                        .sorted()
-                        .toList();
+        List<String> addresses = reported.stream()
+                .filter(IpAddress::is)
+                .map(InetAddress::ofLiteral)
+                .limit(MAX_ADDRESSES)
+                .map(InetAddress::getHostAddress)
+                .sorted()
+                .toList();
         return addresses.isEmpty()
                 ? new RowMutation.Delete(row(node))
                 : new RowMutation.Put(row(node), Json.bytes(new ObservedAddresses(addresses)));

@@ -19,11 +19,7 @@ import java.util.Optional;
  * @param capacity what it can give to instances; empty until it has said
  * @param alerts what it has measured on its machine, at most one for each cause
  */
-public record ObservedNode(
-        String version,
-        List<String> warnings,
-        Optional<Capacity> capacity,
-        List<HostAlert> alerts) {
+public record ObservedNode(String version, List<String> warnings, Optional<Capacity> capacity, List<HostAlert> alerts) {
     /** The prefix of all these rows. */
     public static final String PREFIX = "o/node/";
 
@@ -67,12 +63,7 @@ public record ObservedNode(
      * @param uefi whether it has UEFI firmware
      * @param bridges the Linux bridges that guests may join
      */
-    public record Machines(
-            String accelerator,
-            String version,
-            String cpuModel,
-            boolean uefi,
-            List<String> bridges) {
+    public record Machines(String accelerator, String version, String cpuModel, boolean uefi, List<String> bridges) {
 
         private static final int MAX_BRIDGES = 256;
 
@@ -81,11 +72,10 @@ public record ObservedNode(
             accelerator = cut(accelerator);
             version = cut(version);
             cpuModel = cut(cpuModel);
-            bridges =
-                    bridges.stream()
-                            .filter(MachineSettings::isBridgeName)
-                            .limit(MAX_BRIDGES)
-                            .toList();
+            bridges = bridges.stream()
+                    .filter(MachineSettings::isBridgeName)
+                    .limit(MAX_BRIDGES)
+                    .toList();
         }
     }
 

@@ -47,10 +47,7 @@ record ParsedJoinRequest(
         FieldChecks.id("secretId", secretId);
         FieldChecks.text("version", version, 0, 64);
         JoinAttempt attempt =
-                new JoinAttempt(
-                        secret,
-                        ForwardedHeaders.origin(call.request(), resources),
-                        candidate.roles());
+                new JoinAttempt(secret, ForwardedHeaders.origin(call.request(), resources), candidate.roles());
         return new ParsedJoinRequest(
                 signing,
                 new CommandActor("join:" + secretId, AccessRole.ADMIN),
@@ -65,21 +62,19 @@ record ParsedJoinRequest(
         return new RequestJoinApproval(join.secretId(), join.attempt(), join.joiner());
     }
 
-    private static JoinCandidate joiner(
-            JoinClusterRequest body, SigningRequest signing, IdGenerator ids) {
+    private static JoinCandidate joiner(JoinClusterRequest body, SigningRequest signing, IdGenerator ids) {
         List<String> roles = body.roles();
 
-        JoinCandidate candidate =
-                new JoinCandidate(
-                        ids.id(),
-                        body.name().orElse(""),
-                        NodeInputParser.roles(Optional.of(String.join(",", roles))),
-                        body.zone().orElse(""),
-                        NodeInputParser.links(body.links()),
-                        body.publicAddress(),
-                        body.ports(),
-                        X509Fingerprint.ofKey(signing.key()),
-                        body.defaultName().orElse(false));
+        JoinCandidate candidate = new JoinCandidate(
+                ids.id(),
+                body.name().orElse(""),
+                NodeInputParser.roles(Optional.of(String.join(",", roles))),
+                body.zone().orElse(""),
+                NodeInputParser.links(body.links()),
+                body.publicAddress(),
+                body.ports(),
+                X509Fingerprint.ofKey(signing.key()),
+                body.defaultName().orElse(false));
         if (!candidate.name().isEmpty()) {
             FieldChecks.name("name", candidate.name());
         }
@@ -92,8 +87,7 @@ record ParsedJoinRequest(
         try {
             return Base64.getDecoder().decode(text);
         } catch (IllegalArgumentException e) {
-            throw new ProblemException(
-                    new Problem.Invalid("signingRequest", "base64", "something else"));
+            throw new ProblemException(new Problem.Invalid("signingRequest", "base64", "something else"));
         }
     }
 

@@ -28,18 +28,13 @@ public record RecordLeadershipTransfer(String node) implements Command {
     @Override
     public CommandPlan plan(CommandContext context) {
         var to = context.resources().find(Type.NODE, node);
-        EventSpec event =
-                new EventSpec(
-                        EventSpec.Severity.NOTICE,
-                        "master_transfer",
-                        to.key().toString(),
-                        "Node '" + to.name() + "' is becoming the active master.");
+        EventSpec event = new EventSpec(
+                EventSpec.Severity.NOTICE,
+                "master_transfer",
+                to.key().toString(),
+                "Node '" + to.name() + "' is becoming the active master.");
         return CommandPlan.of(
-                context.newTransaction()
-                        .event(
-                                TimeOrderedIds.id(context.now(), context.ids()),
-                                context.now(),
-                                event),
+                context.newTransaction().event(TimeOrderedIds.id(context.now(), context.ids()), context.now(), event),
                 to.key(),
                 "name " + to.name());
     }

@@ -12,8 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Records a forced recovery or restore, in which one master continued alone, in the row {@code
- * h/recovery/INCARNATION}.
+ * Records a forced recovery or restore, in which one master continued alone, in the row {@code h/recovery/INCARNATION}.
  *
  * @param incarnation the incarnation it started
  * @param at the survivor's wall clock time
@@ -24,13 +23,7 @@ import java.util.Optional;
  * @param had the survivor's log position
  */
 public record RecoveryRecord(
-        long incarnation,
-        Instant at,
-        String by,
-        String survivor,
-        String name,
-        List<Lost> lost,
-        LogPosition had) {
+        long incarnation, Instant at, String by, String survivor, String name, List<Lost> lost, LogPosition had) {
 
     /** The prefix of all these rows. */
     public static final String PREFIX = "h/recovery/";
@@ -78,8 +71,7 @@ public record RecoveryRecord(
     /** Returns the explanation sent to a node that the cluster no longer knows. */
     public String explanation(String node) {
         return "A recovery on master '%s' began epoch %s at %s without "
-                        .formatted(
-                                name, Epoch.name(incarnation), at.truncatedTo(ChronoUnit.SECONDS))
+                        .formatted(name, Epoch.name(incarnation), at.truncatedTo(ChronoUnit.SECONDS))
                 + (excluded(node)
                         ? "this master. 'covey quorum diverged' lists what only it has."
                         : "this node: it was removed since, or joined after the recovered state.");

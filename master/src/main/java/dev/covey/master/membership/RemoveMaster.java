@@ -16,8 +16,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Demotes a master to worker. It hands over if active, leaves the Raft group, and deletes its
- * database and master keys. A worker is unchanged.
+ * Demotes a master to worker. It hands over if active, leaves the Raft group, and deletes its database and master keys.
+ * A worker is unchanged.
  *
  * @param node id or name
  * @param operation the id of the operation that asks for it; empty for none
@@ -39,8 +39,7 @@ public record RemoveMaster(String node, String operation) implements Command {
         if (node.spec().witness()) {
             throw CommandPreconditions.conflict(
                     "witness",
-                    "Expected a master to become a worker, but '%s' is a witness. Remove it with"
-                                    .formatted(node.name())
+                    "Expected a master to become a worker, but '%s' is a witness. Remove it with".formatted(node.name())
                             + " 'covey node remove'.");
         }
     }

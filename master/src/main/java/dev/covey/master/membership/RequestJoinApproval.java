@@ -19,13 +19,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Queues a joining machine for approval, if its join string requires that. Its name and address are
- * not reserved, but checked when it joins.
+ * Queues a joining machine for approval, if its join string requires that. Its name and address are not reserved, but
+ * checked when it joins.
  *
  * @param secretId id of the join string
  */
-public record RequestJoinApproval(String secretId, JoinAttempt attempt, JoinCandidate joiner)
-        implements Command {
+public record RequestJoinApproval(String secretId, JoinAttempt attempt, JoinCandidate joiner) implements Command {
 
     @Override
     public Kind kind() {
@@ -40,9 +39,8 @@ public record RequestJoinApproval(String secretId, JoinAttempt attempt, JoinCand
     @Override
     public CommandPlan plan(CommandContext context) {
         ValidatedJoinString string = ValidatedJoinString.of(context, secretId, attempt, joiner);
-        boolean asked =
-                !string.mustWait(joiner, context.now())
-                        || string.request(joiner, context.now()).isPresent();
+        boolean asked = !string.mustWait(joiner, context.now())
+                || string.request(joiner, context.now()).isPresent();
         TransactionBuilder builder = context.newTransaction();
         var key = string.string().key();
         String detail = "name %s, from %s".formatted(joiner.name(), from());
@@ -56,17 +54,15 @@ public record RequestJoinApproval(String secretId, JoinAttempt attempt, JoinCand
         builder.event(
                 TimeOrderedIds.id(context.now(), context.ids()),
                 context.now(),
-                new EventSpec(
-                        EventSpec.Severity.NOTICE, "join_waiting", key.toString(), sentence()));
+                new EventSpec(EventSpec.Severity.NOTICE, "join_waiting", key.toString(), sentence()));
         return CommandPlan.of(builder, key, detail);
     }
 
     /** Returns the unexpired requests of other machines. */
     private List<JoinRequest> standing(JoinStringStatus status, Instant now) {
-        List<JoinRequest> others =
-                status.requests().stream()
-                        .filter(r -> r.isValidAt(now) && !r.keyPin().equals(joiner.keyPin()))
-                        .toList();
+        List<JoinRequest> others = status.requests().stream()
+                .filter(r -> r.isValidAt(now) && !r.keyPin().equals(joiner.keyPin()))
+                .toList();
         if (others.size() >= JoinStringStatus.MAX_REQUESTS) {
             throw CommandPreconditions.conflict(
                     "too_many_requests",
@@ -95,11 +91,7 @@ public record RequestJoinApproval(String secretId, JoinAttempt attempt, JoinCand
     }
 
     private String sentence() {
-        String roles =
-                joiner.roles().stream()
-                        .sorted()
-                        .map(EnumNames::of)
-                        .collect(Collectors.joining(","));
+        String roles = joiner.roles().stream().sorted().map(EnumNames::of).collect(Collectors.joining(","));
         return "A machine at %s asks to join as %s%s; its key is %s. Approve or reject it."
                 .formatted(
                         from(),

@@ -9,8 +9,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Records that another incarnation of this cluster is running, as after a restore beside a promoted
- * standby. Neither can tell which one has the data that matters, so both warn and go on.
+ * Records that another incarnation of this cluster is running, as after a restore beside a promoted standby. Neither
+ * can tell which one has the data that matters, so both warn and go on.
  *
  * @param node the address of the master that runs it, or the name of a node that follows it
  * @param seenAt cluster time
@@ -33,14 +33,13 @@ public record RivalIncarnation(long incarnation, String node, Instant seenAt) {
     /** Returns the cluster's warning while a rival keeps being seen. */
     public static Optional<String> warning(StoreView view, Instant now) {
         return seenAfter(view, now.minus(LIFE))
-                .map(
-                        rival ->
-                                "%s: this is epoch %s, but '%s' is in epoch %s. Stop the masters of the one that you do not want, then run 'covey reconnect HOST' on its workers."
-                                        .formatted(
-                                                WARNING,
-                                                Epoch.name(view.incarnation()),
-                                                rival.node(),
-                                                Epoch.name(rival.incarnation())));
+                .map(rival ->
+                        "%s: this is epoch %s, but '%s' is in epoch %s. Stop the masters of the one that you do not want, then run 'covey reconnect HOST' on its workers."
+                                .formatted(
+                                        WARNING,
+                                        Epoch.name(view.incarnation()),
+                                        rival.node(),
+                                        Epoch.name(rival.incarnation())));
     }
 
     /** Returns whether a warning of the cluster is this one. */

@@ -3,8 +3,8 @@ package dev.covey.master.membership;
 import java.util.Optional;
 
 /**
- * The API's interface to SSH provisioning. Credentials stay in the active master's memory and are
- * discarded when no longer needed. Thread-safe.
+ * The API's interface to SSH provisioning. Credentials stay in the active master's memory and are discarded when no
+ * longer needed. Thread-safe.
  */
 public interface ServerProvisioner {
 

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Handles API requests that provision a server over SSH. {@code POST …/nodes} adds the server to
- * this cluster; {@code POST /v1/clusters} with {@code server} creates a new cluster on it.
+ * Handles API requests that provision a server over SSH. {@code POST …/nodes} adds the server to this cluster;
+ * {@code POST /v1/clusters} with {@code server} creates a new cluster on it.
  */
 public final class SshConnectHandler {
 
@@ -31,8 +31,7 @@ public final class SshConnectHandler {
     private final IdGenerator ids;
 
     /** Starts operations that this provisioner carries out. */
-    public SshConnectHandler(
-            CommandExecutor executor, ServerProvisioner provisioner, IdGenerator ids) {
+    public SshConnectHandler(CommandExecutor executor, ServerProvisioner provisioner, IdGenerator ids) {
         this.executor = executor;
         this.provisioner = provisioner;
         this.ids = ids;
@@ -50,15 +49,11 @@ public final class SshConnectHandler {
         }
         FieldChecks.text("zone", zone, 0, DisplayNames.MAX_LENGTH);
         CommandPreconditions.unlocked(executor.reader().local());
-        Map<String, String> node =
-                Map.of("name", name, "zone", zone, "roles", NodeInputParser.words(roles));
+        Map<String, String> node = Map.of("name", name, "zone", zone, "roles", NodeInputParser.words(roles));
         return started(call, ServerProvisioner.NODE_CONNECT, access, node);
     }
 
-    /**
-     * Bootstraps a cluster on the server. Its name must be unused, because it is linked here
-     * afterwards.
-     */
+    /** Bootstraps a cluster on the server. Its name must be unused, because it is linked here afterwards. */
     public ApiResponse bootstrapCluster(ApiCall call) {
         var body = call.body(ConnectClusterRequest.class);
         String name = body.name();
@@ -77,20 +72,17 @@ public final class SshConnectHandler {
     /** Returns a 409 response with the server's host key, for the caller to verify. */
     private ApiResponse unconfirmed(ServerProvisioner.Access access) {
         String key = provisioner.hostKey(access.host(), access.port());
-        Problem problem =
-                new Problem.Conflict(
-                        "host_key_unconfirmed",
-                        "Expected the host key of %s, but none was given; it shows %s."
-                                        .formatted(access.host(), key)
-                                + " Compare it with the server's own and send it as hostKey.");
+        Problem problem = new Problem.Conflict(
+                "host_key_unconfirmed",
+                "Expected the host key of %s, but none was given; it shows %s.".formatted(access.host(), key)
+                        + " Compare it with the server's own and send it as hostKey.");
         return ApiResponse.of(
                 ProblemResponses.status(problem),
                 "application/problem+json",
                 Json.bytes(ProblemResponses.details(problem).put("hostKey", key)));
     }
 
-    private ApiResponse started(
-            ApiCall call, String type, ServerProvisioner.Access access, Map<String, String> wish) {
+    private ApiResponse started(ApiCall call, String type, ServerProvisioner.Access access, Map<String, String> wish) {
         if (access.hostKey().isEmpty()) {
             return unconfirmed(access);
         }
@@ -128,6 +120,5 @@ public final class SshConnectHandler {
      * @param zone The first node's failure domain.
      * @param server The server to create the cluster on.
      */
-    public record ConnectClusterRequest(
-            String name, Optional<String> zone, NodeInputParser.SshServerRequest server) {}
+    public record ConnectClusterRequest(String name, Optional<String> zone, NodeInputParser.SshServerRequest server) {}
 }

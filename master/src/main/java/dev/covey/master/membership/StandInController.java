@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Starts the operation that replaces a lost master with a stand-in worker. No confirmation code is
- * needed, because marking the stand-in was the approval. Uses a single key.
+ * Starts the operation that replaces a lost master with a stand-in worker. No confirmation code is needed, because
+ * marking the stand-in was the approval. Uses a single key.
  */
 public final class StandInController implements Controller {
 
@@ -36,10 +36,7 @@ public final class StandInController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(
-                Key.specPrefix(Kind.NODE),
-                Key.statusPrefix(Kind.NODE),
-                Key.statusPrefix(Kind.OPERATION));
+        return Set.of(Key.specPrefix(Kind.NODE), Key.statusPrefix(Kind.NODE), Key.statusPrefix(Kind.OPERATION));
     }
 
     @Override
@@ -63,9 +60,7 @@ public final class StandInController implements Controller {
         if (vacancy.isPresent()) {
             return fill(vacancy.get(), context);
         }
-        return MasterVacancy.hasLostMaster(context.resources())
-                ? ReconcilePlan.later(OFTEN)
-                : ReconcilePlan.NOTHING;
+        return MasterVacancy.hasLostMaster(context.resources()) ? ReconcilePlan.later(OFTEN) : ReconcilePlan.NOTHING;
     }
 
     private static ReconcilePlan fill(MasterVacancy vacancy, ReconcileContext context) {
@@ -73,20 +68,16 @@ public final class StandInController implements Controller {
         String standIn = vacancy.standIn().name();
         String id = id(vacancy.lost().id(), context);
         ResourceMeta meta =
-                ResourceMeta.first(
-                        id,
-                        OperationSpec.MASTER_STAND_IN + "-" + id.substring(0, 8),
-                        context.time());
-        TransactionBuilder builder =
-                context.newTransaction()
-                        .create(
-                                meta,
-                                OperationSpec.of(
-                                        OperationSpec.MASTER_STAND_IN,
-                                        "%s for %s".formatted(standIn, lost),
-                                        "covey",
-                                        OperationSpec.swap(
-                                                vacancy.standIn().id(), vacancy.lost().id())));
+                ResourceMeta.first(id, OperationSpec.MASTER_STAND_IN + "-" + id.substring(0, 8), context.time());
+        TransactionBuilder builder = context.newTransaction()
+                .create(
+                        meta,
+                        OperationSpec.of(
+                                OperationSpec.MASTER_STAND_IN,
+                                "%s for %s".formatted(standIn, lost),
+                                "covey",
+                                OperationSpec.swap(
+                                        vacancy.standIn().id(), vacancy.lost().id())));
         context.event(builder, event(id, lost, standIn));
         return ReconcilePlan.of(builder, "%s takes the place of %s".formatted(standIn, lost));
     }

@@ -50,8 +50,7 @@ public record StartSwap(String id, String node, String from, StoreSealer seals) 
                         context,
                         seals,
                         "master_swap",
-                        "A master swap from '%s' to '%s' was requested."
-                                .formatted(old.name(), to.name()));
+                        "A master swap from '%s' to '%s' was requested.".formatted(old.name(), to.name()));
     }
 
     private static void check(Resource<NodeSpec, NodeStatus> to) {
@@ -71,8 +70,7 @@ public record StartSwap(String id, String node, String from, StoreSealer seals) 
         if (to.status().filter(s -> s.state() == NodeStatus.State.READY).isEmpty()) {
             throw CommandPreconditions.conflict(
                     "node_not_ready",
-                    "Expected node '%s' to be Ready, but its agent is not reporting. Bring it back"
-                                    .formatted(to.name())
+                    "Expected node '%s' to be Ready, but its agent is not reporting. Bring it back".formatted(to.name())
                             + " first; see 'covey nodes'.");
         }
     }

@@ -32,9 +32,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces a master with a worker: a planned swap, or a stand-in for a lost master, which skips the
- * leadership transfer. Stages are idempotent, so the next active master can restart the job. A
- * failure before the transfer is rolled back.
+ * Replaces a master with a worker: a planned swap, or a stand-in for a lost master, which skips the leadership
+ * transfer. Stages are idempotent, so the next active master can restart the job. A failure before the transfer is
+ * rolled back.
  */
 public final class SwapJob implements OperationJob {
 
@@ -82,11 +82,7 @@ public final class SwapJob implements OperationJob {
     /** Creates the job that replaces a lost master with a worker. */
     public static SwapJob standIn(Dependencies dependencies) {
         return new SwapJob(
-                dependencies,
-                OperationSpec.MASTER_STAND_IN,
-                SwapStage.JOIN,
-                SwapStage.VOTE,
-                SwapStage.REPLACE);
+                dependencies, OperationSpec.MASTER_STAND_IN, SwapStage.JOIN, SwapStage.VOTE, SwapStage.REPLACE);
     }
 
     @Override
@@ -149,11 +145,7 @@ public final class SwapJob implements OperationJob {
         if (after == 2) {
             context.log("until the old master is removed, losing either master blocks all writes");
         }
-        until(
-                context,
-                SETTLED_WITHIN,
-                "node '%s' to have a vote".formatted(name(context, to)),
-                () -> votes(to));
+        until(context, SETTLED_WITHIN, "node '%s' to have a vote".formatted(name(context, to)), () -> votes(to));
     }
 
     /** Transfers leadership. This ends the leader term, and the new leader resumes the job. */
@@ -170,19 +162,26 @@ public final class SwapJob implements OperationJob {
         begin(context, SwapStage.FOLLOW);
         long since = dependencies.clock().nanos();
         // Fixed now, so that a node which is declared lost meanwhile still counts as missing.
-        var expected = context.resources().list(Type.NODE).stream().filter(SwapJob::isReady).toList();
-        while (!missing(expected).isEmpty()
-                && dependencies.clock().since(since).compareTo(FOLLOWED_WITHIN) < 0) {
+        var expected = context.resources().list(Type.NODE).stream()
+                .filter(SwapJob::isReady)
+                .toList();
+        while (!missing(expected).isEmpty() && dependencies.clock().since(since).compareTo(FOLLOWED_WITHIN) < 0) {
             context.step();
             dependencies.pause().accept(LOOK_AGAIN);
         }
         List<String> missing = missing(expected);
-        context.log(missing.isEmpty() ? "all nodes have reconnected" : PluralForms.count(missing.size(), "node has", "nodes have") + " not reconnected yet, such as '%s'".formatted(missing.getFirst()));
+        context.log(
+                missing.isEmpty()
+                        ? "all nodes have reconnected"
+                        : PluralForms.count(missing.size(), "node has", "nodes have")
+                                + " not reconnected yet, such as '%s'".formatted(missing.getFirst()));
     }
 
     private List<String> missing(List<Resource<NodeSpec, NodeStatus>> nodes) {
         return nodes.stream()
-                .filter(node -> dependencies.metrics().latest(node.id()).isEmpty()).map(Resource::name).toList();
+                .filter(node -> dependencies.metrics().latest(node.id()).isEmpty())
+                .map(Resource::name)
+                .toList();
     }
 
     private void retire(JobContext context, String from) throws InterruptedException {
@@ -223,18 +222,16 @@ public final class SwapJob implements OperationJob {
         while (!so.getAsBoolean()) {
             context.step();
             if (dependencies.clock().since(since).compareTo(bound) > 0) {
-                throw new ProblemException(
-                        new Problem.Failed(
-                                "swap_stuck",
-                                "Expected %s within %d s, but it has not. See 'covey events'."
-                                        .formatted(what, bound.toSeconds())));
+                throw new ProblemException(new Problem.Failed(
+                        "swap_stuck",
+                        "Expected %s within %d s, but it has not. See 'covey events'."
+                                .formatted(what, bound.toSeconds())));
             }
             dependencies.pause().accept(LOOK_AGAIN);
         }
     }
 
-    private void command(JobContext context, String step, Command command)
-            throws InterruptedException {
+    private void command(JobContext context, String step, Command command) throws InterruptedException {
         context.step();
         String id = context.operation() + " " + step;
         CommandActor actor = new CommandActor(context.spec().actor(), AccessRole.ADMIN);
@@ -246,16 +243,19 @@ public final class SwapJob implements OperationJob {
         try {
             Object _ = stage.toCompletableFuture().get(ANSWERED_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof ProblemException problem
-                    ? problem
-                    : new IllegalStateException(e.getCause());
+            throw e.getCause() instanceof ProblemException problem ? problem : new IllegalStateException(e.getCause());
         } catch (TimeoutException e) {
             throw new ProblemException(new Problem.Unknown("a step of the swap"));
         }
     }
 
     private boolean votes(String node) {
-        return dependencies.quorum().view().member(node).filter(QuorumMember::votes).isPresent();
+        return dependencies
+                .quorum()
+                .view()
+                .member(node)
+                .filter(QuorumMember::votes)
+                .isPresent();
     }
 
     private boolean leads(String node) {

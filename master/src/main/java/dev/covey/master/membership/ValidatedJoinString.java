@@ -19,12 +19,11 @@ import java.util.Optional;
 /**
  * A join string that has been validated for a joining machine.
  *
- * @param earlier the node from an interrupted earlier join by this machine, which never reported
- *     and may get its credentials again; or its worker in a restored cluster
+ * @param earlier the node from an interrupted earlier join by this machine, which never reported and may get its
+ *     credentials again; or its worker in a restored cluster
  */
 record ValidatedJoinString(
-        Resource<JoinStringSpec, JoinStringStatus> string,
-        Optional<Resource<NodeSpec, NodeStatus>> earlier) {
+        Resource<JoinStringSpec, JoinStringStatus> string, Optional<Resource<NodeSpec, NodeStatus>> earlier) {
 
     /** Validates the join string. A caller without its secret learns nothing else. */
     static ValidatedJoinString of(
@@ -32,19 +31,16 @@ record ValidatedJoinString(
         Resources resources = context.resources();
         Resource<JoinStringSpec, JoinStringStatus> string =
                 resources.get(Type.JOIN_STRING, secretId).orElseThrow(JoinAttempt::unknown);
-        ValidatedJoinString joinString =
-                new ValidatedJoinString(string, earlier(resources, candidate));
-        JoinStringStatus others =
-                joinString
-                        .earlier
-                        .map(node -> joinString.status().without(node.id()))
-                        .orElseGet(joinString::status);
+        ValidatedJoinString joinString = new ValidatedJoinString(string, earlier(resources, candidate));
+        JoinStringStatus others = joinString
+                .earlier
+                .map(node -> joinString.status().without(node.id()))
+                .orElseGet(joinString::status);
         attempt.check(string.spec(), others, context.now());
         return joinString;
     }
 
-    private static Optional<Resource<NodeSpec, NodeStatus>> earlier(
-            Resources resources, JoinCandidate candidate) {
+    private static Optional<Resource<NodeSpec, NodeStatus>> earlier(Resources resources, JoinCandidate candidate) {
         return resources.list(Type.NODE).stream()
                 .filter(node -> node.spec().keyPin().equals(candidate.keyPin()))
                 .filter(node -> node.spec().roles().equals(candidate.roles()))
@@ -52,9 +48,7 @@ record ValidatedJoinString(
                 .findFirst();
     }
 
-    /**
-     * The workers of a deleted cluster keep their keys but need new certificates after a restore.
-     */
+    /** The workers of a deleted cluster keep their keys but need new certificates after a restore. */
     static boolean isRestoredWorker(Resources resources, Resource<NodeSpec, NodeStatus> node) {
         return !node.spec().mayVote()
                 && RecoveryRecord.all(resources.view()).stream()
@@ -76,16 +70,15 @@ record ValidatedJoinString(
 
     /** Returns whether approval is still needed; throws if the request was rejected. */
     boolean mustWait(JoinCandidate candidate, Instant now) {
-        boolean before = earlier.filter(node -> status().usedBy().contains(node.id())).isPresent();
+        boolean before =
+                earlier.filter(node -> status().usedBy().contains(node.id())).isPresent();
         if (!string.spec().approval() || before) {
             return false;
         }
         Optional<JoinRequest> request = request(candidate, now);
-        request.filter(r -> r.decision() == Decision.REJECTED)
-                .ifPresent(
-                        r -> {
-                            throw rejected(r);
-                        });
+        request.filter(r -> r.decision() == Decision.REJECTED).ifPresent(r -> {
+            throw rejected(r);
+        });
         return request.filter(r -> r.decision() == Decision.APPROVED).isEmpty();
     }
 
@@ -95,10 +88,9 @@ record ValidatedJoinString(
     }
 
     private static ProblemException rejected(JoinRequest request) {
-        return new ProblemException(
-                new Problem.Forbidden(
-                        "join_rejected",
-                        "Expected an administrator to approve this machine, but %s rejected it. Ask them why."
-                                .formatted(request.decidedBy())));
+        return new ProblemException(new Problem.Forbidden(
+                "join_rejected",
+                "Expected an administrator to approve this machine, but %s rejected it. Ask them why."
+                        .formatted(request.decidedBy())));
     }
 }

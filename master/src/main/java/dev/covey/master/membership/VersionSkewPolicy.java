@@ -12,19 +12,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Checks that a joining node supports the feature level and is within one minor version of the
- * masters, which allows rolling upgrades.
+ * Checks that a joining node supports the feature level and is within one minor version of the masters, which allows
+ * rolling upgrades.
  */
 public final class VersionSkewPolicy {
 
-    private static final Pattern NUMBERED =
-            Pattern.compile("([0-9]{1,6})\\.([0-9]{1,6})(?:[.-].*)?");
+    private static final Pattern NUMBERED = Pattern.compile("([0-9]{1,6})\\.([0-9]{1,6})(?:[.-].*)?");
 
     private VersionSkewPolicy() {}
 
-    /**
-     * Returns a problem if the joiner's version is incompatible. Unnumbered versions always pass.
-     */
+    /** Returns a problem if the joiner's version is incompatible. Unnumbered versions always pass. */
     public static Optional<Problem> fault(String joiner, Resources resources) {
         return FeatureLevel.of(resources.view()).refusal(joiner).or(() -> skew(joiner, resources));
     }
@@ -34,12 +31,10 @@ public final class VersionSkewPolicy {
                 .filter(node -> node.spec().master())
                 .filter(node -> apart(joiner, version(node)))
                 .findFirst()
-                .map(
-                        node ->
-                                new Problem.Conflict(
-                                        "version_apart",
-                                        "Expected a version within one minor release of Covey %s, which master '%s' runs, but this machine has %s. Install the master's version with the command from 'covey join-info'."
-                                                .formatted(version(node), node.name(), joiner)));
+                .map(node -> new Problem.Conflict(
+                        "version_apart",
+                        "Expected a version within one minor release of Covey %s, which master '%s' runs, but this machine has %s. Install the master's version with the command from 'covey join-info'."
+                                .formatted(version(node), node.name(), joiner)));
     }
 
     private static String version(Resource<NodeSpec, NodeStatus> node) {

@@ -48,7 +48,10 @@ record VoterRemovalCheck(QuorumView group, Resources resources) {
             throw CommandPreconditions.conflict(
                     "quorum_unsafe",
                     "Expected the remaining masters to have quorum without '%s', but only %d of %d"
-                                    .formatted(node.name(), after.reached(), after.votes().size())
+                                    .formatted(
+                                            node.name(),
+                                            after.reached(),
+                                            after.votes().size())
                             + " are reachable. Bring the others back first.");
         }
         ToleranceChange change = of(node);
@@ -56,22 +59,17 @@ record VoterRemovalCheck(QuorumView group, Resources resources) {
             throw CommandPreconditions.conflict(
                     "less_tolerant",
                     ("Expected the same fault tolerance without %s '%s', but the cluster could lose"
-                         + " %d more instead of %d. Add another master first, or use --force.")
-                            .formatted(
-                                    word(node.spec()),
-                                    node.name(),
-                                    change.after(),
-                                    change.before()));
+                                    + " %d more instead of %d. Add another master first, or use --force.")
+                            .formatted(word(node.spec()), node.name(), change.after(), change.before()));
         }
     }
 
     /** A deleted node stops at once, so the other voters must be able to vote it out without it. */
     void checkMayStopAtOnce(Resource<NodeSpec, NodeStatus> node) {
-        long others =
-                without(node).voters().stream()
-                        .filter(group::isReachable)
-                        .filter(voter -> resources.get(Type.NODE, voter.node()).isPresent())
-                        .count();
+        long others = without(node).voters().stream()
+                .filter(group::isReachable)
+                .filter(voter -> resources.get(Type.NODE, voter.node()).isPresent())
+                .count();
         if (group.member(node.id()).filter(QuorumMember::votes).isPresent()
                 && others <= group.voters().size() / 2) {
             throw CommandPreconditions.conflict(

@@ -25,8 +25,7 @@ import java.util.TreeMap;
  * @param operation its id
  * @param target id of the worker, for the beginning; empty to let the scheduler choose
  */
-record AdvanceMigration(
-        String instance, String operation, InstanceMigration.Phase phase, String target)
+record AdvanceMigration(String instance, String operation, InstanceMigration.Phase phase, String target)
         implements Command {
 
     @Override
@@ -50,13 +49,9 @@ record AdvanceMigration(
         StoreView view = context.resources().view();
         var found = context.resources().require(Type.WORKER_INSTANCE, instance);
         TransactionBuilder builder = context.newTransaction();
-        Optional<InstanceMigration> copying =
-                InstanceMigration.of(view, instance)
-                        .filter(
-                                migration ->
-                                        migration.operation().equals(operation)
-                                                && migration.phase()
-                                                        == InstanceMigration.Phase.COPYING);
+        Optional<InstanceMigration> copying = InstanceMigration.of(view, instance)
+                .filter(migration -> migration.operation().equals(operation)
+                        && migration.phase() == InstanceMigration.Phase.COPYING);
         if (phase == InstanceMigration.Phase.COPYING) {
             begin(context, found, builder).write(view, instance, builder);
         } else if (copying.isPresent()) {
@@ -66,33 +61,25 @@ record AdvanceMigration(
                 builder.update(
                         found,
                         found.spec()
-                                .with(
-                                        new InstanceSpec.Placement(
-                                                copying.get().target(),
-                                                wish.zone(),
-                                                wish.apart(),
-                                                wish.together(),
-                                                "")));
+                                .with(new InstanceSpec.Placement(
+                                        copying.get().target(), wish.zone(), wish.apart(), wish.together(), "")));
             }
         }
         return CommandPlan.of(builder, found.key(), "name " + found.name());
     }
 
     private InstanceMigration begin(
-            CommandContext context,
-            Resource<WorkerInstanceSpec, InstanceStatus> found,
-            TransactionBuilder builder) {
+            CommandContext context, Resource<WorkerInstanceSpec, InstanceStatus> found, TransactionBuilder builder) {
         Resources resources = context.resources();
         InstanceMigration.requireNone(resources, found, builder);
         String node = new MigrationChecks(resources, found).target(target);
         String status = found.key().statusRow();
         builder.expect(found.key().specRow(), found.revision())
                 .expect(status, resources.view().get(status).orElseThrow().modRevision());
-        long number =
-                InstanceMigration.of(resources.view(), instance)
-                                .map(InstanceMigration::number)
-                                .orElse(0L)
-                        + 1;
+        long number = InstanceMigration.of(resources.view(), instance)
+                        .map(InstanceMigration::number)
+                        .orElse(0L)
+                + 1;
         Map<String, InstanceMigration.Copies> copies = new TreeMap<>();
         for (PlacedVolume volume : PlacedVolume.attachedTo(resources, found.spec())) {
             builder.expect(volume.resource().key().specRow(), volume.resource().revision());
@@ -100,19 +87,9 @@ record AdvanceMigration(
             copies.put(
                     volume.id(),
                     new InstanceMigration.Copies(
-                            copy,
-                            volume.isShared()
-                                    ? copy
-                                    : "%s-m%d%.8s".formatted(volume.id(), number, operation)));
+                            copy, volume.isShared() ? copy : "%s-m%d%.8s".formatted(volume.id(), number, operation)));
         }
         return new InstanceMigration(
-                number,
-                operation,
-                found.status().orElseThrow().node(),
-                node,
-                copies,
-                phase,
-                context.now(),
-                "");
+                number, operation, found.status().orElseThrow().node(), node, copies, phase, context.now(), "");
     }
 }

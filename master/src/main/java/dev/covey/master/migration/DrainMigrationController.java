@@ -30,8 +30,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Migrates virtual machines, and singletons with volumes, off workers that are drained or in
- * maintenance. A worker sends one at a time, and a failed migration is tried again later.
+ * Migrates virtual machines, and singletons with volumes, off workers that are drained or in maintenance. A worker
+ * sends one at a time, and a failed migration is tried again later.
  */
 public final class DrainMigrationController implements Controller {
 
@@ -45,10 +45,7 @@ public final class DrainMigrationController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(
-                Key.specPrefix(Kind.NODE),
-                InstanceMigration.PREFIX,
-                Key.statusPrefix(Kind.OPERATION));
+        return Set.of(Key.specPrefix(Kind.NODE), InstanceMigration.PREFIX, Key.statusPrefix(Kind.OPERATION));
     }
 
     @Override
@@ -77,17 +74,12 @@ public final class DrainMigrationController implements Controller {
     @Override
     public ReconcilePlan reconcile(String node, ReconcileContext context) {
         Resources resources = new Resources(context.untrackedView());
-        List<Resource<WorkerInstanceSpec, InstanceStatus>> leaving =
-                resources.list(Type.WORKER_INSTANCE).stream()
-                        .filter(
-                                instance ->
-                                        instance.status()
-                                                        .filter(
-                                                                status ->
-                                                                        status.node().equals(node))
-                                                        .isPresent()
-                                                && leavesByMigration(instance.spec()))
-                        .toList();
+        List<Resource<WorkerInstanceSpec, InstanceStatus>> leaving = resources.list(Type.WORKER_INSTANCE).stream()
+                .filter(instance -> instance.status()
+                                .filter(status -> status.node().equals(node))
+                                .isPresent()
+                        && leavesByMigration(instance.spec()))
+                .toList();
         if (leaving.isEmpty()
                 || resources
                         .get(Type.NODE, node)
@@ -95,56 +87,36 @@ public final class DrainMigrationController implements Controller {
                         .isEmpty()) {
             return ReconcilePlan.NOTHING;
         }
-        List<Resource<OperationSpec, OperationStatus>> operations =
-                resources.list(Type.OPERATION).stream()
-                        .filter(operation -> operation.spec().type().equals(MigrationJob.TYPE))
-                        .toList();
+        List<Resource<OperationSpec, OperationStatus>> operations = resources.list(Type.OPERATION).stream()
+                .filter(operation -> operation.spec().type().equals(MigrationJob.TYPE))
+                .toList();
         if (leaving.stream()
-                .anyMatch(
-                        instance ->
-                                of(operations, instance)
-                                        .anyMatch(
-                                                operation ->
-                                                        operation
-                                                                .status()
-                                                                .filter(
-                                                                        status ->
-                                                                                status.state()
-                                                                                        .ended())
-                                                                .isEmpty()))) {
+                .anyMatch(instance -> of(operations, instance)
+                        .anyMatch(operation -> operation
+                                .status()
+                                .filter(status -> status.state().ended())
+                                .isEmpty()))) {
             return ReconcilePlan.later(RECHECK_INTERVAL);
         }
         // One that fits nowhere gets an operation too, whose failure tells the administrator why.
         return leaving.stream()
-                .filter(
-                        instance ->
-                                of(operations, instance)
-                                        .noneMatch(
-                                                operation ->
-                                                        failedRecently(operation, context.time())))
+                .filter(instance ->
+                        of(operations, instance).noneMatch(operation -> failedRecently(operation, context.time())))
                 .findFirst()
-                .map(
-                        instance ->
-                                ReconcilePlan.of(
-                                        new DueOperation(
-                                                        MigrationJob.TYPE,
-                                                        instance.name(),
-                                                        Map.of(
-                                                                MigrationJob.INSTANCE,
-                                                                instance.id()))
-                                                .begin(context, context.id(instance.id())),
-                                        "its worker is drained"))
+                .map(instance -> ReconcilePlan.of(
+                        new DueOperation(
+                                        MigrationJob.TYPE,
+                                        instance.name(),
+                                        Map.of(MigrationJob.INSTANCE, instance.id()))
+                                .begin(context, context.id(instance.id())),
+                        "its worker is drained"))
                 .orElse(ReconcilePlan.NOTHING)
                 .withRequeueAfter(RECHECK_INTERVAL);
     }
 
-    /**
-     * A container of class keep stays, because moving it would stop it. So does a pinned instance.
-     */
+    /** A container of class keep stays, because moving it would stop it. So does a pinned instance. */
     private static boolean leavesByMigration(WorkerInstanceSpec instance) {
-        boolean worthMoving =
-                instance.options().machine().isPresent()
-                        || instance.kind() == InstanceClass.SINGLETON;
+        boolean worthMoving = instance.options().machine().isPresent() || instance.kind() == InstanceClass.SINGLETON;
         return worthMoving
                 && !instance.options().volumes().isEmpty()
                 && instance.wish().node().isEmpty();
@@ -153,29 +125,20 @@ public final class DrainMigrationController implements Controller {
     private static Stream<Resource<OperationSpec, OperationStatus>> of(
             List<Resource<OperationSpec, OperationStatus>> operations, Resource<?, ?> instance) {
         return operations.stream()
-                .filter(
-                        operation ->
-                                instance.id()
-                                        .equals(
-                                                operation
-                                                        .spec()
-                                                        .parameters()
-                                                        .get(MigrationJob.INSTANCE)));
+                .filter(operation ->
+                        instance.id().equals(operation.spec().parameters().get(MigrationJob.INSTANCE)));
     }
 
     /** Only the drain's own operations count; they name no target. */
-    private static boolean failedRecently(
-            Resource<OperationSpec, OperationStatus> operation, Instant now) {
+    private static boolean failedRecently(Resource<OperationSpec, OperationStatus> operation, Instant now) {
         return !operation.spec().parameters().containsKey(MigrationJob.TARGET)
                 && operation
                         .status()
                         .filter(status -> status.state() != OperationStatus.State.SUCCEEDED)
-                        .map(
-                                status ->
-                                        status.stages().stream()
-                                                .flatMap(stage -> stage.endedAt().stream())
-                                                .max(Comparator.naturalOrder())
-                                                .orElse(operation.meta().createdAt()))
+                        .map(status -> status.stages().stream()
+                                .flatMap(stage -> stage.endedAt().stream())
+                                .max(Comparator.naturalOrder())
+                                .orElse(operation.meta().createdAt()))
                         .filter(ended -> ended.plus(RETRY_AFTER).isAfter(now))
                         .isPresent();
     }

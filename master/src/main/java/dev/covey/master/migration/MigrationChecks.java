@@ -36,26 +36,15 @@ record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, Instanc
         WorkerInventory workers = WorkerInventory.without(resources, instance.id());
         // A migration to a named worker moves the instance's pin with it.
         InstanceSpec.Placement wish = instance.spec().wish();
-        WorkerInstanceSpec spec =
-                requested.isEmpty()
-                        ? instance.spec()
-                        : instance.spec()
-                                .with(
-                                        new InstanceSpec.Placement(
-                                                "",
-                                                wish.zone(),
-                                                wish.apart(),
-                                                wish.together(),
-                                                ""));
+        WorkerInstanceSpec spec = requested.isEmpty()
+                ? instance.spec()
+                : instance.spec().with(new InstanceSpec.Placement("", wish.zone(), wish.apart(), wish.together(), ""));
         ResourceRequirements need = workers.needToMigrate(spec);
         if (requested.isEmpty()) {
-            Set<String> unfit =
-                    resources.view().ids(Kind.NODE).stream()
-                            .filter(
-                                    node ->
-                                            node.equals(source)
-                                                    || incompatibility(source, node).isPresent())
-                            .collect(Collectors.toSet());
+            Set<String> unfit = resources.view().ids(Kind.NODE).stream()
+                    .filter(node ->
+                            node.equals(source) || incompatibility(source, node).isPresent())
+                    .collect(Collectors.toSet());
             return workers.scheduler()
                     .place(need.failedOn(unfit))
                     .map(CandidateNode::id)
@@ -68,11 +57,9 @@ record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, Instanc
         workers.scheduler()
                 .whyNotOn(target.id(), need, false)
                 .or(() -> incompatibility(source, target.id()))
-                .ifPresent(
-                        why -> {
-                            throw refusal(
-                                    "worker '%s' does not fit: %s".formatted(target.name(), why));
-                        });
+                .ifPresent(why -> {
+                    throw refusal("worker '%s' does not fit: %s".formatted(target.name(), why));
+                });
         return target.id();
     }
 
@@ -80,39 +67,31 @@ record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, Instanc
         if (instance.spec().kind() == InstanceClass.REPLICA) {
             throw refusal("it is a replica, which a drain replaces instead");
         }
-        InstanceStatus status =
-                instance.status()
-                        .filter(
-                                each ->
-                                        each.state() == InstanceStatus.State.RUNNING
-                                                || each.state() == InstanceStatus.State.STOPPED)
-                        .orElseThrow(
-                                () ->
-                                        refusal(
-                                                "it is neither running nor stopped. See 'covey"
-                                                        + " instance list'"));
+        InstanceStatus status = instance.status()
+                .filter(each ->
+                        each.state() == InstanceStatus.State.RUNNING || each.state() == InstanceStatus.State.STOPPED)
+                .orElseThrow(() -> refusal("it is neither running nor stopped. See 'covey" + " instance list'"));
         PlacedVolume.attachedTo(resources, instance.spec()).forEach(VolumeChecks::requireReady);
         return status.node();
     }
 
     /** Returns why the memory of a running virtual machine cannot be loaded on the target. */
     private Optional<String> incompatibility(String source, String target) {
-        Optional<ObservedNode.Machines> from = ObservedNode.of(resources.view(), source).machines();
-        Optional<ObservedNode.Machines> to = ObservedNode.of(resources.view(), target).machines();
-        boolean live =
-                instance.spec().options().machine().isPresent()
-                        && instance.status().orElseThrow().state() == InstanceStatus.State.RUNNING;
+        Optional<ObservedNode.Machines> from =
+                ObservedNode.of(resources.view(), source).machines();
+        Optional<ObservedNode.Machines> to =
+                ObservedNode.of(resources.view(), target).machines();
+        boolean live = instance.spec().options().machine().isPresent()
+                && instance.status().orElseThrow().state() == InstanceStatus.State.RUNNING;
         if (!live || from.isEmpty() || to.isEmpty()) {
             return Optional.empty();
         }
         if (!from.get().accelerator().equals(to.get().accelerator())) {
-            return Optional.of(
-                    "with accelerator %s instead of %s. Stop the instance to move it"
-                            .formatted(to.get().accelerator(), from.get().accelerator()));
+            return Optional.of("with accelerator %s instead of %s. Stop the instance to move it"
+                    .formatted(to.get().accelerator(), from.get().accelerator()));
         }
-        return Optional.of(
-                        "with QEMU %s, older than %s. Upgrade it, or stop the instance to move it"
-                                .formatted(to.get().version(), from.get().version()))
+        return Optional.of("with QEMU %s, older than %s. Upgrade it, or stop the instance to move it"
+                        .formatted(to.get().version(), from.get().version()))
                 .filter(_ -> isOlder(to.get().version(), from.get().version()));
     }
 
@@ -124,7 +103,6 @@ record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, Instanc
 
     private ProblemException refusal(String why) {
         return CommandPreconditions.conflict(
-                "cannot_migrate",
-                "Expected to migrate instance '%s', but %s.".formatted(instance.name(), why));
+                "cannot_migrate", "Expected to migrate instance '%s', but %s.".formatted(instance.name(), why));
     }
 }

@@ -29,24 +29,20 @@ public record MigrationEndpoints(CommandExecutor executor, IdGenerator ids) {
 
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
-        return List.of(
-                ApiEndpoint.writes(
-                        RequestMethod.POST,
-                        ApiEndpoint.SELF + "/instances/{instance}:migrate",
-                        AccessLevel.ADMIN,
-                        new EndpointDoc(
-                                "instances",
-                                "Moves an instance and its volumes to another worker.",
-                                EndpointDoc.Payload.of(MigrateInstanceRequest.class),
-                                202,
-                                EndpointDoc.Payload.of(OperationView.class)),
-                        call ->
-                                executor.accept(
-                                        call,
-                                        new StartMigration(
-                                                ids.id(),
-                                                call.variable("instance"),
-                                                call.body(MigrateInstanceRequest.class)))));
+        return List.of(ApiEndpoint.writes(
+                RequestMethod.POST,
+                ApiEndpoint.SELF + "/instances/{instance}:migrate",
+                AccessLevel.ADMIN,
+                new EndpointDoc(
+                        "instances",
+                        "Moves an instance and its volumes to another worker.",
+                        EndpointDoc.Payload.of(MigrateInstanceRequest.class),
+                        202,
+                        EndpointDoc.Payload.of(OperationView.class)),
+                call -> executor.accept(
+                        call,
+                        new StartMigration(
+                                ids.id(), call.variable("instance"), call.body(MigrateInstanceRequest.class)))));
     }
 
     /**
@@ -61,8 +57,7 @@ public record MigrationEndpoints(CommandExecutor executor, IdGenerator ids) {
             Optional<Long> maxBytesPerSecond,
             @IntRange(min = 1, max = 86_400) Optional<Integer> maxPauseSeconds) {}
 
-    private record StartMigration(String id, String instance, MigrateInstanceRequest request)
-            implements Command {
+    private record StartMigration(String id, String instance, MigrateInstanceRequest request) implements Command {
 
         @Override
         public Kind kind() {
@@ -80,15 +75,10 @@ public record MigrationEndpoints(CommandExecutor executor, IdGenerator ids) {
             WorkerInstanceCheck.expect(resources.find(Type.INSTANCE, instance));
             var found = resources.find(Type.WORKER_INSTANCE, instance);
             request.maxBytesPerSecond()
-                    .ifPresent(
-                            rate ->
-                                    FieldChecks.range(
-                                            "maxBytesPerSecond",
-                                            rate,
-                                            MIN_BYTES_PER_SECOND,
-                                            1L << 40));
+                    .ifPresent(rate -> FieldChecks.range("maxBytesPerSecond", rate, MIN_BYTES_PER_SECOND, 1L << 40));
             InstanceMigration.requireNone(resources, found, context.newTransaction());
-            String target = new MigrationChecks(resources, found).target(request.node().orElse(""));
+            String target =
+                    new MigrationChecks(resources, found).target(request.node().orElse(""));
             return new StartOperation(
                             id,
                             MigrationJob.TYPE,

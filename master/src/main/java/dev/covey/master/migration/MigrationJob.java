@@ -24,12 +24,10 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
- * Migrates an instance: has its worker copy it, then commits the switch. A failure or a
- * cancellation before the commit aborts the migration, and the instance goes on at its source. The
- * copy continues while the active master changes.
+ * Migrates an instance: has its worker copy it, then commits the switch. A failure or a cancellation before the commit
+ * aborts the migration, and the instance goes on at its source. The copy continues while the active master changes.
  */
-public record MigrationJob(
-        NodeRequestBroker broker, JobCommandRunner commands, Clock clock, Consumer<Duration> pause)
+public record MigrationJob(NodeRequestBroker broker, JobCommandRunner commands, Clock clock, Consumer<Duration> pause)
         implements OperationJob {
 
     static final String TYPE = "instance-migrate";
@@ -40,11 +38,7 @@ public record MigrationJob(
 
     /** In the order of {@link MigrationProgress.Stage}. */
     private static final List<String> STAGES =
-            List.of(
-                    "Prepare the target",
-                    "Copy the disks",
-                    "Copy the memory or the last changes",
-                    "Switch over");
+            List.of("Prepare the target", "Copy the disks", "Copy the memory or the last changes", "Switch over");
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
@@ -83,11 +77,10 @@ public record MigrationJob(
             }
             throw e;
         }
-        boolean running =
-                context.resources()
-                        .require(Type.INSTANCE, context.parameter(INSTANCE))
-                        .spec()
-                        .running();
+        boolean running = context.resources()
+                .require(Type.INSTANCE, context.parameter(INSTANCE))
+                .spec()
+                .running();
         String result = awaitEnd(context);
         return running && pausedSince.isPresent()
                 ? "%s, paused for at most %d ms"
@@ -118,11 +111,10 @@ public record MigrationJob(
                 migration.source(),
                 NodeRequest.newBuilder()
                         .setInstance(context.parameter(INSTANCE))
-                        .setMigration(
-                                MigrationRequest.newBuilder()
-                                        .setNumber(migration.number())
-                                        .setMaxBytesPerSecond(number(context, RATE))
-                                        .setMaxPauseSeconds((int) number(context, MAX_PAUSE))));
+                        .setMigration(MigrationRequest.newBuilder()
+                                .setNumber(migration.number())
+                                .setMaxBytesPerSecond(number(context, RATE))
+                                .setMaxPauseSeconds((int) number(context, MAX_PAUSE))));
     }
 
     private static String step(InstanceMigration migration) {
@@ -130,11 +122,10 @@ public record MigrationJob(
     }
 
     /**
-     * Relays the source's progress until the hand-over. Returns when the instance paused, on the
-     * monotonic clock; empty if the hand-over may have waited for a master.
+     * Relays the source's progress until the hand-over. Returns when the instance paused, on the monotonic clock; empty
+     * if the hand-over may have waited for a master.
      */
-    private OptionalLong awaitHandOver(JobContext context, JobRequest source)
-            throws InterruptedException {
+    private OptionalLong awaitHandOver(JobContext context, JobRequest source) throws InterruptedException {
         MigrationProgress progress = source.next().getMigration();
         while (progress.getStage() != MigrationProgress.Stage.HANDED_OVER) {
             context.stage(STAGES.get(Math.clamp(progress.getStageValue(), 0, STAGES.size() - 1)));
@@ -143,8 +134,8 @@ public record MigrationJob(
         }
         return context.isResumed() || source.wasInterrupted()
                 ? OptionalLong.empty()
-                : OptionalLong.of(
-                        clock.nanos() - Duration.ofMillis(progress.getPausedMillis()).toNanos());
+                : OptionalLong.of(clock.nanos()
+                        - Duration.ofMillis(progress.getPausedMillis()).toNanos());
     }
 
     private static boolean isCommitted(InstanceMigration migration) {
@@ -153,9 +144,7 @@ public record MigrationJob(
     }
 
     private static long number(JobContext context, String parameter) {
-        return context.parameter(parameter).isEmpty()
-                ? 0
-                : Long.parseLong(context.parameter(parameter));
+        return context.parameter(parameter).isEmpty() ? 0 : Long.parseLong(context.parameter(parameter));
     }
 
     /** A committed migration cannot be cancelled, so this ignores a cancellation. */
@@ -163,9 +152,7 @@ public record MigrationJob(
         context.scope().reportProgress(STAGES.getLast(), "");
         while (true) {
             InstanceMigration migration =
-                    own(context)
-                            .orElseThrow(
-                                    () -> failed("The instance was deleted or migrated again."));
+                    own(context).orElseThrow(() -> failed("The instance was deleted or migrated again."));
             var instance = context.resources().require(Type.INSTANCE, context.parameter(INSTANCE));
             if (!migration.isActive() && migration.phase() != InstanceMigration.Phase.SUCCEEDED) {
                 throw failed("The migration was aborted. " + migration.why());
@@ -183,9 +170,8 @@ public record MigrationJob(
                     && instance.status()
                             .filter(status -> status.state() == InstanceStatus.State.UNREACHABLE)
                             .isPresent()) {
-                throw failed(
-                        "The target stopped responding after the switch. The source keeps its copy"
-                                + " until the target reports whether it has started the instance.");
+                throw failed("The target stopped responding after the switch. The source keeps its copy"
+                        + " until the target reports whether it has started the instance.");
             }
             if (context.scope().stopped() || Thread.currentThread().isInterrupted()) {
                 context.scope().confirmNow();
@@ -204,19 +190,16 @@ public record MigrationJob(
     }
 
     /** The row's revision keeps a step from being taken for a repetition of an earlier one. */
-    private void advance(JobContext context, InstanceMigration.Phase phase)
-            throws InterruptedException {
+    private void advance(JobContext context, InstanceMigration.Phase phase) throws InterruptedException {
         String instance = context.parameter(INSTANCE);
-        long revision =
-                context.resources()
-                        .view()
-                        .get(InstanceMigration.PREFIX + instance)
-                        .map(StoreRow::modRevision)
-                        .orElse(0L);
+        long revision = context.resources()
+                .view()
+                .get(InstanceMigration.PREFIX + instance)
+                .map(StoreRow::modRevision)
+                .orElse(0L);
         commands.run(
                 context,
                 phase + " " + revision,
-                new AdvanceMigration(
-                        instance, context.operation(), phase, context.parameter(TARGET)));
+                new AdvanceMigration(instance, context.operation(), phase, context.parameter(TARGET)));
     }
 }

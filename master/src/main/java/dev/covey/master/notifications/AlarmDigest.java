@@ -20,20 +20,13 @@ final class AlarmDigest {
 
     /** Returns an email listing the alarms and the current cluster status. */
     static EmailMessage of(
-            List<Resource<EventSpec, NoStatus>> alarms,
-            Resource<OwnClusterSpec, ClusterStatus> cluster) {
-        String lines =
-                alarms.stream()
-                        .limit(MAX_LINES)
-                        .map(AlarmDigest::line)
-                        .collect(Collectors.joining());
+            List<Resource<EventSpec, NoStatus>> alarms, Resource<OwnClusterSpec, ClusterStatus> cluster) {
+        String lines = alarms.stream().limit(MAX_LINES).map(AlarmDigest::line).collect(Collectors.joining());
         int more = alarms.size() - MAX_LINES;
         String rest = more > 0 ? "… and %d more; see 'covey events'.\n".formatted(more) : "";
         return new EmailMessage(
                 "alarms-" + alarms.stream().map(Resource::id).reduce("", (_, last) -> last),
-                alarms.stream()
-                        .map(a -> a.meta().createdAt())
-                        .reduce(Instant.EPOCH, (_, last) -> last),
+                alarms.stream().map(a -> a.meta().createdAt()).reduce(Instant.EPOCH, (_, last) -> last),
                 subject(alarms, cluster.name()),
                 lines + rest + cluster.status().map(AlarmDigest::now).orElse(""),
                 Optional.empty());
@@ -51,9 +44,7 @@ final class AlarmDigest {
     }
 
     private static String now(ClusterStatus status) {
-        String warnings =
-                status.warnings().stream().map(w -> "- " + w + "\n").collect(Collectors.joining());
-        return "\nThe cluster is %s. %s\n%s"
-                .formatted(EnumNames.of(status.state()), status.why(), warnings);
+        String warnings = status.warnings().stream().map(w -> "- " + w + "\n").collect(Collectors.joining());
+        return "\nThe cluster is %s. %s\n%s".formatted(EnumNames.of(status.state()), status.why(), warnings);
     }
 }

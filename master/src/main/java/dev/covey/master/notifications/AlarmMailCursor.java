@@ -3,8 +3,7 @@ package dev.covey.master.notifications;
 import java.time.Instant;
 
 /**
- * The stored position up to which alarms have been emailed. Written before a letter is sent, and
- * after.
+ * The stored position up to which alarms have been emailed. Written before a letter is sent, and after.
  *
  * @param mailed the key of the last event that was, or need not be
  * @param sending the key of the last event in the letter that is under way; empty for none
@@ -12,8 +11,7 @@ import java.time.Instant;
  * @param restsUntil cluster time before which no other letter goes
  * @param failing whether the last letter could not be sent
  */
-record AlarmMailCursor(
-        String mailed, String sending, String epoch, Instant restsUntil, boolean failing) {
+record AlarmMailCursor(String mailed, String sending, String epoch, Instant restsUntil, boolean failing) {
 
     boolean isUnderWay() {
         return !sending.isEmpty();

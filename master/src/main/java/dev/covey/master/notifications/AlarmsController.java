@@ -28,10 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Emails alarms to the administrators. Alarms raised before mail was configured are skipped. Uses a
- * single key.
- */
+/** Emails alarms to the administrators. Alarms raised before mail was configured are skipped. Uses a single key. */
 public final class AlarmsController implements Controller {
     /** Delay after the first alarm, so that related alarms share an email. */
     static final Duration BATCH_DELAY = Duration.ofSeconds(10);
@@ -78,15 +75,13 @@ public final class AlarmsController implements Controller {
     @Override
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
         Optional<StoreRow> row = context.view().get(ROW);
-        Optional<Resource<OwnClusterSpec, ClusterStatus>> cluster =
-                new Resources(context.untrackedView())
-                        .ownCluster()
-                        .filter(c -> c.spec().mail().isPresent());
+        Optional<Resource<OwnClusterSpec, ClusterStatus>> cluster = new Resources(context.untrackedView())
+                .ownCluster()
+                .filter(c -> c.spec().mail().isPresent());
         if (cluster.isEmpty()) {
             return row.isEmpty()
                     ? ReconcilePlan.NOTHING
-                    : ReconcilePlan.of(
-                            context.newTransaction().delete(ROW), "alarms are mailed no longer");
+                    : ReconcilePlan.of(context.newTransaction().delete(ROW), "alarms are mailed no longer");
         }
         return row.map(r -> Json.read(r.value(), AlarmMailCursor.class))
                 .map(cursor -> plan(cursor, cluster.get(), context))
@@ -101,9 +96,7 @@ public final class AlarmsController implements Controller {
     }
 
     private static ReconcilePlan plan(
-            AlarmMailCursor cursor,
-            Resource<OwnClusterSpec, ClusterStatus> cluster,
-            ReconcileContext context) {
+            AlarmMailCursor cursor, Resource<OwnClusterSpec, ClusterStatus> cluster, ReconcileContext context) {
         if (cursor.isUnderWay()) {
             return goOn(cursor, cluster, context);
         }
@@ -117,27 +110,21 @@ public final class AlarmsController implements Controller {
             return ReconcilePlan.later(Duration.between(context.time(), from).plusMillis(1));
         }
         Instant settled = context.time().minus(SETTLED);
-        String last =
-                alarms.stream()
-                        .filter(alarm -> !alarm.meta().createdAt().isAfter(settled))
-                        .map(alarm -> alarm.key().specRow())
-                        .max(Comparator.naturalOrder())
-                        .orElseThrow();
+        String last = alarms.stream()
+                .filter(alarm -> !alarm.meta().createdAt().isAfter(settled))
+                .map(alarm -> alarm.key().specRow())
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
         AlarmMailCursor next = cursor.sending(last, context.epoch());
         return write(next, context, alarms.size() + " alarms are to be mailed")
                 .with(emailEffect(next, cluster, context));
     }
 
     private static ReconcilePlan goOn(
-            AlarmMailCursor cursor,
-            Resource<OwnClusterSpec, ClusterStatus> cluster,
-            ReconcileContext context) {
+            AlarmMailCursor cursor, Resource<OwnClusterSpec, ClusterStatus> cluster, ReconcileContext context) {
         for (EffectUpdate update : context.news()) {
             if (update instanceof EffectUpdate.Done) {
-                return write(
-                        cursor.sent(context.time().plus(MIN_INTERVAL)),
-                        context,
-                        "alarms were mailed");
+                return write(cursor.sent(context.time().plus(MIN_INTERVAL)), context, "alarms were mailed");
             }
             if (update instanceof EffectUpdate.Failed(var _, var problem)) {
                 return failed(cursor, problem.message(), context);
@@ -154,26 +141,22 @@ public final class AlarmsController implements Controller {
     }
 
     /** Records a failure. Consecutive failures emit one event. */
-    private static ReconcilePlan failed(
-            AlarmMailCursor cursor, String why, ReconcileContext context) {
+    private static ReconcilePlan failed(AlarmMailCursor cursor, String why, ReconcileContext context) {
         TransactionBuilder builder = context.newTransaction();
         builder.put(ROW, Json.bytes(cursor.failed(context.time().plus(AGAIN_AFTER_FAILURE))));
         if (!cursor.failing()) {
             String text = "Alarms cannot be mailed. " + why;
             context.event(builder, new EventSpec(Severity.WARNING, "mail_failed", "", text));
         }
-        return ReconcilePlan.of(builder, "alarms could not be mailed")
-                .withRequeueAfter(AGAIN_AFTER_FAILURE);
+        return ReconcilePlan.of(builder, "alarms could not be mailed").withRequeueAfter(AGAIN_AFTER_FAILURE);
     }
 
-    private static ReconcilePlan write(
-            AlarmMailCursor cursor, ReconcileContext context, String why) {
+    private static ReconcilePlan write(AlarmMailCursor cursor, ReconcileContext context, String why) {
         return ReconcilePlan.of(context.newTransaction().put(ROW, Json.bytes(cursor)), why);
     }
 
     /** Returns unsent alarms, oldest first; while an email is in flight, only those in it. */
-    private static List<Resource<EventSpec, NoStatus>> alarms(
-            AlarmMailCursor cursor, ReconcileContext context) {
+    private static List<Resource<EventSpec, NoStatus>> alarms(AlarmMailCursor cursor, ReconcileContext context) {
         Resources resources = new Resources(context.untrackedView());
         return context.untrackedView().list(EVENTS, cursor.mailed(), MAX_EVENTS).stream()
                 .filter(row -> !cursor.isUnderWay() || row.key().compareTo(cursor.sending()) <= 0)
@@ -183,9 +166,7 @@ public final class AlarmsController implements Controller {
     }
 
     private static MailEffect emailEffect(
-            AlarmMailCursor cursor,
-            Resource<OwnClusterSpec, ClusterStatus> cluster,
-            ReconcileContext context) {
+            AlarmMailCursor cursor, Resource<OwnClusterSpec, ClusterStatus> cluster, ReconcileContext context) {
         return new MailEffect(ROW, AlarmDigest.of(alarms(cursor, context), cluster));
     }
 }

@@ -13,8 +13,7 @@ import java.util.Optional;
  * @param subject one line; control characters become blanks
  * @param code what is printed below the text
  */
-public record EmailMessage(
-        String id, Instant at, String subject, String text, Optional<Code> code) {
+public record EmailMessage(String id, Instant at, String subject, String text, Optional<Code> code) {
 
     private static final int MAX_SUBJECT = 300;
 

@@ -36,18 +36,14 @@ public final class EmailSender {
         this.bound = bound;
     }
 
-    /**
-     * Returns the executor for {@link MailEffect}s. An email may be sent again after a failover.
-     */
+    /** Returns the executor for {@link MailEffect}s. An email may be sent again after a failover. */
     public EffectExecutor effector(Store store) {
-        return EffectExecutor.blocking(
-                threads,
-                (effect, scope) -> {
-                    Resource<OwnClusterSpec, ClusterStatus> cluster =
-                            new Resources(store.view()).ownCluster().orElseThrow();
-                    scope.confirmNow();
-                    return send(cluster, ((MailEffect) effect).letter());
-                });
+        return EffectExecutor.blocking(threads, (effect, scope) -> {
+            Resource<OwnClusterSpec, ClusterStatus> cluster =
+                    new Resources(store.view()).ownCluster().orElseThrow();
+            scope.confirmNow();
+            return send(cluster, ((MailEffect) effect).letter());
+        });
     }
 
     /**
@@ -58,24 +54,21 @@ public final class EmailSender {
     public String send(Resource<OwnClusterSpec, ClusterStatus> cluster, EmailMessage message)
             throws InterruptedException {
         MailSettings settings = cluster.spec().mail().orElseThrow(EmailSender::notSetUp);
-        String password =
-                settings.password().map(p -> unsealer.open(cluster.key().specRow(), p)).orElse("");
-        String code = message.code().map(c -> unsealer.open(c.row(), c.sealed())).orElse("");
-        FutureTask<String> sending =
-                new FutureTask<>(
-                        () ->
-                                // Created lazily, because it loads all public CAs.
-                                SmtpClient.trustingPublicAuthorities()
-                                        .send(settings, password, message, code));
+        String password = settings.password()
+                .map(p -> unsealer.open(cluster.key().specRow(), p))
+                .orElse("");
+        String code =
+                message.code().map(c -> unsealer.open(c.row(), c.sealed())).orElse("");
+        FutureTask<String> sending = new FutureTask<>(() ->
+                // Created lazily, because it loads all public CAs.
+                SmtpClient.trustingPublicAuthorities().send(settings, password, message, code));
         threads.execute(sending);
         try {
             return sending.get(bound.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             throw SmtpProblem.tooSlow(settings, bound);
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof ProblemException problem
-                    ? problem
-                    : new IllegalStateException(e.getCause());
+            throw e.getCause() instanceof ProblemException problem ? problem : new IllegalStateException(e.getCause());
         } finally {
             sending.cancel(true);
         }
@@ -83,8 +76,6 @@ public final class EmailSender {
 
     private static ProblemException notSetUp() {
         return new ProblemException(
-                new Problem.Conflict(
-                        "no_mail",
-                        "Expected mail to be set up, but it is not. See 'covey mail set'."));
+                new Problem.Conflict("no_mail", "Expected mail to be set up, but it is not. See 'covey mail set'."));
     }
 }

@@ -7,18 +7,9 @@ import dev.covey.model.Resource;
 
 /** An event as the API returns it. */
 public record EventView(
-        @JsonUnwrapped ResourceHeader header,
-        EventSpec.Severity severity,
-        String reason,
-        String subject,
-        String text) {
+        @JsonUnwrapped ResourceHeader header, EventSpec.Severity severity, String reason, String subject, String text) {
     /** Builds the view of a stored resource. */
     public static EventView of(Resource<?, ?> resource, EventSpec spec) {
-        return new EventView(
-                ResourceHeader.of(resource),
-                spec.severity(),
-                spec.reason(),
-                spec.subject(),
-                spec.text());
+        return new EventView(ResourceHeader.of(resource), spec.severity(), spec.reason(), spec.subject(), spec.text());
     }
 }

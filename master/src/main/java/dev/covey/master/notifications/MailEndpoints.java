@@ -22,10 +22,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * REST endpoints for configuring and testing email. The cluster resource shows the settings, except
- * the password.
- */
+/** REST endpoints for configuring and testing email. The cluster resource shows the settings, except the password. */
 public final class MailEndpoints {
 
     private static final String TAG = "clusters";
@@ -37,8 +34,7 @@ public final class MailEndpoints {
     private final InstantSource time;
 
     /** Creates the endpoints. */
-    public MailEndpoints(
-            CommandExecutor executor, StoreSealer seals, EmailSender sender, InstantSource time) {
+    public MailEndpoints(CommandExecutor executor, StoreSealer seals, EmailSender sender, InstantSource time) {
         this.executor = executor;
         this.seals = seals;
         this.sender = sender;
@@ -53,11 +49,12 @@ public final class MailEndpoints {
                         MAIL,
                         AccessLevel.ADMIN,
                         EndpointDoc.takes(
-                                TAG,
-                                "Configures email for confirmation codes and alarms. An omitted"
-                                        + " password is kept if the server and user are unchanged.",
-                                SetMailServerRequest.class,
-                                ClusterSpec.class).conditional(),
+                                        TAG,
+                                        "Configures email for confirmation codes and alarms. An omitted"
+                                                + " password is kept if the server and user are unchanged.",
+                                        SetMailServerRequest.class,
+                                        ClusterSpec.class)
+                                .conditional(),
                         call -> executor.change(call, set(call, Optional.of(input(call))))),
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
@@ -86,29 +83,27 @@ public final class MailEndpoints {
 
     private static MailInput input(ApiCall call) {
         var body = call.body(SetMailServerRequest.class);
-        MailInput input =
-                new MailInput(
-                        body.server(),
-                        body.port(),
-                        body.security().orElse(Security.STARTTLS),
-                        body.user().orElse(""),
-                        body.password(),
-                        body.from(),
-                        body.to());
+        MailInput input = new MailInput(
+                body.server(),
+                body.port(),
+                body.security().orElse(Security.STARTTLS),
+                body.user().orElse(""),
+                body.password(),
+                body.from(),
+                body.to());
         return input;
     }
 
     private ApiResponse test(ApiCall call) {
         call.endDryRun("A test email is sent.");
         Resource<OwnClusterSpec, ClusterStatus> cluster = self();
-        EmailMessage message =
-                new EmailMessage(
-                        "test-" + call.requestId(),
-                        time.instant(),
-                        "Covey: test email from '%s'".formatted(cluster.name()),
-                        "Email from cluster '%s' is working. %s asked for this test.\n"
-                                .formatted(cluster.name(), call.caller().actor().name()),
-                        Optional.empty());
+        EmailMessage message = new EmailMessage(
+                "test-" + call.requestId(),
+                time.instant(),
+                "Covey: test email from '%s'".formatted(cluster.name()),
+                "Email from cluster '%s' is working. %s asked for this test.\n"
+                        .formatted(cluster.name(), call.caller().actor().name()),
+                Optional.empty());
         try {
             String answer = sender.send(cluster, message);
             return ApiResponse.json(new MailAnswerView(answer));

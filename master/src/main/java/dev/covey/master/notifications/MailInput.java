@@ -26,24 +26,21 @@ public record MailInput(
     private static final int MAX_PASSWORD = 1024;
 
     public MailInput {
-        password.ifPresent(
-                given ->
-                        FieldChecks.that(
-                                !given.isEmpty()
-                                        && given.length() <= MAX_PASSWORD
-                                        && given.chars().noneMatch(Character::isISOControl),
-                                "password",
-                                "1-1024 characters without control characters",
-                                "something else"));
+        password.ifPresent(given -> FieldChecks.that(
+                !given.isEmpty()
+                        && given.length() <= MAX_PASSWORD
+                        && given.chars().noneMatch(Character::isISOControl),
+                "password",
+                "1-1024 characters without control characters",
+                "something else"));
     }
 
     /**
-     * Returns the new settings. The stored password is kept only for the same login, so it cannot
-     * be redirected to another server.
+     * Returns the new settings. The stored password is kept only for the same login, so it cannot be redirected to
+     * another server.
      */
     MailSettings after(Optional<MailSettings> before, Function<String, SealedSecret> seal) {
-        Optional<SealedSecret> kept =
-                before.filter(this::isLoginOf).flatMap(MailSettings::password);
+        Optional<SealedSecret> kept = before.filter(this::isLoginOf).flatMap(MailSettings::password);
         return new MailSettings(
                 server, usedPort(), security, user, password.map(seal).or(() -> kept), from, to);
     }

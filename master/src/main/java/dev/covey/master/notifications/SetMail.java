@@ -22,8 +22,7 @@ import java.util.OptionalLong;
  * @param revision the expected revision, if any
  * @param input absent for no mail
  */
-public record SetMail(
-        String cluster, OptionalLong revision, Optional<MailInput> input, StoreSealer seals)
+public record SetMail(String cluster, OptionalLong revision, Optional<MailInput> input, StoreSealer seals)
         implements Command {
 
     @Override
@@ -38,8 +37,7 @@ public record SetMail(
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<OwnClusterSpec, ClusterStatus> old =
-                context.resources().require(Type.OWN_CLUSTER, cluster);
+        Resource<OwnClusterSpec, ClusterStatus> old = context.resources().require(Type.OWN_CLUSTER, cluster);
         CommandPreconditions.revision(old, revision);
         Optional<MailSettings> before = old.spec().mail();
         Optional<MailSettings> mail =
@@ -48,6 +46,7 @@ public record SetMail(
         if (!mail.equals(before)) {
             builder.update(old, old.spec().with(mail));
         }
-        return CommandPlan.of(builder, old.key(), mail.map(m -> "by " + m.server()).orElse("none"));
+        return CommandPlan.of(
+                builder, old.key(), mail.map(m -> "by " + m.server()).orElse("none"));
     }
 }

@@ -25,11 +25,7 @@ import java.util.OptionalLong;
  * @param severity the minimum severity to send
  */
 public record SetWebhook(
-        String cluster,
-        OptionalLong revision,
-        Optional<WebhookTarget> target,
-        Severity severity,
-        StoreSealer seals)
+        String cluster, OptionalLong revision, Optional<WebhookTarget> target, Severity severity, StoreSealer seals)
         implements Command {
 
     @Override
@@ -44,16 +40,10 @@ public record SetWebhook(
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<OwnClusterSpec, ClusterStatus> old =
-                context.resources().require(Type.OWN_CLUSTER, cluster);
+        Resource<OwnClusterSpec, ClusterStatus> old = context.resources().require(Type.OWN_CLUSTER, cluster);
         CommandPreconditions.revision(old, revision);
-        Optional<WebhookSettings> webhook =
-                target.map(
-                        t ->
-                                new WebhookSettings(
-                                        t.host(),
-                                        seals.seal(old.key().specRow(), t.sealable()),
-                                        severity));
+        Optional<WebhookSettings> webhook = target.map(
+                t -> new WebhookSettings(t.host(), seals.seal(old.key().specRow(), t.sealable()), severity));
         TransactionBuilder builder = context.newTransaction();
         if (!webhook.equals(old.spec().webhook())) {
             builder.update(old, old.spec().withWebhook(webhook));

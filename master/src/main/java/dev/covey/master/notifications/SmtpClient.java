@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Submits emails to an SMTP server (RFC 5321, RFC 6409). May block indefinitely, so callers must
- * enforce a timeout. Thread-safe.
+ * Submits emails to an SMTP server (RFC 5321, RFC 6409). May block indefinitely, so callers must enforce a timeout.
+ * Thread-safe.
  */
 final class SmtpClient {
 
@@ -65,8 +65,7 @@ final class SmtpClient {
         }
     }
 
-    private static void connect(Transport transport, MailSettings settings, String password)
-            throws MessagingException {
+    private static void connect(Transport transport, MailSettings settings, String password) throws MessagingException {
         if (settings.user().isEmpty()) {
             transport.connect(settings.server(), settings.port(), null, null);
         } else {
@@ -104,17 +103,15 @@ final class SmtpClient {
         return settings.from().substring(settings.from().indexOf('@') + 1);
     }
 
-    private static MimeMessage message(
-            Session session, MailSettings settings, EmailMessage emailMessage, String code)
+    private static MimeMessage message(Session session, MailSettings settings, EmailMessage emailMessage, String code)
             throws MessagingException {
         String id = "<" + emailMessage.id() + "@" + domain(settings) + ">";
-        MimeMessage message =
-                new MimeMessage(session) {
-                    @Override
-                    protected void updateMessageID() throws MessagingException {
-                        setHeader("Message-ID", id);
-                    }
-                };
+        MimeMessage message = new MimeMessage(session) {
+            @Override
+            protected void updateMessageID() throws MessagingException {
+                setHeader("Message-ID", id);
+            }
+        };
         message.setFrom(new InternetAddress(settings.from(), true));
         for (String to : settings.to()) {
             message.addRecipient(RecipientType.TO, new InternetAddress(to, true));
@@ -123,13 +120,9 @@ final class SmtpClient {
         message.setSentDate(Date.from(emailMessage.at()));
         // RFC 3834: suppress automatic replies.
         message.setHeader("Auto-Submitted", "auto-generated");
-        String text =
-                code.isEmpty()
-                        ? emailMessage.text()
-                        : emailMessage.text() + "\n\n    " + code + "\n";
+        String text = code.isEmpty() ? emailMessage.text() : emailMessage.text() + "\n\n    " + code + "\n";
         byte[] content = text.getBytes(StandardCharsets.UTF_8);
-        message.setDataHandler(
-                new DataHandler(new ByteArrayDataSource(content, "text/plain; charset=UTF-8")));
+        message.setDataHandler(new DataHandler(new ByteArrayDataSource(content, "text/plain; charset=UTF-8")));
         return message;
     }
 }

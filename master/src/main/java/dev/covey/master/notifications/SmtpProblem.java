@@ -72,13 +72,10 @@ record SmtpProblem(MailSettings settings, String password, String code) {
         Address[] sent = failure.getValidSentAddresses();
         return sent == null || sent.length == 0
                 ? Optional.empty()
-                : Optional.of(
-                        "sent to %s only: %s"
-                                .formatted(
-                                        Arrays.stream(sent)
-                                                .map(Address::toString)
-                                                .collect(Collectors.joining(", ")),
-                                        words(causes(failure))));
+                : Optional.of("sent to %s only: %s"
+                        .formatted(
+                                Arrays.stream(sent).map(Address::toString).collect(Collectors.joining(", ")),
+                                words(causes(failure))));
     }
 
     /** Returns untrusted server text as one line, with secrets redacted. */
@@ -92,16 +89,14 @@ record SmtpProblem(MailSettings settings, String password, String code) {
 
     /** Returns the per-recipient errors if there are any, or else the root cause. */
     private String words(List<Throwable> causes) {
-        String refused =
-                causes.stream()
-                        .filter(SMTPAddressFailedException.class::isInstance)
-                        .map(Throwable::getMessage)
-                        .collect(Collectors.joining("; "));
+        String refused = causes.stream()
+                .filter(SMTPAddressFailedException.class::isInstance)
+                .map(Throwable::getMessage)
+                .collect(Collectors.joining("; "));
         return quoted(refused.isEmpty() ? causes.getLast().getMessage() : refused);
     }
 
-    private static Optional<Throwable> first(
-            List<Throwable> causes, Class<? extends Throwable> type) {
+    private static Optional<Throwable> first(List<Throwable> causes, Class<? extends Throwable> type) {
         return causes.stream().filter(type::isInstance).findFirst();
     }
 
@@ -114,11 +109,9 @@ record SmtpProblem(MailSettings settings, String password, String code) {
         return all;
     }
 
-    private static ProblemException failed(
-            MailSettings settings, String expected, String found, String advice) {
-        String text =
-                "Expected mail server '%s:%d' %s, but %s. %s"
-                        .formatted(settings.server(), settings.port(), expected, found, advice);
+    private static ProblemException failed(MailSettings settings, String expected, String found, String advice) {
+        String text = "Expected mail server '%s:%d' %s, but %s. %s"
+                .formatted(settings.server(), settings.port(), expected, found, advice);
         return new ProblemException(new Problem.Failed("mail_failed", text.strip()));
     }
 }

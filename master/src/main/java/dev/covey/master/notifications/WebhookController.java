@@ -27,8 +27,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Delivers events to the cluster's webhook. Its one key stands for all of them. What happened
- * before it was set up is not told.
+ * Delivers events to the cluster's webhook. Its one key stands for all of them. What happened before it was set up is
+ * not told.
  */
 public final class WebhookController implements Controller {
 
@@ -72,22 +72,18 @@ public final class WebhookController implements Controller {
     @Override
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
         Optional<StoreRow> row = context.view().get(ROW);
-        Optional<WebhookSettings> settings =
-                new Resources(context.untrackedView())
-                        .ownCluster()
-                        .flatMap(c -> c.spec().webhook());
+        Optional<WebhookSettings> settings = new Resources(context.untrackedView())
+                .ownCluster()
+                .flatMap(c -> c.spec().webhook());
         if (settings.isEmpty()) {
             return row.isEmpty()
                     ? ReconcilePlan.NOTHING
-                    : ReconcilePlan.of(
-                            context.newTransaction().delete(ROW), "the webhook is disabled");
+                    : ReconcilePlan.of(context.newTransaction().delete(ROW), "the webhook is disabled");
         }
         return row.map(r -> Json.read(r.value(), WebhookCursor.class))
-                .map(
-                        cursor ->
-                                cursor.isUnderWay()
-                                        ? goOn(cursor, context)
-                                        : next(cursor, settings.get().severity(), context))
+                .map(cursor -> cursor.isUnderWay()
+                        ? goOn(cursor, context)
+                        : next(cursor, settings.get().severity(), context))
                 .orElseGet(() -> write(begun(context), context, "the webhook is enabled"));
     }
 
@@ -98,8 +94,7 @@ public final class WebhookController implements Controller {
         return new WebhookCursor(newest, "", "", 0, context.time());
     }
 
-    private static ReconcilePlan next(
-            WebhookCursor cursor, Severity least, ReconcileContext context) {
+    private static ReconcilePlan next(WebhookCursor cursor, Severity least, ReconcileContext context) {
         Resources resources = new Resources(context.untrackedView());
         Optional<Resource<EventSpec, NoStatus>> event =
                 context.untrackedView().list(EVENTS, cursor.told(), MAX_EVENTS).stream()
@@ -129,14 +124,10 @@ public final class WebhookController implements Controller {
                 return failed(cursor, problem.message(), context);
             }
         }
-        Optional<WebhookEffect> message =
-                context.untrackedView()
-                        .get(cursor.telling())
-                        .flatMap(
-                                row ->
-                                        new Resources(context.untrackedView())
-                                                .get(Type.EVENT, row.id()))
-                        .map(event -> new WebhookEffect(ROW, WebhookMessage.of(event)));
+        Optional<WebhookEffect> message = context.untrackedView()
+                .get(cursor.telling())
+                .flatMap(row -> new Resources(context.untrackedView()).get(Type.EVENT, row.id()))
+                .map(event -> new WebhookEffect(ROW, WebhookMessage.of(event)));
         if (message.isEmpty()) {
             return passed(cursor, context, "an event was pruned before delivery");
         }
@@ -150,15 +141,12 @@ public final class WebhookController implements Controller {
     }
 
     /** Advances the cursor and checks for more events immediately. */
-    private static ReconcilePlan passed(
-            WebhookCursor cursor, ReconcileContext context, String why) {
-        return write(cursor.taken(context.time()), context, why)
-                .withRequeueAfter(Duration.ofMillis(1));
+    private static ReconcilePlan passed(WebhookCursor cursor, ReconcileContext context, String why) {
+        return write(cursor.taken(context.time()), context, why).withRequeueAfter(Duration.ofMillis(1));
     }
 
     /** Records a failure. Consecutive failures emit one event. */
-    private static ReconcilePlan failed(
-            WebhookCursor cursor, String why, ReconcileContext context) {
+    private static ReconcilePlan failed(WebhookCursor cursor, String why, ReconcileContext context) {
         WebhookCursor next = cursor.failed(context.time());
         TransactionBuilder builder = context.newTransaction();
         builder.put(ROW, Json.bytes(next));

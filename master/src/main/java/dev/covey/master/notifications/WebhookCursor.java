@@ -5,8 +5,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The stored position up to which events have been sent to the webhook. Written before a message is
- * sent, and after.
+ * The stored position up to which events have been sent to the webhook. Written before a message is sent, and after.
  *
  * @param told the key of the last event that was, or need not be
  * @param telling the key of the event that is under way; empty for none
@@ -17,11 +16,7 @@ import java.util.List;
 record WebhookCursor(String told, String telling, String epoch, int failures, Instant notBefore) {
 
     private static final List<Duration> PAUSES =
-            List.of(
-                    Duration.ofSeconds(10),
-                    Duration.ofMinutes(1),
-                    Duration.ofMinutes(5),
-                    Duration.ofMinutes(30));
+            List.of(Duration.ofSeconds(10), Duration.ofMinutes(1), Duration.ofMinutes(5), Duration.ofMinutes(30));
 
     boolean isUnderWay() {
         return !telling.isEmpty();

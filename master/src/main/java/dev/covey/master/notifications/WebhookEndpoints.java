@@ -22,10 +22,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * REST endpoints for configuring and testing the event webhook. The cluster resource shows only its
- * host.
- */
+/** REST endpoints for configuring and testing the event webhook. The cluster resource shows only its host. */
 public final class WebhookEndpoints {
 
     private static final String TAG = "clusters";
@@ -37,8 +34,7 @@ public final class WebhookEndpoints {
     private final InstantSource time;
 
     /** Creates the endpoints. */
-    public WebhookEndpoints(
-            CommandExecutor executor, StoreSealer seals, WebhookSender sender, InstantSource time) {
+    public WebhookEndpoints(CommandExecutor executor, StoreSealer seals, WebhookSender sender, InstantSource time) {
         this.executor = executor;
         this.seals = seals;
         this.sender = sender;
@@ -53,28 +49,25 @@ public final class WebhookEndpoints {
                         WEBHOOK,
                         AccessLevel.ADMIN,
                         EndpointDoc.takes(
-                                TAG,
-                                "Configures the webhook that receives events, signed according to"
-                                        + " Standard Webhooks.",
-                                SetWebhookRequest.class,
-                                ClusterSpec.class).conditional(),
+                                        TAG,
+                                        "Configures the webhook that receives events, signed according to"
+                                                + " Standard Webhooks.",
+                                        SetWebhookRequest.class,
+                                        ClusterSpec.class)
+                                .conditional(),
                         this::set),
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
                         WEBHOOK,
                         AccessLevel.ADMIN,
                         EndpointDoc.noContent(TAG, "Removes the webhook.").conditional(),
-                        call ->
-                                executor.finish(
-                                        call, change(call, Optional.empty(), Severity.ALARM))),
+                        call -> executor.finish(call, change(call, Optional.empty(), Severity.ALARM))),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         WEBHOOK + ":test",
                         AccessLevel.ADMIN,
                         EndpointDoc.reads(
-                                TAG,
-                                "Sends a test event and returns the webhook's response.",
-                                WebhookAnswerView.class),
+                                TAG, "Sends a test event and returns the webhook's response.", WebhookAnswerView.class),
                         this::test));
     }
 
@@ -96,11 +89,8 @@ public final class WebhookEndpoints {
     private ApiResponse test(ApiCall call) {
         call.endDryRun("A test event is sent.");
         String text = "%s asked for this test.".formatted(call.caller().actor().name());
-        WebhookMessage message =
-                new WebhookMessage(
-                        "test-" + call.requestId(),
-                        time.instant(),
-                        new EventSpec(Severity.NOTICE, "test", "", text));
+        WebhookMessage message = new WebhookMessage(
+                "test-" + call.requestId(), time.instant(), new EventSpec(Severity.NOTICE, "test", "", text));
         try {
             return ApiResponse.json(new WebhookAnswerView(sender.send(self(), message)));
         } catch (InterruptedException e) {

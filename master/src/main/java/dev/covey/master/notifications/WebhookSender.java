@@ -29,19 +29,14 @@ public record WebhookSender(SecretUnsealer unsealer, InstantSource time) {
 
     private static final Duration LONGEST = Duration.ofSeconds(15);
 
-    /**
-     * Returns the executor for {@link WebhookEffect}s. A message may be sent again after a
-     * failover.
-     */
+    /** Returns the executor for {@link WebhookEffect}s. A message may be sent again after a failover. */
     public EffectExecutor effector(Executor threads, Store store) {
-        return EffectExecutor.blocking(
-                threads,
-                (effect, scope) -> {
-                    Resource<OwnClusterSpec, ClusterStatus> cluster =
-                            new Resources(store.view()).ownCluster().orElseThrow();
-                    scope.confirmNow();
-                    return send(cluster, ((WebhookEffect) effect).message());
-                });
+        return EffectExecutor.blocking(threads, (effect, scope) -> {
+            Resource<OwnClusterSpec, ClusterStatus> cluster =
+                    new Resources(store.view()).ownCluster().orElseThrow();
+            scope.confirmNow();
+            return send(cluster, ((WebhookEffect) effect).message());
+        });
     }
 
     /**
@@ -53,18 +48,16 @@ public record WebhookSender(SecretUnsealer unsealer, InstantSource time) {
     public String send(Resource<OwnClusterSpec, ClusterStatus> cluster, WebhookMessage message)
             throws InterruptedException {
         WebhookSettings settings = cluster.spec().webhook().orElseThrow(WebhookSender::notSetUp);
-        WebhookTarget target =
-                WebhookTarget.opened(unsealer.open(cluster.key().specRow(), settings.target()));
+        WebhookTarget target = WebhookTarget.opened(unsealer.open(cluster.key().specRow(), settings.target()));
         byte[] body = message.body(cluster.name());
         long seconds = time.instant().getEpochSecond();
-        HttpRequest request =
-                HttpRequest.newBuilder(target.url())
-                        .header("Content-Type", "application/json")
-                        .header("webhook-id", message.id())
-                        .header("webhook-timestamp", String.valueOf(seconds))
-                        .header("webhook-signature", target.sign(message.id(), seconds, body))
-                        .POST(HttpRequest.BodyPublishers.ofByteArray(body))
-                        .build();
+        HttpRequest request = HttpRequest.newBuilder(target.url())
+                .header("Content-Type", "application/json")
+                .header("webhook-id", message.id())
+                .header("webhook-timestamp", String.valueOf(seconds))
+                .header("webhook-signature", target.sign(message.id(), seconds, body))
+                .POST(HttpRequest.BodyPublishers.ofByteArray(body))
+                .build();
         int status = status(settings.host(), request);
         if (status / 100 != 2) {
             throw failed(settings.host(), "it answered with HTTP status " + status);
@@ -74,10 +67,10 @@ public record WebhookSender(SecretUnsealer unsealer, InstantSource time) {
 
     /** Never follows redirects: a signed message goes only to the configured URL. */
     private static int status(String host, HttpRequest request) throws InterruptedException {
-        HttpClient client =
-                HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NEVER).build();
-        CompletableFuture<HttpResponse<Void>> coming =
-                client.sendAsync(request, BodyHandlers.discarding());
+        HttpClient client = HttpClient.newBuilder()
+                .followRedirects(HttpClient.Redirect.NEVER)
+                .build();
+        CompletableFuture<HttpResponse<Void>> coming = client.sendAsync(request, BodyHandlers.discarding());
         try {
             return coming.get(LONGEST.toMillis(), TimeUnit.MILLISECONDS).statusCode();
         } catch (TimeoutException e) {
@@ -99,16 +92,12 @@ public record WebhookSender(SecretUnsealer unsealer, InstantSource time) {
     }
 
     private static ProblemException failed(String host, String found) {
-        return new ProblemException(
-                new Problem.Failed(
-                        "webhook_failed",
-                        "Expected '%s' to accept a message, but %s.".formatted(host, found)));
+        return new ProblemException(new Problem.Failed(
+                "webhook_failed", "Expected '%s' to accept a message, but %s.".formatted(host, found)));
     }
 
     private static ProblemException notSetUp() {
-        return new ProblemException(
-                new Problem.Conflict(
-                        "no_webhook",
-                        "Expected a webhook to be set up, but none is. See 'covey webhook set'."));
+        return new ProblemException(new Problem.Conflict(
+                "no_webhook", "Expected a webhook to be set up, but none is. See 'covey webhook set'."));
     }
 }

@@ -12,22 +12,20 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * A webhook's URL and signing secret. The form of the secret is that of Standard Webhooks: {@code
- * whsec_} and 24-64 bytes in base64.
+ * A webhook's URL and signing secret. The form of the secret is that of Standard Webhooks: {@code whsec_} and 24-64
+ * bytes in base64.
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record WebhookTarget(URI url, byte[] key) {
 
     private static final String PREFIX = "whsec_";
     private static final int MAX_URL = 2048;
-    private static final Pattern LOOPBACK =
-            Pattern.compile("localhost|127(\\.[0-9]{1,3}){3}|\\[::1]");
+    private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.[0-9]{1,3}){3}|\\[::1]");
 
     /**
      * Parses a URL and a signing secret.
      *
-     * @throws dev.covey.model.ProblemException if either is invalid; the message omits both, as
-     *     they are secret
+     * @throws dev.covey.model.ProblemException if either is invalid; the message omits both, as they are secret
      */
     public static WebhookTarget of(String url, String secret) {
         return new WebhookTarget(url(url), key(secret));
@@ -81,10 +79,7 @@ public record WebhookTarget(URI url, byte[] key) {
             }
         }
         FieldChecks.that(
-                key.length >= 24 && key.length <= 64,
-                "secret",
-                "whsec_ and 24-64 bytes in base64",
-                "something else");
+                key.length >= 24 && key.length <= 64, "secret", "whsec_ and 24-64 bytes in base64", "something else");
         return key;
     }
 

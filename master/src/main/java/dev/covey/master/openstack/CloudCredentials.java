@@ -7,23 +7,16 @@ import dev.covey.model.CloudSpec;
  *
  * @param authUrl URL of Keystone, with or without {@code /v3}
  * @param region empty if the cloud has only one
- * @param user a user's name, or the id of an application credential: then {@code domain} and {@code
- *     project} are empty. Heat takes it only in clouds that let it be unrestricted and make trusts.
- * @param domain the name of the domain that user and project are both in; {@code default} in any
- *     case is the one with that id
+ * @param user a user's name, or the id of an application credential: then {@code domain} and {@code project} are empty.
+ *     Heat takes it only in clouds that let it be unrestricted and make trusts.
+ * @param domain the name of the domain that user and project are both in; {@code default} in any case is the one with
+ *     that id
  * @param project its name
  * @param secret the password, or the application credential's secret
- * @param authorities PEM certificates by which the cloud is believed; empty for those that every
- *     Java knows
+ * @param authorities PEM certificates by which the cloud is believed; empty for those that every Java knows
  */
 public record CloudCredentials(
-        String authUrl,
-        String region,
-        String user,
-        String domain,
-        String project,
-        String secret,
-        String authorities) {
+        String authUrl, String region, String user, String domain, String project, String secret, String authorities) {
 
     /** Returns the credentials of a registered cloud. */
     public static CloudCredentials of(CloudSpec cloud, String secret) {

@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * REST endpoints for the OpenStack clouds that elastic clusters run in. A cloud is added only if
- * Covey can log in to it.
+ * REST endpoints for the OpenStack clouds that elastic clusters run in. A cloud is added only if Covey can log in to
+ * it.
  */
 public final class CloudEndpoints {
 
@@ -88,11 +88,9 @@ public final class CloudEndpoints {
                         RequestMethod.DELETE,
                         ONE,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Removes a cloud that is no longer in use.").conditional(),
-                        call ->
-                                executor.finish(
-                                        call,
-                                        new DeleteCloud(call.variable("cloud"), call.ifMatch()))));
+                        EndpointDoc.noContent(TAG, "Removes a cloud that is no longer in use.")
+                                .conditional(),
+                        call -> executor.finish(call, new DeleteCloud(call.variable("cloud"), call.ifMatch()))));
     }
 
     private ApiResponse get(ApiCall call) {
@@ -118,17 +116,16 @@ public final class CloudEndpoints {
         String secret = body.secret();
         FieldChecks.text("secret", secret, 1, 4096);
         String id = ids.id();
-        CloudSpec cloud =
-                new CloudSpec(
-                        body.authUrl(),
-                        body.region().orElse(""),
-                        new CloudSpec.Account(
-                                body.user(), body.domain().orElse(""), body.project().orElse("")),
-                        seals.seal(new Key(Kind.CLOUD, id).specRow(), secret),
-                        authorities(body),
-                        body.network(),
-                        body.publicNetwork().orElse(""),
-                        body.dnsZone().orElse(""));
+        CloudSpec cloud = new CloudSpec(
+                body.authUrl(),
+                body.region().orElse(""),
+                new CloudSpec.Account(
+                        body.user(), body.domain().orElse(""), body.project().orElse("")),
+                seals.seal(new Key(Kind.CLOUD, id).specRow(), secret),
+                authorities(body),
+                body.network(),
+                body.publicNetwork().orElse(""),
+                body.dnsZone().orElse(""));
         CloudResourceValidator validator =
                 new CloudResourceValidator(keeper.inventory(CloudCredentials.of(cloud, secret)));
         validator.check("network", cloud.network());

@@ -3,10 +3,7 @@ package dev.covey.master.openstack;
 import dev.covey.model.FieldChecks;
 import java.util.List;
 
-/**
- * Checks that an image, flavor, keypair or network exists in a cloud, and suggests alternatives if
- * not.
- */
+/** Checks that an image, flavor, keypair or network exists in a cloud, and suggests alternatives if not. */
 public record CloudResourceValidator(ProjectInventory offer) {
 
     private static final int MAX_NAMED = 10;
@@ -18,21 +15,17 @@ public record CloudResourceValidator(ProjectInventory offer) {
      * @param wanted the name or id; empty is always accepted
      */
     public void check(String field, String wanted) {
-        List<ProjectInventory.Item> items =
-                switch (field) {
-                    case "image" -> offer.images();
-                    case "flavor" -> offer.flavors();
-                    case "keypair" -> offer.keypairs();
-                    default -> offer.networks();
-                };
+        List<ProjectInventory.Item> items = switch (field) {
+            case "image" -> offer.images();
+            case "flavor" -> offer.flavors();
+            case "keypair" -> offer.keypairs();
+            default -> offer.networks();
+        };
         boolean there =
-                wanted.isEmpty()
-                        || items.stream()
-                                .anyMatch(i -> i.name().equals(wanted) || i.id().equals(wanted));
-        String names =
-                String.join(
-                        ", ",
-                        items.stream().map(ProjectInventory.Item::name).limit(MAX_NAMED).toList());
+                wanted.isEmpty() || items.stream().anyMatch(i -> i.name().equals(wanted) || i.id().equals(wanted));
+        String names = String.join(
+                ", ",
+                items.stream().map(ProjectInventory.Item::name).limit(MAX_NAMED).toList());
         FieldChecks.that(there, field, "one that exists in the cloud, such as " + names, wanted);
     }
 }

@@ -13,19 +13,18 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A script in a server that writes the CPU usage to the serial console, which Nova lets the
- * server's owner read. So the server needs neither a credential nor a route to the masters.
+ * A script in a server that writes the CPU usage to the serial console, which Nova lets the server's owner read. So the
+ * server needs neither a credential nor a route to the masters.
  *
- * <p>Heat replaces a server whose user data changes. What {@link #addTo} returns must therefore
- * never change: another script needs another {@link dev.covey.model.LaunchSettings.CpuReporting}.
+ * <p>Heat replaces a server whose user data changes. What {@link #addTo} returns must therefore never change: another
+ * script needs another {@link dev.covey.model.LaunchSettings.CpuReporting}.
  */
 final class CpuReporter {
     private static final int CONSOLE_LINES = 100;
     private static final Pattern REPORT = Pattern.compile("covey-cpu ([0-9]{1,18}) ([0-9]{1,3})%");
     private static final String SCRIPT = script();
 
-    private static final String MULTIPART =
-            """
+    private static final String MULTIPART = """
             Content-Type: multipart/mixed; boundary="covey-cpu-reporter"
             MIME-Version: 1.0
 
@@ -45,21 +44,18 @@ final class CpuReporter {
 
     private CpuReporter() {}
 
-    /**
-     * Returns user data that also starts the reporter; what is not for cloud-init is left as it is.
-     */
+    /** Returns user data that also starts the reporter; what is not for cloud-init is left as it is. */
     static String addTo(String userData) {
         String part;
         if (userData.isBlank()) {
             part = "";
         } else if (userData.stripLeading().startsWith("#")) {
             // cloud-init detects the real type of a text/plain part from its first line.
-            part =
-                    "\n"
-                            + "--covey-cpu-reporter\n"
-                            + "Content-Type: text/plain; charset=utf-8\n"
-                            + "Content-Transfer-Encoding: base64\n\n"
-                            + Base64.getMimeEncoder().encodeToString(Json.utf8(userData));
+            part = "\n"
+                    + "--covey-cpu-reporter\n"
+                    + "Content-Type: text/plain; charset=utf-8\n"
+                    + "Content-Transfer-Encoding: base64\n\n"
+                    + Base64.getMimeEncoder().encodeToString(Json.utf8(userData));
         } else if (userData.toLowerCase(Locale.ROOT).contains("mime-version:")) {
             part = "\n--covey-cpu-reporter\n" + userData;
         } else {
@@ -72,23 +68,19 @@ final class CpuReporter {
     static Optional<CpuReport> read(OpenStackSession session, String server) {
         ObjectNode action = Json.object();
         action.putObject("os-getConsoleOutput").put("length", CONSOLE_LINES);
-        String output =
-                session.ask(
-                                OpenStackService.NOVA,
-                                "POST",
-                                "/servers/" + OpenStackSession.encoded(server) + "/action",
-                                Optional.of(action))
-                        .json("output")
-                        .path("output")
-                        .stringValue("");
+        String output = session.ask(
+                        OpenStackService.NOVA,
+                        "POST",
+                        "/servers/" + OpenStackSession.encoded(server) + "/action",
+                        Optional.of(action))
+                .json("output")
+                .path("output")
+                .stringValue("");
         return REPORT.matcher(output)
                 .results()
                 .reduce((_, later) -> later)
-                .map(
-                        line ->
-                                new CpuReport(
-                                        Long.parseLong(line.group(1)),
-                                        Math.min(1, Integer.parseInt(line.group(2)) / 100.0)));
+                .map(line -> new CpuReport(
+                        Long.parseLong(line.group(1)), Math.min(1, Integer.parseInt(line.group(2)) / 100.0)));
     }
 
     private static String script() {

@@ -31,19 +31,17 @@ public record DeleteCloud(String name, OptionalLong revision) implements Command
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        CommandPlan plan =
-                new DeleteUnused<>(Type.CLOUD, DeleteCloud::cloud, name, revision).plan(context);
+        CommandPlan plan = new DeleteUnused<>(Type.CLOUD, DeleteCloud::cloud, name, revision).plan(context);
         String id = context.resources().find(Type.CLOUD, name).id();
         HeldStack.all(context.resources().view()).stream()
                 .filter(stack -> stack.cloud().equals(id))
                 .findFirst()
-                .ifPresent(
-                        stack -> {
-                            throw CommandPreconditions.conflict(
-                                    "in_use",
-                                    "Expected no stacks in the cloud, but stack '%s' is still being removed. Try again when it is gone."
-                                            .formatted(stack.name()));
-                        });
+                .ifPresent(stack -> {
+                    throw CommandPreconditions.conflict(
+                            "in_use",
+                            "Expected no stacks in the cloud, but stack '%s' is still being removed. Try again when it is gone."
+                                    .formatted(stack.name()));
+                });
         plan.builder().expectUnchanged(HeldStack.PREFIX);
         return plan;
     }

@@ -7,15 +7,11 @@ import java.util.Optional;
  * The desired contents of a Heat stack.
  *
  * @param name a letter, then letters, digits and {@code _.-}; unique in the project
- * @param owner the elastic cluster's id, a UUID. It is kept in the stack's tags, and a stack of the
- *     same name without it is never touched.
+ * @param owner the elastic cluster's id, a UUID. It is kept in the stack's tags, and a stack of the same name without
+ *     it is never touched.
  */
 public record DesiredStack(
-        String name,
-        String owner,
-        ListenerConfig entrance,
-        List<Server> servers,
-        Optional<Bastion> bastion) {
+        String name, String owner, ListenerConfig entrance, List<Server> servers, Optional<Bastion> bastion) {
 
     /**
      * A server with a public address that is the only SSH route to the others.

@@ -12,9 +12,8 @@ import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 
 /**
- * Reads Ceilometer's metric {@code cpu}, the nanoseconds that a server has used since it started.
- * Rates are computed here, because {@code rate:mean} is per polling interval, which Gnocchi does
- * not know.
+ * Reads Ceilometer's metric {@code cpu}, the nanoseconds that a server has used since it started. Rates are computed
+ * here, because {@code rate:mean} is per polling interval, which Gnocchi does not know.
  */
 record GnocchiClient(OpenStackSession cloud) {
     private static final Duration LOOK_BACK = Duration.ofMinutes(45);
@@ -30,26 +29,22 @@ record GnocchiClient(OpenStackSession cloud) {
                 .has(OpenStackService.GNOCCHI, cloud.login().region());
     }
 
-    /**
-     * Returns how many cores a server keeps busy, if there are recent measures after {@code since}.
-     */
+    /** Returns how many cores a server keeps busy, if there are recent measures after {@code since}. */
     OptionalDouble busyCores(String server, Instant since, Instant now) {
         List<CpuMeasure> all = measures(server, now.minus(LOOK_BACK));
         double finest = all.stream().mapToDouble(CpuMeasure::granularity).min().orElse(0);
-        List<CpuMeasure> newest =
-                all.stream()
-                        .filter(each -> each.granularity() <= finest && !each.at().isBefore(since))
-                        .sorted(Comparator.comparing(CpuMeasure::at).reversed())
-                        .limit(3)
-                        .toList();
+        List<CpuMeasure> newest = all.stream()
+                .filter(each -> each.granularity() <= finest && !each.at().isBefore(since))
+                .sorted(Comparator.comparing(CpuMeasure::at).reversed())
+                .limit(3)
+                .toList();
         if (newest.size() < 2) {
             return OptionalDouble.empty();
         }
         Instant last = newest.getFirst().at();
         Duration interval = Duration.between(newest.get(1).at(), last);
         if (Duration.between(last, now)
-                        .compareTo(
-                                interval.multipliedBy(STALE_AFTER_INTERVALS).plus(PROCESSING_DELAY))
+                        .compareTo(interval.multipliedBy(STALE_AFTER_INTERVALS).plus(PROCESSING_DELAY))
                 > 0) {
             return OptionalDouble.empty();
         }
@@ -68,13 +63,11 @@ record GnocchiClient(OpenStackSession cloud) {
     }
 
     private List<CpuMeasure> measures(String server, Instant start) {
-        String path =
-                "/resource/generic/"
-                        + OpenStackSession.encoded(server)
-                        + "/metric/cpu/measures?aggregation=mean&start="
-                        + start.getEpochSecond();
-        OpenStackResponse response =
-                cloud.ask(OpenStackService.GNOCCHI, "GET", path, Optional.empty());
+        String path = "/resource/generic/"
+                + OpenStackSession.encoded(server)
+                + "/metric/cpu/measures?aggregation=mean&start="
+                + start.getEpochSecond();
+        OpenStackResponse response = cloud.ask(OpenStackService.GNOCCHI, "GET", path, Optional.empty());
         if (response.isMissing()) {
             return List.of();
         }
@@ -84,17 +77,13 @@ record GnocchiClient(OpenStackSession cloud) {
         try {
             return Json.readTree(response.body())
                     .valueStream()
-                    .map(
-                            row ->
-                                    new CpuMeasure(
-                                            OffsetDateTime.parse(row.path(0).stringValue(""))
-                                                    .toInstant(),
-                                            row.path(1).asDouble(0),
-                                            row.path(2).asDouble(Double.NaN)))
+                    .map(row -> new CpuMeasure(
+                            OffsetDateTime.parse(row.path(0).stringValue("")).toInstant(),
+                            row.path(1).asDouble(0),
+                            row.path(2).asDouble(Double.NaN)))
                     .toList();
         } catch (DateTimeParseException e) {
-            throw OpenStackProblems.unexpectedResponse(
-                    response.who(), "a measure has no valid time");
+            throw OpenStackProblems.unexpectedResponse(response.who(), "a measure has no valid time");
         }
     }
 }

@@ -11,10 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** The client for the Heat API of one project. */
 record HeatClient(OpenStackSession cloud) {
 
-    /**
-     * Owner and template digest are tags, because stack lists include them. A tag holds 80
-     * characters.
-     */
+    /** Owner and template digest are tags, because stack lists include them. A tag holds 80 characters. */
     private static final String OWNER = "covey-";
 
     private static final String ORDER = "covey-order-";
@@ -82,10 +79,7 @@ record HeatClient(OpenStackSession cloud) {
 
     /** Finds a stack by name, ignoring deleted ones that Heat still lists. */
     Optional<Stack> find(String name) {
-        return cloud.get(
-                        OpenStackService.HEAT,
-                        "/stacks?name=" + OpenStackSession.encoded(name),
-                        "stacks")
+        return cloud.get(OpenStackService.HEAT, "/stacks?name=" + OpenStackSession.encoded(name), "stacks")
                 .valueStream()
                 .map(HeatClient::stack)
                 .filter(stack -> stack.name().equals(name))
@@ -107,25 +101,19 @@ record HeatClient(OpenStackSession cloud) {
     /** Lists a stack's resources; empty if it was just deleted. */
     List<StackResource> parts(Stack stack) {
         OpenStackResponse response =
-                cloud.ask(
-                        OpenStackService.HEAT,
-                        "GET",
-                        stack.path() + "/resources",
-                        Optional.empty());
+                cloud.ask(OpenStackService.HEAT, "GET", stack.path() + "/resources", Optional.empty());
         if (response.isMissing()) {
             return List.of();
         }
         return response.json("resources")
                 .path("resources")
                 .valueStream()
-                .map(
-                        tree ->
-                                new StackResource(
-                                        text(tree, "resource_name"),
-                                        text(tree, "physical_resource_id"),
-                                        text(tree, "resource_status"),
-                                        text(tree, "resource_status_reason"),
-                                        text(tree, "creation_time")))
+                .map(tree -> new StackResource(
+                        text(tree, "resource_name"),
+                        text(tree, "physical_resource_id"),
+                        text(tree, "resource_status"),
+                        text(tree, "resource_status_reason"),
+                        text(tree, "creation_time")))
                 .toList();
     }
 
@@ -134,16 +122,14 @@ record HeatClient(OpenStackSession cloud) {
      *
      * @param subnets subnet ids by network
      */
-    record StackRequest(
-            String name, String owner, HeatTemplate template, Map<String, String> subnets) {
+    record StackRequest(String name, String owner, HeatTemplate template, Map<String, String> subnets) {
         private ObjectNode body() {
             ObjectNode body = Json.object();
             body.set("template", template.tree());
             ObjectNode parameters = body.putObject("parameters");
             subnets.forEach((network, id) -> parameters.put(HeatTemplate.subnet(network), id));
             // One failed server must not roll back the others.
-            return body.put("disable_rollback", true)
-                    .put("tags", OWNER + owner + "," + ORDER + template.digest());
+            return body.put("disable_rollback", true).put("tags", OWNER + owner + "," + ORDER + template.digest());
         }
     }
 
@@ -158,10 +144,7 @@ record HeatClient(OpenStackSession cloud) {
         return cloud.ask(OpenStackService.HEAT, "PUT", stack.path(), Optional.of(request.body()));
     }
 
-    /**
-     * Marks a resource unhealthy, so that the next {@link #replace} recreates it and its
-     * dependents.
-     */
+    /** Marks a resource unhealthy, so that the next {@link #replace} recreates it and its dependents. */
     OpenStackResponse markUnhealthy(Stack stack, String part) {
         ObjectNode body = Json.object().put("mark_unhealthy", true);
         body.put("resource_status_reason", "It was deleted by hand.");

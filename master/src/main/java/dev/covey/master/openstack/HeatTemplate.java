@@ -101,14 +101,13 @@ record HeatTemplate(ObjectNode tree, String digest, Set<String> networks) {
         ObjectNode port = Json.object().put("network", order.entrance().network());
         port.putArray("security_groups").add(reference(BASTION_FIREWALL));
         resources.set(BASTION_PORT, part("OS::Neutron::Port", port));
-        ObjectNode server =
-                Json.object()
-                        .put("name", order.name() + "-bastion")
-                        .put("image", of.image())
-                        .put("flavor", of.flavor())
-                        .put("key_name", of.keypair())
-                        .put("image_update_policy", "REPLACE")
-                        .put("flavor_update_policy", "REPLACE");
+        ObjectNode server = Json.object()
+                .put("name", order.name() + "-bastion")
+                .put("image", of.image())
+                .put("flavor", of.flavor())
+                .put("key_name", of.keypair())
+                .put("image_update_policy", "REPLACE")
+                .put("flavor_update_policy", "REPLACE");
         server.putArray("networks").addObject().set("port", reference(BASTION_PORT));
         resources.set("bastion", part("OS::Nova::Server", server));
         ObjectNode address =
@@ -118,20 +117,16 @@ record HeatTemplate(ObjectNode tree, String digest, Set<String> networks) {
     }
 
     private static ObjectNode opened(String port) {
-        return Json.object()
-                .put("protocol", "tcp")
-                .put("port_range_min", port)
-                .put("port_range_max", port);
+        return Json.object().put("protocol", "tcp").put("port_range_min", port).put("port_range_max", port);
     }
 
     private static ObjectNode server(Server server, ObjectNode parameters) {
-        ObjectNode properties =
-                Json.object()
-                        .put("name", server.name())
-                        .put("image", server.image())
-                        .put("flavor", server.flavor())
-                        .put("image_update_policy", "REPLACE")
-                        .put("flavor_update_policy", "REPLACE");
+        ObjectNode properties = Json.object()
+                .put("name", server.name())
+                .put("image", server.image())
+                .put("flavor", server.flavor())
+                .put("image_update_policy", "REPLACE")
+                .put("flavor_update_policy", "REPLACE");
         properties.putArray("networks").addObject().put("network", server.network());
         properties.putArray("security_groups").add(reference("firewall"));
         properties.putObject("metadata").put("covey-instance", server.id());
@@ -148,20 +143,15 @@ record HeatTemplate(ObjectNode tree, String digest, Set<String> networks) {
     /** Shares identical user data through a parameter, because Heat limits templates to 512 KiB. */
     private static ObjectNode shared(String userData, ObjectNode parameters) {
         String name = "data_" + shortDigest(userData);
-        parameters
-                .putObject(name)
-                .put("type", "string")
-                .put("hidden", true)
-                .put("default", userData);
+        parameters.putObject(name).put("type", "string").put("hidden", true).put("default", userData);
         return parameter(name);
     }
 
     private static ObjectNode member(Server server, ListenerConfig config) {
         String from = SERVER + server.id();
-        ObjectNode properties =
-                Json.object()
-                        .put("protocol_port", config.instancePort())
-                        .put("weight", server.leaving() ? 0 : USUAL_WEIGHT);
+        ObjectNode properties = Json.object()
+                .put("protocol_port", config.instancePort())
+                .put("weight", server.leaving() ? 0 : USUAL_WEIGHT);
         properties.set("pool", reference("pool"));
         properties.set("address", attribute(from, "networks", server.network(), 0));
         // The balancer may be in another network than the server.

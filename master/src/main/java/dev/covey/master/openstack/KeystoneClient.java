@@ -64,19 +64,14 @@ final class KeystoneClient {
     private Token take(CloudCredentials credentials) {
         long asked = clock.nanos();
         String who = "Keystone at " + credentials.authUrl();
-        OpenStackResponse response =
-                client.send(who, request(credentials), credentials.authorities());
+        OpenStackResponse response = client.send(who, request(credentials), credentials.authorities());
         if (response.status() == UNAUTHORIZED) {
             throw OpenStackProblems.login(credentials, response.errorMessage());
         }
         JsonNode token = response.json("token").path("token");
-        String value =
-                response.headers()
-                        .firstValue("X-Subject-Token")
-                        .orElseThrow(
-                                () ->
-                                        OpenStackProblems.unexpectedResponse(
-                                                who, "there is no token in it"));
+        String value = response.headers()
+                .firstValue("X-Subject-Token")
+                .orElseThrow(() -> OpenStackProblems.unexpectedResponse(who, "there is no token in it"));
         // Use the token's own timestamps, since Keystone's clock may differ from ours.
         Duration life = life(token, who);
         return new Token(value, ServiceCatalog.read(token), asked + life.toNanos() / 5 * 4);
@@ -100,8 +95,7 @@ final class KeystoneClient {
                     .POST(BodyPublishers.ofByteArray(Json.bytes(question(credentials))))
                     .build();
         } catch (IllegalArgumentException e) {
-            throw OpenStackProblems.unexpectedResponse(
-                    "'" + credentials.authUrl() + "'", "that is not an HTTP URL");
+            throw OpenStackProblems.unexpectedResponse("'" + credentials.authUrl() + "'", "that is not an HTTP URL");
         }
     }
 

@@ -57,25 +57,22 @@ record LoadBalancerTemplate(String name, ListenerConfig entrance) {
     }
 
     private ObjectNode listener() {
-        ObjectNode properties =
-                Json.object().put("protocol", protocol()).put("protocol_port", entrance.port());
+        ObjectNode properties = Json.object().put("protocol", protocol()).put("protocol_port", entrance.port());
         properties.set("loadbalancer", reference(BALANCER));
         return part("OS::Octavia::Listener", properties);
     }
 
     private ObjectNode pool() {
-        ObjectNode properties =
-                Json.object().put("protocol", protocol()).put("lb_algorithm", "LEAST_CONNECTIONS");
+        ObjectNode properties = Json.object().put("protocol", protocol()).put("lb_algorithm", "LEAST_CONNECTIONS");
         properties.set("listener", reference(LISTENER));
         return part("OS::Octavia::Pool", properties);
     }
 
     private ObjectNode monitor() {
-        ObjectNode properties =
-                Json.object()
-                        .put("delay", CHECK_EVERY_SECONDS)
-                        .put("timeout", ANSWER_WITHIN_SECONDS)
-                        .put("max_retries", CHECKS_TO_TURN);
+        ObjectNode properties = Json.object()
+                .put("delay", CHECK_EVERY_SECONDS)
+                .put("timeout", ANSWER_WITHIN_SECONDS)
+                .put("max_retries", CHECKS_TO_TURN);
         properties.set("pool", reference(POOL));
         if (entrance.healthPath().isEmpty()) {
             properties.put("type", "TCP");
@@ -96,12 +93,11 @@ record LoadBalancerTemplate(String name, ListenerConfig entrance) {
 
     private ObjectNode dnsRecord() {
         String zone = entrance.dnsZone().replaceAll("\\.$", "") + ".";
-        ObjectNode properties =
-                Json.object()
-                        .put("zone", zone)
-                        .put("name", label(name, entrance) + "." + zone)
-                        .put("type", "A")
-                        .put("ttl", KEEP_RECORD_SECONDS);
+        ObjectNode properties = Json.object()
+                .put("zone", zone)
+                .put("name", label(name, entrance) + "." + zone)
+                .put("type", "A")
+                .put("ttl", KEEP_RECORD_SECONDS);
         properties
                 .putArray("records")
                 .add(

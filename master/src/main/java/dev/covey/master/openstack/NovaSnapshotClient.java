@@ -9,8 +9,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Creates server images with Nova's {@code createImage} action. Each carries the id of the
- * operation that asked for it, by which another master finds it again.
+ * Creates server images with Nova's {@code createImage} action. Each carries the id of the operation that asked for it,
+ * by which another master finds it again.
  */
 record NovaSnapshotClient(OpenStackSession cloud) {
 
@@ -21,10 +21,7 @@ record NovaSnapshotClient(OpenStackSession cloud) {
         HeatClient heat = new HeatClient(cloud);
         return heat.find(stack).filter(found -> found.isOf(owner)).stream()
                 .flatMap(found -> heat.parts(found).stream())
-                .filter(
-                        resource ->
-                                resource.name().equals(HeatTemplate.SERVER + instance)
-                                        && resource.exists())
+                .filter(resource -> resource.name().equals(HeatTemplate.SERVER + instance) && resource.exists())
                 .max(Comparator.comparing(StackResource::created))
                 .map(StackResource::id);
     }
@@ -58,8 +55,7 @@ record NovaSnapshotClient(OpenStackSession cloud) {
         ObjectNode image = body.putObject("createImage").put("name", name);
         image.putObject("metadata").put(OPERATION, operation);
         String path = "/servers/" + OpenStackSession.encoded(server) + "/action";
-        OpenStackResponse response =
-                cloud.ask(OpenStackService.NOVA, "POST", path, Optional.of(body));
+        OpenStackResponse response = cloud.ask(OpenStackService.NOVA, "POST", path, Optional.of(body));
         if (!response.isSuccess()) {
             throw OpenStackProblems.refused(response.refusal());
         }

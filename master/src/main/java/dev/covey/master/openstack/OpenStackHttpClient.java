@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The HTTP client for OpenStack, with limits on response size and time. Never follows a redirect,
- * which could carry a token to a stranger. Safe for use by many threads.
+ * The HTTP client for OpenStack, with limits on response size and time. Never follows a redirect, which could carry a
+ * token to a stranger. Safe for use by many threads.
  */
 final class OpenStackHttpClient {
 
@@ -53,11 +53,9 @@ final class OpenStackHttpClient {
         if (clients.size() > MAX_CLIENTS) {
             clients.clear(); // requests in flight are unaffected
         }
-        CompletableFuture<HttpResponse<byte[]>> coming =
-                clients.computeIfAbsent(authorities, OpenStackHttpClient::client)
-                        .sendAsync(
-                                request,
-                                BodyHandlers.limiting(BodyHandlers.ofByteArray(), LARGEST));
+        CompletableFuture<HttpResponse<byte[]>> coming = clients.computeIfAbsent(
+                        authorities, OpenStackHttpClient::client)
+                .sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), LARGEST));
         try {
             HttpResponse<byte[]> answer = coming.get(longest.toNanos(), TimeUnit.NANOSECONDS);
             return new OpenStackResponse(who, answer.statusCode(), answer.headers(), answer.body());
@@ -75,11 +73,10 @@ final class OpenStackHttpClient {
     }
 
     private static HttpClient client(String authorities) {
-        HttpClient.Builder client =
-                HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .followRedirects(HttpClient.Redirect.NEVER)
-                        .connectTimeout(CONNECT);
+        HttpClient.Builder client = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .followRedirects(HttpClient.Redirect.NEVER)
+                .connectTimeout(CONNECT);
         if (!authorities.isEmpty()) {
             client.sslContext(TlsContexts.externalClient(PemCodec.certificates(authorities)));
         }

@@ -14,16 +14,14 @@ final class OpenStackProblems {
     /** Returns the error for a missing response; the request may still have been applied. */
     static ProblemException unreachable(String who, String why) {
         return new ProblemException(
-                new Problem.Unavailable(
-                        "Expected %s to answer, but %s.".formatted(who, why), SOON));
+                new Problem.Unavailable("Expected %s to answer, but %s.".formatted(who, why), SOON));
     }
 
     /** Returns the error for a response that does not look like OpenStack's. */
     static ProblemException unexpectedResponse(String who, String why) {
         return failed(
                 "cloud_strange",
-                "Expected an OpenStack response from %s, but %s. Check the address."
-                        .formatted(who, why));
+                "Expected an OpenStack response from %s, but %s. Check the address.".formatted(who, why));
     }
 
     /** Returns the error for rejected credentials. */
@@ -47,12 +45,10 @@ final class OpenStackProblems {
 
     /** Returns the error for a stack name that another owner uses. */
     static ProblemException taken(String name) {
-        return new ProblemException(
-                new Problem.Conflict(
-                        "stack_taken",
-                        "Expected the stack '%s' to be this cluster's, but it is not, so it is left"
-                                        .formatted(name)
-                                + " alone. Choose another name, or delete it in the cloud."));
+        return new ProblemException(new Problem.Conflict(
+                "stack_taken",
+                "Expected the stack '%s' to be this cluster's, but it is not, so it is left".formatted(name)
+                        + " alone. Choose another name, or delete it in the cloud."));
     }
 
     private static ProblemException failed(String code, String message) {

@@ -18,8 +18,7 @@ record OpenStackResponse(String who, int status, HttpHeaders headers, byte[] bod
     private static final int MAX_SENTENCE = 400;
 
     /** Fields that may hold the error message, at the top level or one level down. */
-    private static final List<String> SENTENCES =
-            List.of("message", "faultstring", "explanation", "title");
+    private static final List<String> SENTENCES = List.of("message", "faultstring", "explanation", "title");
 
     boolean isSuccess() {
         return status / 100 == 2;
@@ -51,9 +50,7 @@ record OpenStackResponse(String who, int status, HttpHeaders headers, byte[] bod
         }
         return read().filter(tree -> tree.hasNonNull(field))
                 .orElseThrow(
-                        () ->
-                                OpenStackProblems.unexpectedResponse(
-                                        who, "there is no '%s' in it".formatted(field)));
+                        () -> OpenStackProblems.unexpectedResponse(who, "there is no '%s' in it".formatted(field)));
     }
 
     /** Returns an error message that names the service and quotes its reason. */

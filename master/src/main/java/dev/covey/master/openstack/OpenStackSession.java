@@ -14,8 +14,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Sends authenticated requests to the services of one OpenStack cloud. */
-record OpenStackSession(
-        OpenStackHttpClient client, KeystoneClient keystone, CloudCredentials login) {
+record OpenStackSession(OpenStackHttpClient client, KeystoneClient keystone, CloudCredentials login) {
 
     private static final int UNAUTHORIZED = 401;
     private static final int MAX_PAGES = 20;
@@ -59,8 +58,7 @@ record OpenStackSession(
     }
 
     /** Sends a request, retrying once with a new token after a 401. */
-    OpenStackResponse ask(
-            OpenStackService service, String method, String path, Optional<ObjectNode> body) {
+    OpenStackResponse ask(OpenStackService service, String method, String path, Optional<ObjectNode> body) {
         KeystoneClient.Token token = keystone.token(login);
         OpenStackResponse response = ask(token, service, method, path, body);
         if (response.status() != UNAUTHORIZED) {
@@ -78,21 +76,17 @@ record OpenStackSession(
             Optional<ObjectNode> body) {
         String base = token.catalogue().url(service, login.region());
         BodyPublisher content =
-                body.map(tree -> BodyPublishers.ofByteArray(Json.bytes(tree)))
-                        .orElseGet(BodyPublishers::noBody);
+                body.map(tree -> BodyPublishers.ofByteArray(Json.bytes(tree))).orElseGet(BodyPublishers::noBody);
         try {
-            HttpRequest request =
-                    HttpRequest.newBuilder(URI.create(base + path))
-                            .header("X-Auth-Token", token.value())
-                            .header("Accept", "application/json")
-                            .header("Content-Type", "application/json")
-                            .method(method, content)
-                            .build();
-            return client.send(
-                    service + " at " + request.uri().getAuthority(), request, login.authorities());
+            HttpRequest request = HttpRequest.newBuilder(URI.create(base + path))
+                    .header("X-Auth-Token", token.value())
+                    .header("Accept", "application/json")
+                    .header("Content-Type", "application/json")
+                    .method(method, content)
+                    .build();
+            return client.send(service + " at " + request.uri().getAuthority(), request, login.authorities());
         } catch (IllegalArgumentException e) {
-            throw OpenStackProblems.unexpectedResponse(
-                    service + " at " + base, "that is not an HTTP URL");
+            throw OpenStackProblems.unexpectedResponse(service + " at " + base, "that is not an HTTP URL");
         }
     }
 }

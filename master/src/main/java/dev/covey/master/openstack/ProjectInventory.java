@@ -7,8 +7,7 @@ import java.util.List;
  *
  * @param images those that can be started
  */
-public record ProjectInventory(
-        List<Item> images, List<Item> flavors, List<Item> networks, List<Item> keypairs) {
+public record ProjectInventory(List<Item> images, List<Item> flavors, List<Item> networks, List<Item> keypairs) {
 
     /** Copies the lists. */
     public ProjectInventory {

@@ -22,7 +22,9 @@ record ProjectInventoryClient(OpenStackSession cloud) {
     }
 
     private static List<Item> items(List<JsonNode> list) {
-        return list.stream().map(item -> new Item(text(item, "id"), text(item, "name"))).toList();
+        return list.stream()
+                .map(item -> new Item(text(item, "id"), text(item, "name")))
+                .toList();
     }
 
     private List<Item> keypairs() {
@@ -47,17 +49,13 @@ record ProjectInventoryClient(OpenStackSession cloud) {
                 .flatMap(by -> find("/networks?" + by + "=", network, "networks"))
                 .limit(1)
                 .flatMap(found -> find("/subnets?network_id=", text(found, "id"), "subnets"))
-                .min(
-                        Comparator.comparingInt(
-                                        (JsonNode subnet) -> subnet.path("ip_version").asInt(4))
-                                .thenComparing(subnet -> text(subnet, "created_at"))
-                                .thenComparing(subnet -> text(subnet, "id")))
+                .min(Comparator.comparingInt(
+                                (JsonNode subnet) -> subnet.path("ip_version").asInt(4))
+                        .thenComparing(subnet -> text(subnet, "created_at"))
+                        .thenComparing(subnet -> text(subnet, "id")))
                 .map(subnet -> text(subnet, "id"))
-                .orElseThrow(
-                        () ->
-                                OpenStackProblems.refused(
-                                        "Expected a network '%s' with a subnet, but there is none."
-                                                .formatted(network)));
+                .orElseThrow(() -> OpenStackProblems.refused(
+                        "Expected a network '%s' with a subnet, but there is none.".formatted(network)));
     }
 
     private Stream<JsonNode> find(String path, String value, String field) {

@@ -42,9 +42,7 @@ public final class ServerCpuMonitor {
         clusters.remove(cluster);
     }
 
-    /**
-     * Returns an instance's usage every ten seconds, oldest first, with gaps where it is unknown.
-     */
+    /** Returns an instance's usage every ten seconds, oldest first, with gaps where it is unknown. */
     public List<CpuSample> history(String cluster, String instance) {
         StackCpuPoller poller = clusters.get(cluster);
         if (poller == null) {
@@ -53,12 +51,7 @@ public final class ServerCpuMonitor {
         // Slightly in the past, because the caller's "now" was read before this one.
         Instant end = time.instant().minus(RESOLUTION.dividedBy(2));
         return Stream.iterate(end.minus(HISTORY), at -> !at.isAfter(end), at -> at.plus(RESOLUTION))
-                .flatMap(
-                        at ->
-                                poller
-                                        .usage(instance, at)
-                                        .map(usage -> new CpuSample(at, usage))
-                                        .stream())
+                .flatMap(at -> poller.usage(instance, at).map(usage -> new CpuSample(at, usage)).stream())
                 .toList();
     }
 }

@@ -24,8 +24,7 @@ import java.util.function.Consumer;
  *
  * @param pause sleeps for the given duration
  */
-public record ServerSnapshotJob(StackEffectHandler clouds, Consumer<Duration> pause)
-        implements OperationJob {
+public record ServerSnapshotJob(StackEffectHandler clouds, Consumer<Duration> pause) implements OperationJob {
 
     private static final String SAVE = "Save its disk in the cloud";
     private static final Duration LOOK = Duration.ofSeconds(2);
@@ -60,19 +59,14 @@ public record ServerSnapshotJob(StackEffectHandler clouds, Consumer<Duration> pa
         Resource<InstanceSpec, InstanceStatus> instance =
                 resources.find(Type.INSTANCE, asked.getOrDefault(StartSnapshot.INSTANCE, ""));
         String cluster = instance.spec().owner().orElseThrow().cluster();
-        HeldStack stack =
-                HeldStack.of(resources.view(), cluster).orElseThrow(ServerSnapshotJob::early);
-        NovaSnapshotClient snapshots =
-                clouds.snapshots(resources.require(Type.CLOUD, stack.cloud()));
+        HeldStack stack = HeldStack.of(resources.view(), cluster).orElseThrow(ServerSnapshotJob::early);
+        NovaSnapshotClient snapshots = clouds.snapshots(resources.require(Type.CLOUD, stack.cloud()));
         if (snapshots.status(image, context.operation()).isEmpty()) {
             if (snapshots.isTaken(image, context.operation())) {
-                throw OpenStackProblems.refused(
-                        "The cloud has an image '%s' already.".formatted(image));
+                throw OpenStackProblems.refused("The cloud has an image '%s' already.".formatted(image));
             }
             String server =
-                    snapshots
-                            .server(stack.name(), cluster, instance.id())
-                            .orElseThrow(ServerSnapshotJob::early);
+                    snapshots.server(stack.name(), cluster, instance.id()).orElseThrow(ServerSnapshotJob::early);
             context.step();
             snapshots.begin(server, image, context.operation());
         }
@@ -80,8 +74,7 @@ public record ServerSnapshotJob(StackEffectHandler clouds, Consumer<Duration> pa
         return "image " + image;
     }
 
-    private void await(JobContext context, NovaSnapshotClient snapshots, String image)
-            throws InterruptedException {
+    private void await(JobContext context, NovaSnapshotClient snapshots, String image) throws InterruptedException {
         Optional<String> status = snapshots.status(image, context.operation());
         while (status.filter(COMING::contains).isPresent()) {
             pause.accept(LOOK);
@@ -96,7 +89,6 @@ public record ServerSnapshotJob(StackEffectHandler clouds, Consumer<Duration> pa
     }
 
     private static RuntimeException early() {
-        return OpenStackProblems.refused(
-                "Its server does not exist yet. Try again when it is running.");
+        return OpenStackProblems.refused("Its server does not exist yet. Try again when it is running.");
     }
 }

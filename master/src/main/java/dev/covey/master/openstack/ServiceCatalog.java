@@ -21,11 +21,10 @@ record ServiceCatalog(List<Endpoint> endpoints) {
         for (JsonNode service : token.path("catalog")) {
             for (JsonNode endpoint : service.path("endpoints")) {
                 if (endpoint.path("interface").stringValue("").equals("public")) {
-                    found.add(
-                            new Endpoint(
-                                    service.path("type").stringValue(""),
-                                    endpoint.path("region").stringValue(""),
-                                    endpoint.path("url").stringValue("")));
+                    found.add(new Endpoint(
+                            service.path("type").stringValue(""),
+                            endpoint.path("region").stringValue(""),
+                            endpoint.path("url").stringValue("")));
                 }
             }
         }
@@ -40,8 +39,9 @@ record ServiceCatalog(List<Endpoint> endpoints) {
     String url(OpenStackService service, String region) {
         List<Endpoint> all =
                 endpoints.stream().filter(e -> e.type().equals(service.type())).toList();
-        List<Endpoint> fitting =
-                all.stream().filter(e -> region.isEmpty() || e.region().equals(region)).toList();
+        List<Endpoint> fitting = all.stream()
+                .filter(e -> region.isEmpty() || e.region().equals(region))
+                .toList();
         Set<String> regions = new TreeSet<>(all.stream().map(Endpoint::region).toList());
         if (fitting.isEmpty()) {
             throw OpenStackProblems.missing(
@@ -52,8 +52,7 @@ record ServiceCatalog(List<Endpoint> endpoints) {
         }
         if (region.isEmpty() && regions.size() > 1) {
             throw OpenStackProblems.missing(
-                    "Expected a region, because %s is in several: %s."
-                            .formatted(service, String.join(", ", regions)));
+                    "Expected a region, because %s is in several: %s.".formatted(service, String.join(", ", regions)));
         }
         return versioned(fitting.getFirst().url().replaceAll("/+$", ""), service.version());
     }
@@ -61,10 +60,8 @@ record ServiceCatalog(List<Endpoint> endpoints) {
     /** Returns whether a service is offered in a region, or in any if that is empty. */
     boolean has(OpenStackService service, String region) {
         return endpoints.stream()
-                .anyMatch(
-                        e ->
-                                e.type().equals(service.type())
-                                        && (region.isEmpty() || e.region().equals(region)));
+                .anyMatch(e -> e.type().equals(service.type())
+                        && (region.isEmpty() || e.region().equals(region)));
     }
 
     private static String versioned(String url, String version) {

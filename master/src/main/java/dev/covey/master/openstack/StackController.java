@@ -29,8 +29,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Reconciles the Heat stacks of elastic clusters in OpenStack and records their state. Each cluster
- * has a key of its own, and keeps it until nothing of it is left there.
+ * Reconciles the Heat stacks of elastic clusters in OpenStack and records their state. Each cluster has a key of its
+ * own, and keeps it until nothing of it is left there.
  */
 public final class StackController implements Controller {
 
@@ -43,15 +43,12 @@ public final class StackController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(
-                Key.specPrefix(Kind.CLUSTER), Key.specPrefix(Kind.INSTANCE), ElasticState.PREFIX);
+        return Set.of(Key.specPrefix(Kind.CLUSTER), Key.specPrefix(Kind.INSTANCE), ElasticState.PREFIX);
     }
 
     @Override
     public Set<ControllerOutput> outputs() {
-        return Set.of(
-                ControllerOutput.rows(HeldStack.PREFIX),
-                ControllerOutput.rows(ObservedStack.PREFIX));
+        return Set.of(ControllerOutput.rows(HeldStack.PREFIX), ControllerOutput.rows(ObservedStack.PREFIX));
     }
 
     @Override
@@ -108,14 +105,7 @@ public final class StackController implements Controller {
     private static Optional<HeldStack> first(String cluster, StoreView now) {
         return new Resources(now)
                 .get(Type.CLUSTER, cluster)
-                .flatMap(
-                        c ->
-                                place(c).map(
-                                                place ->
-                                                        new HeldStack(
-                                                                place.cloud(),
-                                                                StackName.of(c.name(), c.id()),
-                                                                "")));
+                .flatMap(c -> place(c).map(place -> new HeldStack(place.cloud(), StackName.of(c.name(), c.id()), "")));
     }
 
     private static ReconcilePlan hold(String cluster, HeldStack stack, ReconcileContext context) {
@@ -126,8 +116,7 @@ public final class StackController implements Controller {
     }
 
     private static ReconcilePlan release(String cluster, ReconcileContext context) {
-        TransactionBuilder builder =
-                expecting(HeldStack.row(cluster), context).delete(HeldStack.row(cluster));
+        TransactionBuilder builder = expecting(HeldStack.row(cluster), context).delete(HeldStack.row(cluster));
         if (context.untrackedView().get(ObservedStack.row(cluster)).isPresent()) {
             builder.delete(ObservedStack.row(cluster));
         }
@@ -142,8 +131,7 @@ public final class StackController implements Controller {
     }
 
     /** Records a cloud error and keeps the servers' last known state. */
-    private static ReconcilePlan recordFailure(
-            String cluster, String code, String why, ReconcileContext context) {
+    private static ReconcilePlan recordFailure(String cluster, String code, String why, ReconcileContext context) {
         if (code.equals(EffectScope.UNCONFIRMED)) {
             return ReconcilePlan.NOTHING;
         }
@@ -161,7 +149,8 @@ public final class StackController implements Controller {
     }
 
     private static TransactionBuilder expecting(String row, ReconcileContext context) {
-        long revision = context.untrackedView().get(row).map(StoreRow::modRevision).orElse(0L);
+        long revision =
+                context.untrackedView().get(row).map(StoreRow::modRevision).orElse(0L);
         return context.newTransaction().expect(row, revision);
     }
 }

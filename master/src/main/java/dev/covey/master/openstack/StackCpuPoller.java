@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls the CPU usage of one stack's servers: from Gnocchi where it has current measures, else from
- * the {@link CpuReporter}. One thread at a time polls; any thread may read.
+ * Polls the CPU usage of one stack's servers: from Gnocchi where it has current measures, else from the
+ * {@link CpuReporter}. One thread at a time polls; any thread may read.
  */
 final class StackCpuPoller {
     private static final Logger LOG = LoggerFactory.getLogger(StackCpuPoller.class);
@@ -79,11 +79,10 @@ final class StackCpuPoller {
         }
         servers.keySet().retainAll(serving);
         serving.forEach(instance -> servers.putIfAbsent(instance, new PolledServer(instance, now)));
-        List<PolledServer> due =
-                servers.values().stream()
-                        .filter(server -> now - server.due >= 0)
-                        .sorted(Comparator.comparingLong(server -> server.due - now))
-                        .toList();
+        List<PolledServer> due = servers.values().stream()
+                .filter(server -> now - server.due >= 0)
+                .sorted(Comparator.comparingLong(server -> server.due - now))
+                .toList();
         Map<String, String> ids = due.isEmpty() ? Map.of() : resourceIds(session);
         long started = clock.nanos();
         for (PolledServer server : due) {
@@ -104,13 +103,13 @@ final class StackCpuPoller {
             return heat.find(stack).map(heat::parts).orElse(List.of()).stream()
                     .filter(HeatClient.StackResource::exists)
                     .sorted(Comparator.comparing(HeatClient.StackResource::created))
-                    .collect(
-                            Collectors.toMap(
-                                    HeatClient.StackResource::name,
-                                    HeatClient.StackResource::id,
-                                    (_, newer) -> newer));
+                    .collect(Collectors.toMap(
+                            HeatClient.StackResource::name, HeatClient.StackResource::id, (_, newer) -> newer));
         } catch (ProblemException e) {
-            LOG.warn("cannot list the servers of stack {}: {}", stack, e.problem().message());
+            LOG.warn(
+                    "cannot list the servers of stack {}: {}",
+                    stack,
+                    e.problem().message());
             return Map.of();
         }
     }
@@ -125,7 +124,10 @@ final class StackCpuPoller {
                     .mapToObj(busy -> Math.min(1, busy / cores(session, id, server)))
                     .findFirst();
         } catch (ProblemException e) {
-            LOG.warn("no CPU usage of stack {} from Gnocchi: {}", stack, e.problem().message());
+            LOG.warn(
+                    "no CPU usage of stack {} from Gnocchi: {}",
+                    stack,
+                    e.problem().message());
             gnocchiDue = clock.nanos() + GNOCCHI_BACKOFF.toNanos();
             return Optional.empty();
         }
@@ -133,29 +135,20 @@ final class StackCpuPoller {
 
     private static int cores(OpenStackSession session, String id, PolledServer server) {
         if (server.cores == 0) {
-            String flavor =
-                    session.get(
-                                    OpenStackService.NOVA,
-                                    "/servers/" + OpenStackSession.encoded(id),
-                                    "server")
-                            .at("/flavor/id")
-                            .stringValue("");
-            server.cores =
-                    Math.max(
-                            1,
-                            session.get(
-                                            OpenStackService.NOVA,
-                                            "/flavors/" + OpenStackSession.encoded(flavor),
-                                            "flavor")
-                                    .path("vcpus")
-                                    .asInt(1));
+            String flavor = session.get(OpenStackService.NOVA, "/servers/" + OpenStackSession.encoded(id), "server")
+                    .at("/flavor/id")
+                    .stringValue("");
+            server.cores = Math.max(
+                    1,
+                    session.get(OpenStackService.NOVA, "/flavors/" + OpenStackSession.encoded(flavor), "flavor")
+                            .path("vcpus")
+                            .asInt(1));
         }
         return server.cores;
     }
 
     /** Only a report that differs from the one before is known to be current. */
-    private Optional<Double> fromReporter(
-            OpenStackSession session, String id, PolledServer server) {
+    private Optional<Double> fromReporter(OpenStackSession session, String id, PolledServer server) {
         Optional<CpuReporter.CpuReport> before = server.lastReport;
         try {
             server.lastReport = CpuReporter.read(session, id);

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Detects networking resources of a stack that were deleted outside Heat. Heat does not see that by
- * itself; a server that was deleted, or has lost its place there, no longer answers, and is
- * replaced.
+ * Detects networking resources of a stack that were deleted outside Heat. Heat does not see that by itself; a server
+ * that was deleted, or has lost its place there, no longer answers, and is replaced.
  */
 record StackDriftDetector(OpenStackSession cloud, Stack stack) {
 
     /** Returns whether drift is likely enough to check each resource. */
     static boolean areLikely(ObservedStack seen) {
         return seen.address().isEmpty()
-                || seen.servers().values().stream().anyMatch(server -> server.address().isEmpty());
+                || seen.servers().values().stream()
+                        .anyMatch(server -> server.address().isEmpty());
     }
 
     /** Returns the names of the missing resources. */
@@ -30,24 +30,16 @@ record StackDriftDetector(OpenStackSession cloud, Stack stack) {
 
     private boolean isLost(StackResource resource) {
         return switch (resource.name()) {
-            case LoadBalancerTemplate.BALANCER ->
-                    lacks(OpenStackService.OCTAVIA, "/lbaas/loadbalancers/", resource);
-            case LoadBalancerTemplate.LISTENER ->
-                    lacks(OpenStackService.OCTAVIA, "/lbaas/listeners/", resource);
-            case LoadBalancerTemplate.POOL ->
-                    lacks(OpenStackService.OCTAVIA, "/lbaas/pools/", resource);
-            case LoadBalancerTemplate.PUBLIC_ADDRESS ->
-                    lacks(OpenStackService.NEUTRON, "/floatingips/", resource);
+            case LoadBalancerTemplate.BALANCER -> lacks(OpenStackService.OCTAVIA, "/lbaas/loadbalancers/", resource);
+            case LoadBalancerTemplate.LISTENER -> lacks(OpenStackService.OCTAVIA, "/lbaas/listeners/", resource);
+            case LoadBalancerTemplate.POOL -> lacks(OpenStackService.OCTAVIA, "/lbaas/pools/", resource);
+            case LoadBalancerTemplate.PUBLIC_ADDRESS -> lacks(OpenStackService.NEUTRON, "/floatingips/", resource);
             default -> false;
         };
     }
 
     private boolean lacks(OpenStackService service, String path, StackResource resource) {
-        return cloud.ask(
-                        service,
-                        "GET",
-                        path + OpenStackSession.encoded(resource.id()),
-                        Optional.empty())
+        return cloud.ask(service, "GET", path + OpenStackSession.encoded(resource.id()), Optional.empty())
                 .isMissing();
     }
 }

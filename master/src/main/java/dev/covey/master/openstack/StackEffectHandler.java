@@ -53,24 +53,20 @@ public final class StackEffectHandler {
     }
 
     private String step(
-            StackEffect effect,
-            EffectScope scope,
-            Store store,
-            CloudConnectionMetrics metrics,
-            ServerCpuMonitor cpu) {
+            StackEffect effect, EffectScope scope, Store store, CloudConnectionMetrics metrics, ServerCpuMonitor cpu) {
         Resources resources = new Resources(store.view());
         Optional<HeldStack> held = HeldStack.of(resources.view(), effect.cluster());
         if (held.isEmpty()) {
             return StackEffect.GONE;
         }
-        Resource<CloudSpec, NoStatus> cloud = resources.require(Type.CLOUD, held.get().cloud());
+        Resource<CloudSpec, NoStatus> cloud =
+                resources.require(Type.CLOUD, held.get().cloud());
         CloudCredentials credentials = login(cloud);
         String name = held.get().name();
-        Optional<ElasticSpec> wanted =
-                resources
-                        .get(Type.CLUSTER, effect.cluster())
-                        .map(Resource::spec)
-                        .flatMap(ClusterSpec::elastic);
+        Optional<ElasticSpec> wanted = resources
+                .get(Type.CLUSTER, effect.cluster())
+                .map(Resource::spec)
+                .flatMap(ClusterSpec::elastic);
         if (wanted.isEmpty()) {
             metrics.forget(effect.cluster());
             cpu.forget(effect.cluster());
@@ -78,13 +74,12 @@ public final class StackEffectHandler {
                     ? StackEffect.GONE
                     : StackEffect.GOING;
         }
-        DesiredStack order =
-                new DesiredStack(
-                        name,
-                        effect.cluster(),
-                        entrance(wanted.get(), cloud.spec()),
-                        servers(resources, effect.cluster()),
-                        bastion(wanted.get()));
+        DesiredStack order = new DesiredStack(
+                name,
+                effect.cluster(),
+                entrance(wanted.get(), cloud.spec()),
+                servers(resources, effect.cluster()),
+                bastion(wanted.get()));
         ObservedStack stack = stacks.reconcile(credentials, order, () -> confirm(scope));
         if (wanted.get().scale().measure() == ScalingPolicy.Metric.CONNECTIONS) {
             count(credentials, stack, effect.cluster(), metrics);
@@ -111,12 +106,10 @@ public final class StackEffectHandler {
 
     /** Records the average connections per healthy server; Octavia reports only the total. */
     private void count(
-            CloudCredentials credentials,
-            ObservedStack stack,
-            String cluster,
-            CloudConnectionMetrics metrics) {
-        long answering =
-                stack.servers().values().stream().filter(ObservedStack.Server::answers).count();
+            CloudCredentials credentials, ObservedStack stack, String cluster, CloudConnectionMetrics metrics) {
+        long answering = stack.servers().values().stream()
+                .filter(ObservedStack.Server::answers)
+                .count();
         if (answering > 0 && !stack.balancer().isEmpty()) {
             double all = stacks.connections(credentials, stack.balancer());
             metrics.heard(cluster, all / answering);
@@ -170,21 +163,19 @@ public final class StackEffectHandler {
     private static Optional<DesiredStack.Bastion> bastion(ElasticSpec cluster) {
         InstanceSpec member = cluster.member();
         return cluster.bastion()
-                .map(
-                        bastion ->
-                                new DesiredStack.Bastion(
-                                        bastion.image(),
-                                        member.flavor(),
-                                        member.setting().keypair()));
+                .map(bastion -> new DesiredStack.Bastion(
+                        bastion.image(), member.flavor(), member.setting().keypair()));
     }
 
     private List<Server> servers(Resources resources, String cluster) {
-        Set<String> leaving =
-                ElasticState.of(resources.view(), cluster)
-                        .map(state -> state.leaving().keySet())
-                        .orElse(Set.of());
+        Set<String> leaving = ElasticState.of(resources.view(), cluster)
+                .map(state -> state.leaving().keySet())
+                .orElse(Set.of());
         return resources.list(Type.INSTANCE).stream()
-                .filter(i -> i.spec().owner().filter(o -> o.cluster().equals(cluster)).isPresent())
+                .filter(i -> i.spec()
+                        .owner()
+                        .filter(o -> o.cluster().equals(cluster))
+                        .isPresent())
                 .filter(i -> i.spec().running())
                 .sorted(Comparator.comparing(Resource::id))
                 .map(i -> server(i, leaving.contains(i.id())))
@@ -195,7 +186,8 @@ public final class StackEffectHandler {
         InstanceSpec spec = instance.spec();
         String row = new Key(Kind.CLUSTER, spec.owner().orElseThrow().cluster()).specRow();
         LaunchSettings setting = spec.setting();
-        String userData = setting.userData().map(secret -> unsealer.open(row, secret)).orElse("");
+        String userData =
+                setting.userData().map(secret -> unsealer.open(row, secret)).orElse("");
         return new Server(
                 instance.id(),
                 instance.name(),
@@ -203,9 +195,7 @@ public final class StackEffectHandler {
                 spec.flavor(),
                 setting.network(),
                 setting.keypair(),
-                setting.cpuReporting() == LaunchSettings.CpuReporting.CONSOLE
-                        ? CpuReporter.addTo(userData)
-                        : userData,
+                setting.cpuReporting() == LaunchSettings.CpuReporting.CONSOLE ? CpuReporter.addTo(userData) : userData,
                 leaving);
     }
 }

@@ -35,26 +35,22 @@ record StackObserver(OpenStackSession cloud, DesiredStack order) {
      * @param state the overall state, already determined
      */
     ObservedStack at(Stack stack, State state) {
-        Map<String, StackResource> parts =
-                new HeatClient(cloud)
-                        .parts(stack).stream()
-                                .collect(
-                                        Collectors.toMap(
-                                                StackResource::name,
-                                                Function.identity(),
-                                                StackObserver::newer));
+        Map<String, StackResource> parts = new HeatClient(cloud)
+                .parts(stack).stream()
+                        .collect(Collectors.toMap(StackResource::name, Function.identity(), StackObserver::newer));
         Map<String, Server> servers = servers(parts);
-        String why =
-                switch (state) {
-                    case SETTLED -> "";
-                    case COMING -> progress(servers);
-                    case FAILED -> failure(stack, parts);
-                };
+        String why = switch (state) {
+            case SETTLED -> "";
+            case COMING -> progress(servers);
+            case FAILED -> failure(stack, parts);
+        };
         return new ObservedStack(
                 stack.id(),
                 state,
                 why,
-                ready(parts, LoadBalancerTemplate.BALANCER).map(StackResource::id).orElse(""),
+                ready(parts, LoadBalancerTemplate.BALANCER)
+                        .map(StackResource::id)
+                        .orElse(""),
                 address(parts),
                 ready(parts, LoadBalancerTemplate.RECORD)
                         .map(_ -> LoadBalancerTemplate.domain(order))
@@ -69,13 +65,11 @@ record StackObserver(OpenStackSession cloud, DesiredStack order) {
     }
 
     private static String progress(Map<String, Server> servers) {
-        long there =
-                servers.values().stream()
-                        .filter(server -> server.state() == Server.State.RUNNING)
-                        .count();
+        long there = servers.values().stream()
+                .filter(server -> server.state() == Server.State.RUNNING)
+                .count();
         return "Heat is updating the stack: %d of %s."
-                .formatted(
-                        there, PluralForms.count(servers.size(), "server exists", "servers exist"));
+                .formatted(there, PluralForms.count(servers.size(), "server exists", "servers exist"));
     }
 
     private static String failure(Stack stack, Map<String, StackResource> parts) {
@@ -97,12 +91,8 @@ record StackObserver(OpenStackSession cloud, DesiredStack order) {
     private String address(Map<String, StackResource> parts) {
         if (order.entrance().publicNetwork().isEmpty()) {
             return ready(parts, LoadBalancerTemplate.BALANCER)
-                    .flatMap(
-                            resource ->
-                                    find(
-                                            OpenStackService.OCTAVIA,
-                                            "/lbaas/loadbalancers/" + resource.id(),
-                                            "loadbalancer"))
+                    .flatMap(resource ->
+                            find(OpenStackService.OCTAVIA, "/lbaas/loadbalancers/" + resource.id(), "loadbalancer"))
                     .map(tree -> tree.path("vip_address").stringValue(""))
                     .orElse("");
         }
@@ -111,12 +101,7 @@ record StackObserver(OpenStackSession cloud, DesiredStack order) {
 
     private String publicAddress(Map<String, StackResource> parts, String name) {
         return ready(parts, name)
-                .flatMap(
-                        resource ->
-                                find(
-                                        OpenStackService.NEUTRON,
-                                        "/floatingips/" + resource.id(),
-                                        "floatingip"))
+                .flatMap(resource -> find(OpenStackService.NEUTRON, "/floatingips/" + resource.id(), "floatingip"))
                 .map(tree -> tree.path("floating_ip_address").stringValue(""))
                 .orElse("");
     }
@@ -128,8 +113,7 @@ record StackObserver(OpenStackSession cloud, DesiredStack order) {
                 .collect(Collectors.toMap(id -> id, id -> server(id, parts, members)));
     }
 
-    private static Server server(
-            String id, Map<String, StackResource> parts, Map<String, Member> members) {
+    private static Server server(String id, Map<String, StackResource> parts, Map<String, Member> members) {
         StackResource server = parts.getOrDefault(HeatTemplate.SERVER + id, StackResource.MISSING);
         StackResource member = parts.getOrDefault(HeatTemplate.MEMBER + id, StackResource.MISSING);
         Optional<StackResource> broken =
@@ -147,19 +131,11 @@ record StackObserver(OpenStackSession cloud, DesiredStack order) {
     /** Returns the pool members by id. */
     private Map<String, Member> members(Map<String, StackResource> parts) {
         return ready(parts, LoadBalancerTemplate.POOL)
-                .flatMap(
-                        pool ->
-                                find(
-                                        OpenStackService.OCTAVIA,
-                                        "/lbaas/pools/" + pool.id() + "/members",
-                                        "members"))
+                .flatMap(pool -> find(OpenStackService.OCTAVIA, "/lbaas/pools/" + pool.id() + "/members", "members"))
                 .map(JsonNode::valueStream)
                 .orElseGet(Stream::empty)
-                .collect(
-                        Collectors.toMap(
-                                tree -> tree.path("id").stringValue(""),
-                                StackObserver::member,
-                                (one, _) -> one));
+                .collect(Collectors.toMap(
+                        tree -> tree.path("id").stringValue(""), StackObserver::member, (one, _) -> one));
     }
 
     private static Member member(JsonNode tree) {

@@ -10,13 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Creates, updates and deletes Heat stacks. Safe for use by many threads, of which one at a time
- * cares for a stack. Blocks for the time of a few HTTP requests, never for the cloud's own work.
- * Remembers only tokens and what it tried last, so that another master can go on at any time.
+ * Creates, updates and deletes Heat stacks. Safe for use by many threads, of which one at a time cares for a stack.
+ * Blocks for the time of a few HTTP requests, never for the cloud's own work. Remembers only tokens and what it tried
+ * last, so that another master can go on at any time.
  *
- * <p>All methods throw a {@link dev.covey.model.ProblemException} if the cloud cannot be asked: it
- * does not answer, does not let the login in, or lacks a service. After a lost answer the next step
- * finds out what was done.
+ * <p>All methods throw a {@link dev.covey.model.ProblemException} if the cloud cannot be asked: it does not answer,
+ * does not let the login in, or lacks a service. After a lost answer the next step finds out what was done.
  */
 public final class StackReconciler {
 
@@ -42,14 +41,13 @@ public final class StackReconciler {
     }
 
     /**
-     * Takes one step towards the desired stack: creates it, updates its template, retries a failure
-     * (at most every 30 seconds), or only observes it.
+     * Takes one step towards the desired stack: creates it, updates its template, retries a failure (at most every 30
+     * seconds), or only observes it.
      *
      * @param confirm called before each mutation; throws if this master has lost leadership
      * @return the observed state, including any rejection by the cloud
      */
-    public ObservedStack reconcile(
-            CloudCredentials credentials, DesiredStack order, Runnable confirm) {
+    public ObservedStack reconcile(CloudCredentials credentials, DesiredStack order, Runnable confirm) {
         OpenStackSession session = new OpenStackSession(client, keystone, credentials);
         HeatClient heat = new HeatClient(session);
         Optional<Stack> found = heat.find(order.name());
@@ -69,9 +67,7 @@ public final class StackReconciler {
             State state = given.get().isBusy() ? State.COMING : State.SETTLED;
             ObservedStack seen = seen(session, given, order, state);
             boolean isWhole =
-                    state == State.COMING
-                            || !order.entrance().isBalanced()
-                            || !StackDriftDetector.areLikely(seen);
+                    state == State.COMING || !order.entrance().isBalanced() || !StackDriftDetector.areLikely(seen);
             if (isWhole || !markMissing(session, given.get(), confirm)) {
                 return seen;
             }
@@ -91,15 +87,16 @@ public final class StackReconciler {
             return false;
         }
         confirm.run();
-        List<OpenStackResponse> replies =
-                lost.stream()
-                        .map(part -> new HeatClient(session).markUnhealthy(stack, part))
-                        .toList();
+        List<OpenStackResponse> replies = lost.stream()
+                .map(part -> new HeatClient(session).markUnhealthy(stack, part))
+                .toList();
         return replies.stream().allMatch(OpenStackResponse::isSuccess);
     }
 
     private ObservedStack paused(DesiredStack order, HeatTemplate template, ObservedStack seen) {
-        return backoff.refusal(order.owner(), template.digest()).map(seen::failed).orElse(seen);
+        return backoff.refusal(order.owner(), template.digest())
+                .map(seen::failed)
+                .orElse(seen);
     }
 
     private static ObservedStack seen(
@@ -118,15 +115,12 @@ public final class StackReconciler {
             DesiredStack order,
             HeatTemplate template,
             Runnable confirm) {
-        Map<String, String> subnets =
-                new ProjectInventoryClient(session).subnets(template.networks());
-        HeatClient.StackRequest request =
-                new HeatClient.StackRequest(order.name(), order.owner(), template, subnets);
+        Map<String, String> subnets = new ProjectInventoryClient(session).subnets(template.networks());
+        HeatClient.StackRequest request = new HeatClient.StackRequest(order.name(), order.owner(), template, subnets);
         HeatClient heat = new HeatClient(session);
         confirm.run();
         OpenStackResponse response =
-                found.map(stack -> heat.replace(stack, request))
-                        .orElseGet(() -> heat.create(request));
+                found.map(stack -> heat.replace(stack, request)).orElseGet(() -> heat.create(request));
         if (response.isSuccess() || response.isBusy()) { // if busy, the next step retries
             backoff.end(order.owner());
         } else {
@@ -134,10 +128,7 @@ public final class StackReconciler {
         }
     }
 
-    /**
-     * Explains a rejection. Heat needs a Keystone trust, which application credentials often cannot
-     * create.
-     */
+    /** Explains a rejection. Heat needs a Keystone trust, which application credentials often cannot create. */
     private static String refusal(OpenStackResponse response, CloudCredentials credentials) {
         boolean isUntrusted = response.isForbidden() && credentials.byApplicationCredential();
         return isUntrusted
@@ -148,14 +139,13 @@ public final class StackReconciler {
     }
 
     /**
-     * Takes one step towards deleting a stack. A failed deletion is retried at most every 30
-     * seconds; calls in between throw its reason.
+     * Takes one step towards deleting a stack. A failed deletion is retried at most every 30 seconds; calls in between
+     * throw its reason.
      *
      * @param confirm as for {@link #reconcile}
      * @return whether the owner's stack is gone
      */
-    public boolean remove(
-            CloudCredentials credentials, String name, String owner, Runnable confirm) {
+    public boolean remove(CloudCredentials credentials, String name, String owner, Runnable confirm) {
         HeatClient heat = new HeatClient(new OpenStackSession(client, keystone, credentials));
         Optional<Stack> found = heat.find(name).filter(stack -> stack.isOf(owner));
         if (found.isEmpty()) {
@@ -171,8 +161,7 @@ public final class StackReconciler {
             return;
         }
         if (stack.isEnding() && !backoff.isOver(owner, END)) {
-            throw OpenStackProblems.refused(
-                    "Heat failed to delete it: " + OpenStackResponse.shortened(stack.reason()));
+            throw OpenStackProblems.refused("Heat failed to delete it: " + OpenStackResponse.shortened(stack.reason()));
         }
         confirm.run();
         OpenStackResponse response = heat.delete(stack);
@@ -209,7 +198,6 @@ public final class StackReconciler {
 
     /** Returns the project's inventory, for forms and name lookups. */
     public ProjectInventory inventory(CloudCredentials credentials) {
-        return new ProjectInventoryClient(new OpenStackSession(client, keystone, credentials))
-                .fetch();
+        return new ProjectInventoryClient(new OpenStackSession(client, keystone, credentials)).fetch();
     }
 }

@@ -1,7 +1,6 @@
 /**
- * Runs elastic clusters in OpenStack, each as a Heat stack of servers behind an Octavia load
- * balancer. Stack state lives in the cloud; {@link dev.covey.master.openstack.StackReconciler}
- * observes it and takes one step at a time.
+ * Runs elastic clusters in OpenStack, each as a Heat stack of servers behind an Octavia load balancer. Stack state
+ * lives in the cloud; {@link dev.covey.master.openstack.StackReconciler} observes it and takes one step at a time.
  */
 @NullMarked
 package dev.covey.master.openstack;

@@ -30,18 +30,15 @@ public record CancelOperation(String operation) implements Command {
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<OperationSpec, OperationStatus> old =
-                context.resources().find(Type.OPERATION, operation);
+        Resource<OperationSpec, OperationStatus> old = context.resources().find(Type.OPERATION, operation);
         OperationSpec was = old.spec();
-        boolean ended =
-                old.status()
-                        .filter(s -> s.attempt() == was.attempt())
-                        .map(s -> s.state().ended())
-                        .orElse(false);
+        boolean ended = old.status()
+                .filter(s -> s.attempt() == was.attempt())
+                .map(s -> s.state().ended())
+                .orElse(false);
         if (ended) {
             throw CommandPreconditions.conflict(
-                    "ended",
-                    "Expected an operation that runs, but '" + old.name() + "' has ended.");
+                    "ended", "Expected an operation that runs, but '" + old.name() + "' has ended.");
         }
         TransactionBuilder builder = context.newTransaction();
         if (!was.cancelled()) {

@@ -14,13 +14,12 @@ import dev.covey.model.Type;
 import dev.covey.pki.Sha256Digests;
 
 /**
- * Submits an operation's confirmation code. A wrong code is also committed and uses up a try; the
- * operation shows the result.
+ * Submits an operation's confirmation code. A wrong code is also committed and uses up a try; the operation shows the
+ * result.
  *
  * @param operation id or name
  */
-public record ConfirmOperation(String operation, String code, StoreSealer seals)
-        implements Command {
+public record ConfirmOperation(String operation, String code, StoreSealer seals) implements Command {
 
     @Override
     public Kind kind() {
@@ -34,20 +33,15 @@ public record ConfirmOperation(String operation, String code, StoreSealer seals)
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<OperationSpec, OperationStatus> old =
-                context.resources().find(Type.OPERATION, operation);
-        ConfirmationCode was =
-                old.spec()
-                        .confirmation()
-                        .filter(c -> c.isOpen(context.now()) && !old.spec().cancelled())
-                        .orElseThrow(
-                                () ->
-                                        CommandPreconditions.conflict(
-                                                "no_code_awaited",
-                                                "Expected an operation that waits for its code, but '%s' is not waiting for one. Start it again."
-                                                        .formatted(old.name())));
-        boolean right =
-                Sha256Digests.constantTimeEquals(seals.open(old.key().specRow(), was.code()), code);
+        Resource<OperationSpec, OperationStatus> old = context.resources().find(Type.OPERATION, operation);
+        ConfirmationCode was = old.spec()
+                .confirmation()
+                .filter(c -> c.isOpen(context.now()) && !old.spec().cancelled())
+                .orElseThrow(() -> CommandPreconditions.conflict(
+                        "no_code_awaited",
+                        "Expected an operation that waits for its code, but '%s' is not waiting for one. Start it again."
+                                .formatted(old.name())));
+        boolean right = Sha256Digests.constantTimeEquals(seals.open(old.key().specRow(), was.code()), code);
         return CommandPlan.of(
                 context.newTransaction().update(old, old.spec().with(was.tried(right))),
                 old.key(),

@@ -48,18 +48,18 @@ public final class ConfirmationEndpoints {
                         ONE + ":confirm",
                         AccessLevel.ADMIN,
                         EndpointDoc.takes(
-                                TAG,
-                                "Confirms an operation with its code.",
-                                ConfirmOperationRequest.class,
-                                OperationView.class).withoutPlan(),
+                                        TAG,
+                                        "Confirms an operation with its code.",
+                                        ConfirmOperationRequest.class,
+                                        OperationView.class)
+                                .withoutPlan(),
                         this::confirm),
                 ApiEndpoint.reads(
                         ONE + "/code",
                         AccessLevel.ADMIN,
                         EndpointDoc.reads(
                                 TAG,
-                                "Returns an operation's confirmation code. Requires root on the"
-                                        + " active master.",
+                                "Returns an operation's confirmation code. Requires root on the" + " active master.",
                                 ConfirmationEndpoints.OperationCodeView.class),
                         this::code));
     }
@@ -71,54 +71,38 @@ public final class ConfirmationEndpoints {
         FieldChecks.text("code", code, 1, 64);
         String name = call.variable("operation");
         CommandResult result = executor.execute(call, new ConfirmOperation(name, code, seals));
-        Resource<OperationSpec, OperationStatus> now =
-                executor.reader().local().find(Type.OPERATION, name);
+        Resource<OperationSpec, OperationStatus> now = executor.reader().local().find(Type.OPERATION, name);
         ConfirmationCode confirmation = now.spec().confirmation().orElseThrow();
         if (!confirmation.given()) {
-            throw new ProblemException(
-                    new Problem.Forbidden(
-                            "wrong_code",
-                            "Expected the code of operation '%s', but the code is wrong. You can"
-                                            .formatted(now.name())
-                                    + " try %s."
-                                            .formatted(
-                                                    PluralForms.count(
-                                                            confirmation.triesLeft(),
-                                                            "more time"))));
+            throw new ProblemException(new Problem.Forbidden(
+                    "wrong_code",
+                    "Expected the code of operation '%s', but the code is wrong. You can".formatted(now.name())
+                            + " try %s.".formatted(PluralForms.count(confirmation.triesLeft(), "more time"))));
         }
-        return CommandExecutor.withWriteHeaders(
-                executor.show(executor.reading(call), now), call, result);
+        return CommandExecutor.withWriteHeaders(executor.show(executor.reading(call), now), call, result);
     }
 
     private ApiResponse code(ApiCall call) {
-        boolean root =
-                call.caller().actor().name().startsWith("root@")
-                        && !call.caller().forwarded()
-                        && call.caller().session().isEmpty();
+        boolean root = call.caller().actor().name().startsWith("root@")
+                && !call.caller().forwarded()
+                && call.caller().session().isEmpty();
         if (!root || !executor.live().leadership().leadershipState().isActive()) {
-            throw new ProblemException(
-                    new Problem.Forbidden(
-                            "root_only",
-                            "Expected root on the active master itself. Find it with 'covey"
-                                    + " masters' and log in there."));
+            throw new ProblemException(new Problem.Forbidden(
+                    "root_only",
+                    "Expected root on the active master itself. Find it with 'covey" + " masters' and log in there."));
         }
         ReadResult readResult = executor.reading(call);
         Resource<OperationSpec, OperationStatus> operation =
                 readResult.resources().find(Type.OPERATION, call.variable("operation"));
-        ConfirmationCode confirmation =
-                operation
-                        .spec()
-                        .confirmation()
-                        .filter(c -> !c.given() && c.triesLeft() > 0)
-                        .orElseThrow(
-                                () ->
-                                        CommandPreconditions.conflict(
-                                                "no_code_awaited",
-                                                "Expected an operation that waits for its code, but"
-                                                        + " '%s' does not."
-                                                                .formatted(operation.name())));
-        return ApiResponse.json(
-                new OperationCodeView(seals.open(operation.key().specRow(), confirmation.code())));
+        ConfirmationCode confirmation = operation
+                .spec()
+                .confirmation()
+                .filter(c -> !c.given() && c.triesLeft() > 0)
+                .orElseThrow(() -> CommandPreconditions.conflict(
+                        "no_code_awaited",
+                        "Expected an operation that waits for its code, but"
+                                + " '%s' does not.".formatted(operation.name())));
+        return ApiResponse.json(new OperationCodeView(seals.open(operation.key().specRow(), confirmation.code())));
     }
 
     /**

@@ -22,12 +22,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 
 /**
- * Emails an operation's confirmation code if mail is configured. A row is written before sending,
- * so the next active master can resend an email with an unknown outcome, using the same code and
- * id.
+ * Emails an operation's confirmation code if mail is configured. A row is written before sending, so the next active
+ * master can resend an email with an unknown outcome, using the same code and id.
  */
-record ConfirmationMailer(
-        Resource<OperationSpec, OperationStatus> operation, ReconcileContext situation) {
+record ConfirmationMailer(Resource<OperationSpec, OperationStatus> operation, ReconcileContext situation) {
 
     /** The stored state: the epoch of the last send attempt and whether its outcome is known. */
     private record Sent(String epoch, boolean ended) {}
@@ -51,22 +49,18 @@ record ConfirmationMailer(
         return switch (update) {
             case EffectUpdate.Progress progress -> progress.line();
             case EffectUpdate.Done _ ->
-                    "the code was mailed to "
-                            + settings().map(m -> String.join(", ", m.to())).orElse("nobody");
+                "the code was mailed to "
+                        + settings().map(m -> String.join(", ", m.to())).orElse("nobody");
             case EffectUpdate.Failed failed ->
-                    "The code could not be mailed. Run 'covey operation show --code %s' as root on the active master to read it. %s"
-                            .formatted(operation.name(), failed.problem().message());
+                "The code could not be mailed. Run 'covey operation show --code %s' as root on the active master to read it. %s"
+                        .formatted(operation.name(), failed.problem().message());
         };
     }
 
     /** Returns a plan that records the email's state and sends it if still pending. */
     ReconcilePlan plan(TransactionBuilder builder, String why) {
         Optional<Sent> sent =
-                situation
-                        .view()
-                        .get(row(operation.id()))
-                        .map(StoreRow::value)
-                        .map(v -> Json.read(v, Sent.class));
+                situation.view().get(row(operation.id())).map(StoreRow::value).map(v -> Json.read(v, Sent.class));
         if (settings().isEmpty() || sent.filter(Sent::ended).isPresent()) {
             return ReconcilePlan.of(builder, why);
         }
@@ -95,13 +89,11 @@ record ConfirmationMailer(
         ConfirmationCode code = operation.spec().confirmation().orElseThrow();
         String name = cluster().map(Resource::name).orElse("");
         boolean deletion = operation.spec().type().equals(OperationSpec.CLUSTER_DELETE);
-        String request =
-                deletion
-                        ? "DELETE cluster '%s' and stop all its nodes".formatted(name)
-                        : "change the active master of '%s' from %s"
-                                .formatted(name, operation.spec().subject());
-        String text =
-                """
+        String request = deletion
+                ? "DELETE cluster '%s' and stop all its nodes".formatted(name)
+                : "change the active master of '%s' from %s"
+                        .formatted(name, operation.spec().subject());
+        String text = """
                 %s asked to %s.
 
                 To confirm, enter the code below in the console, or run
@@ -113,13 +105,12 @@ record ConfirmationMailer(
                     covey operation cancel %s
 
                 The code is valid until %s:\
-                """
-                        .formatted(
-                                operation.spec().actor(),
-                                request,
-                                operation.name(),
-                                operation.name(),
-                                DateTimeFormatter.ISO_INSTANT.format(code.until()));
+                """.formatted(
+                        operation.spec().actor(),
+                        request,
+                        operation.name(),
+                        operation.name(),
+                        DateTimeFormatter.ISO_INSTANT.format(code.until()));
         return new EmailMessage(
                 "code-" + operation.id(),
                 operation.meta().createdAt(),

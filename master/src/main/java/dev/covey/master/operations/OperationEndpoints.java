@@ -35,8 +35,7 @@ public final class OperationEndpoints {
     private final ServerProvisioner provisioner;
 
     /** Creates the endpoints. */
-    public OperationEndpoints(
-            CommandExecutor executor, ListHandler lists, ServerProvisioner provisioner) {
+    public OperationEndpoints(CommandExecutor executor, ListHandler lists, ServerProvisioner provisioner) {
         this.executor = executor;
         this.lists = lists;
         this.provisioner = provisioner;
@@ -53,10 +52,7 @@ public final class OperationEndpoints {
                 ApiEndpoint.reads(
                         ONE,
                         AccessLevel.VIEWER,
-                        EndpointDoc.reads(
-                                TAG,
-                                "Returns an operation with its stages and log.",
-                                OperationView.class),
+                        EndpointDoc.reads(TAG, "Returns an operation with its stages and log.", OperationView.class),
                         this::get),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -74,9 +70,7 @@ public final class OperationEndpoints {
                         ONE + ":cancel",
                         AccessLevel.ADMIN,
                         EndpointDoc.reads(TAG, "Cancels an operation.", OperationView.class),
-                        call ->
-                                executor.change(
-                                        call, new CancelOperation(call.variable("operation")))),
+                        call -> executor.change(call, new CancelOperation(call.variable("operation")))),
                 ApiEndpoint.reads(
                         SELF + "/events",
                         AccessLevel.VIEWER,
@@ -86,8 +80,7 @@ public final class OperationEndpoints {
 
     private ApiResponse get(ApiCall call) {
         ReadResult result = executor.reading(call);
-        return executor.show(
-                result, result.resources().find(Type.OPERATION, call.variable("operation")));
+        return executor.show(result, result.resources().find(Type.OPERATION, call.variable("operation")));
     }
 
     private ApiResponse retry(ApiCall call) {

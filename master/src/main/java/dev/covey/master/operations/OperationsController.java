@@ -33,10 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Starts, resumes and cancels long-running operations and writes their status. Keyed by operation
- * id.
- */
+/** Starts, resumes and cancels long-running operations and writes their status. Keyed by operation id. */
 public final class OperationsController implements Controller {
     /** The stored marker of a running attempt. */
     private record Running(int attempt, String epoch) {}
@@ -60,9 +57,7 @@ public final class OperationsController implements Controller {
 
     @Override
     public Set<ControllerOutput> outputs() {
-        return Set.of(
-                ControllerOutput.status(Kind.OPERATION),
-                ControllerOutput.rows(OperationEffect.PREFIX));
+        return Set.of(ControllerOutput.status(Kind.OPERATION), ControllerOutput.rows(OperationEffect.PREFIX));
     }
 
     @Override
@@ -85,13 +80,10 @@ public final class OperationsController implements Controller {
     private static ReconcilePlan clear(String key, ReconcileContext context) {
         TransactionBuilder builder = context.newTransaction();
         forget(key, context, builder);
-        return builder.isEmpty()
-                ? ReconcilePlan.NOTHING
-                : ReconcilePlan.of(builder, "the operation is gone");
+        return builder.isEmpty() ? ReconcilePlan.NOTHING : ReconcilePlan.of(builder, "the operation is gone");
     }
 
-    private static void forget(
-            String operation, ReconcileContext context, TransactionBuilder builder) {
+    private static void forget(String operation, ReconcileContext context, TransactionBuilder builder) {
         Stream.of(
                         OperationEffect.row(operation),
                         OperationEffect.stepsRow(operation),
@@ -100,11 +92,9 @@ public final class OperationsController implements Controller {
                 .forEach(builder::delete);
     }
 
-    private ReconcilePlan plan(
-            Resource<OperationSpec, OperationStatus> operation, ReconcileContext context) {
+    private ReconcilePlan plan(Resource<OperationSpec, OperationStatus> operation, ReconcileContext context) {
         OperationSpec spec = operation.spec();
-        Optional<OperationStatus> status =
-                operation.status().filter(s -> s.attempt() == spec.attempt());
+        Optional<OperationStatus> status = operation.status().filter(s -> s.attempt() == spec.attempt());
         if (status.isEmpty()) {
             return begin(operation, context);
         }
@@ -117,18 +107,13 @@ public final class OperationsController implements Controller {
         return goOn(operation, status.get(), context);
     }
 
-    private ReconcilePlan begin(
-            Resource<OperationSpec, OperationStatus> operation, ReconcileContext context) {
+    private ReconcilePlan begin(Resource<OperationSpec, OperationStatus> operation, ReconcileContext context) {
         OperationSpec spec = operation.spec();
         Optional<OperationJob> job = jobs.of(spec.type());
         List<String> log = operation.status().map(OperationStatus::log).orElse(List.of());
-        OperationProgress progress =
-                OperationProgress.begun(
-                                spec.attempt(),
-                                job.map(OperationJob::stages).orElse(List.of()),
-                                log,
-                                context.time())
-                        .line("attempt %d, epoch %s".formatted(spec.attempt(), context.epoch()));
+        OperationProgress progress = OperationProgress.begun(
+                        spec.attempt(), job.map(OperationJob::stages).orElse(List.of()), log, context.time())
+                .line("attempt %d, epoch %s".formatted(spec.attempt(), context.epoch()));
         if (spec.cancelled()) {
             return write(operation, progress.ended(State.CANCELLED, "cancelled"), context);
         }
@@ -136,18 +121,12 @@ public final class OperationsController implements Controller {
             String why = "This version does not support the operation '" + spec.type() + "'.";
             return write(operation, progress.ended(State.FAILED, why), context);
         }
-        return spec.awaitsCode()
-                ? await(operation, progress, context)
-                : write(operation, progress, context);
+        return spec.awaitsCode() ? await(operation, progress, context) : write(operation, progress, context);
     }
 
-    /**
-     * Waits for the confirmation code; cancels the operation when it expires or no tries are left.
-     */
+    /** Waits for the confirmation code; cancels the operation when it expires or no tries are left. */
     private static ReconcilePlan await(
-            Resource<OperationSpec, OperationStatus> operation,
-            OperationProgress progress,
-            ReconcileContext context) {
+            Resource<OperationSpec, OperationStatus> operation, OperationProgress progress, ReconcileContext context) {
         ConfirmationCode code = operation.spec().confirmation().orElseThrow();
         if (operation.spec().cancelled()) {
             return write(operation, progress.ended(State.CANCELLED, "cancelled"), context);
@@ -157,9 +136,7 @@ public final class OperationsController implements Controller {
         }
         if (!code.isOpen(context.time())) {
             String why =
-                    code.triesLeft() == 0
-                            ? "Too many wrong codes were entered."
-                            : "The code was not entered in time.";
+                    code.triesLeft() == 0 ? "Too many wrong codes were entered." : "The code was not entered in time.";
             return write(operation, progress.ended(State.CANCELLED, why), context);
         }
         Duration left = Duration.between(context.time(), code.until()).plusMillis(1);
@@ -170,9 +147,7 @@ public final class OperationsController implements Controller {
     }
 
     private ReconcilePlan goOn(
-            Resource<OperationSpec, OperationStatus> operation,
-            OperationStatus status,
-            ReconcileContext context) {
+            Resource<OperationSpec, OperationStatus> operation, OperationStatus status, ReconcileContext context) {
         OperationProgress progress = new OperationProgress(status, context.time());
         if (!isOfThisTerm(operation, context)) {
             return takeOver(operation, progress, context);
@@ -181,10 +156,9 @@ public final class OperationsController implements Controller {
         for (EffectUpdate update : context.news()) {
             if (update.effect() instanceof OperationEffect effect
                     && effect.spec().attempt() == status.attempt()) {
-                progress =
-                        isInterrupted(operation, update)
-                                ? progress.line("leadership was uncertain; resuming")
-                                : progress.apply(update, operation.spec().cancelled());
+                progress = isInterrupted(operation, update)
+                        ? progress.line("leadership was uncertain; resuming")
+                        : progress.apply(update, operation.spec().cancelled());
                 told = true;
             }
         }
@@ -194,11 +168,10 @@ public final class OperationsController implements Controller {
     }
 
     /**
-     * Returns whether a resumable job stopped only because leadership was unconfirmed. It must then
-     * be restarted, by this master or the next, instead of failing.
+     * Returns whether a resumable job stopped only because leadership was unconfirmed. It must then be restarted, by
+     * this master or the next, instead of failing.
      */
-    private boolean isInterrupted(
-            Resource<OperationSpec, OperationStatus> operation, EffectUpdate update) {
+    private boolean isInterrupted(Resource<OperationSpec, OperationStatus> operation, EffectUpdate update) {
         return update instanceof EffectUpdate.Failed(var _, var problem)
                 && problem.code().equals(EffectScope.UNCONFIRMED)
                 && !operation.spec().cancelled()
@@ -209,8 +182,7 @@ public final class OperationsController implements Controller {
         return jobs.of(operation.spec().type()).map(OperationJob::resumable).orElse(false);
     }
 
-    private static boolean isOfThisTerm(
-            Resource<OperationSpec, OperationStatus> operation, ReconcileContext context) {
+    private static boolean isOfThisTerm(Resource<OperationSpec, OperationStatus> operation, ReconcileContext context) {
         Running running = new Running(operation.spec().attempt(), context.epoch());
         return context.view()
                 .get(OperationEffect.row(operation.id()))
@@ -221,9 +193,7 @@ public final class OperationsController implements Controller {
 
     /** Resumes or fails an operation started in an earlier leader term. */
     private ReconcilePlan takeOver(
-            Resource<OperationSpec, OperationStatus> operation,
-            OperationProgress progress,
-            ReconcileContext context) {
+            Resource<OperationSpec, OperationStatus> operation, OperationProgress progress, ReconcileContext context) {
         if (operation.spec().cancelled()) {
             return write(operation, progress.ended(State.CANCELLED, "cancelled"), context);
         }
@@ -233,27 +203,19 @@ public final class OperationsController implements Controller {
                         operation,
                         progress.ended(
                                 State.FAILED,
-                                "The active master changed, and this operation cannot be resumed."
-                                        + " Retry it."),
+                                "The active master changed, and this operation cannot be resumed." + " Retry it."),
                         context);
     }
 
     /** Writes the status and, while the operation runs, its marker row. */
     private static ReconcilePlan write(
-            Resource<OperationSpec, OperationStatus> operation,
-            OperationProgress progress,
-            ReconcileContext context) {
+            Resource<OperationSpec, OperationStatus> operation, OperationProgress progress, ReconcileContext context) {
         OperationStatus now = progress.status();
         TransactionBuilder builder = context.newTransaction();
         builder.status(operation.key(), now);
         String row = OperationEffect.row(operation.id());
-        String words =
-                "%s '%s' attempt %d: %s"
-                        .formatted(
-                                operation.spec().type(),
-                                operation.name(),
-                                now.attempt(),
-                                EnumNames.of(now.state()));
+        String words = "%s '%s' attempt %d: %s"
+                .formatted(operation.spec().type(), operation.name(), now.attempt(), EnumNames.of(now.state()));
         if (now.state().ended()) {
             forget(operation.id(), context, builder);
             emitEvent(operation, now, context, builder);
@@ -263,8 +225,7 @@ public final class OperationsController implements Controller {
         if (!isOfThisTerm(operation, context)) {
             builder.put(row, running);
         }
-        return ReconcilePlan.of(builder, words)
-                .with(new OperationEffect(operation.id(), operation.spec()));
+        return ReconcilePlan.of(builder, words).with(new OperationEffect(operation.id(), operation.spec()));
     }
 
     private static void emitEvent(
@@ -274,13 +235,12 @@ public final class OperationsController implements Controller {
             TransactionBuilder builder) {
         boolean failed = now.state() == State.FAILED;
         Severity severity = failed ? Severity.WARNING : Severity.NOTICE;
-        String text =
-                "Operation '%s' (%s) has ended: %s.%s"
-                        .formatted(
-                                operation.name(),
-                                operation.spec().type(),
-                                EnumNames.of(now.state()),
-                                failed ? " " + now.result() : "");
+        String text = "Operation '%s' (%s) has ended: %s.%s"
+                .formatted(
+                        operation.name(),
+                        operation.spec().type(),
+                        EnumNames.of(now.state()),
+                        failed ? " " + now.result() : "");
         context.event(
                 builder,
                 new EventSpec(severity, "operation_ended", operation.key().toString(), text));

@@ -30,13 +30,11 @@ public record RetryOperation(String operation) implements Command {
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<OperationSpec, OperationStatus> old =
-                context.resources().find(Type.OPERATION, operation);
-        OperationStatus.State state =
-                old.status()
-                        .filter(s -> s.attempt() == old.spec().attempt())
-                        .map(OperationStatus::state)
-                        .orElse(OperationStatus.State.PENDING);
+        Resource<OperationSpec, OperationStatus> old = context.resources().find(Type.OPERATION, operation);
+        OperationStatus.State state = old.status()
+                .filter(s -> s.attempt() == old.spec().attempt())
+                .map(OperationStatus::state)
+                .orElse(OperationStatus.State.PENDING);
         if (state != OperationStatus.State.FAILED && state != OperationStatus.State.CANCELLED) {
             throw CommandPreconditions.conflict(
                     "not_failed",
@@ -46,12 +44,10 @@ public record RetryOperation(String operation) implements Command {
         if (old.spec().confirmation().isPresent()) {
             throw CommandPreconditions.conflict(
                     "needs_new_code",
-                    "Expected an operation that needs no code, but '%s' had a single-use code."
-                                    .formatted(old.name())
+                    "Expected an operation that needs no code, but '%s' had a single-use code.".formatted(old.name())
                             + " Start a new one.");
         }
         OperationSpec spec = old.spec().nextAttempt();
-        return CommandPlan.of(
-                context.newTransaction().update(old, spec), old.key(), "attempt " + spec.attempt());
+        return CommandPlan.of(context.newTransaction().update(old, spec), old.key(), "attempt " + spec.attempt());
     }
 }

@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Serves {@code GET /v1/epoch}, which reports how current this master's copy of the database is. It
- * is used without quorum and by returning masters that may have been removed, so it needs no
- * certificate and reveals no secrets or names.
+ * Serves {@code GET /v1/epoch}, which reports how current this master's copy of the database is. It is used without
+ * quorum and by returning masters that may have been removed, so it needs no certificate and reveals no secrets or
+ * names.
  */
 public final class EpochEndpoint {
 
@@ -40,35 +40,31 @@ public final class EpochEndpoint {
 
     /** Returns the endpoint. */
     public List<ApiEndpoint> endpoints() {
-        return List.of(
-                ApiEndpoint.reads(
-                        "/v1/epoch",
-                        AccessLevel.PUBLIC,
-                        EndpointDoc.reads(
+        return List.of(ApiEndpoint.reads(
+                "/v1/epoch",
+                AccessLevel.PUBLIC,
+                EndpointDoc.reads(
                                 "system",
                                 "Returns the incarnation, term and revision of this master's copy"
                                         + " of the database.",
-                                EpochView.class).forNodes(),
-                        this::show));
+                                EpochView.class)
+                        .forNodes(),
+                this::show));
     }
 
     private ApiResponse show(ApiCall call) {
         ReadResult result = reader.reading(call.request());
         StoreView view = result.resources().view();
         QuorumView group = live.quorum().view();
-        return result.mark(
-                ApiResponse.json(
-                        new EpochView(
-                                self,
-                                view.incarnation(),
-                                result.staleSeconds().isEmpty(),
-                                group.leader().orElse(""),
-                                group.term(),
-                                view.revision(),
-                                ClusterTime.read(view),
-                                RecoveryRecord.all(view).stream()
-                                        .map(EpochEndpoint::summary)
-                                        .toList())));
+        return result.mark(ApiResponse.json(new EpochView(
+                self,
+                view.incarnation(),
+                result.staleSeconds().isEmpty(),
+                group.leader().orElse(""),
+                group.term(),
+                view.revision(),
+                ClusterTime.read(view),
+                RecoveryRecord.all(view).stream().map(EpochEndpoint::summary).toList())));
     }
 
     private static PastRecovery summary(RecoveryRecord recovery) {
@@ -93,9 +89,5 @@ public final class EpochEndpoint {
 
     /** One forced recovery. */
     record PastRecovery(
-            long incarnation,
-            Instant at,
-            String survivor,
-            List<String> lost,
-            RecoveryRecord.LogPosition had) {}
+            long incarnation, Instant at, String survivor, List<String> lost, RecoveryRecord.LogPosition had) {}
 }

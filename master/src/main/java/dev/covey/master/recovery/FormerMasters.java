@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Where the masters were before the last recovery or restore. One of them may still run, or may
- * have been recovered too.
+ * Where the masters were before the last recovery or restore. One of them may still run, or may have been recovered
+ * too.
  *
  * @param at when this incarnation began
  */
@@ -34,12 +34,10 @@ public record FormerMasters(Instant at, List<Address> masters) {
                 at,
                 before.list(Type.NODE).stream()
                         .filter(node -> node.spec().master())
-                        .map(
-                                node ->
-                                        new Address(
-                                                node.id(),
-                                                node.spec().address(),
-                                                node.spec().ports().https()))
+                        .map(node -> new Address(
+                                node.id(),
+                                node.spec().address(),
+                                node.spec().ports().https()))
                         .toList());
     }
 

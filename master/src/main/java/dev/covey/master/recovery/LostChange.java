@@ -32,13 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param by who did it; empty if nobody's name was written down
  */
 public record LostChange(
-        long revision,
-        String what,
-        String kind,
-        String id,
-        String name,
-        Optional<Instant> at,
-        String by) {
+        long revision, String what, String kind, String id, String name, Optional<Instant> at, String by) {
 
     private static final Set<Kind> NOT_SHOWN = EnumSet.of(Kind.EVENT, Kind.AUDIT, Kind.SESSION);
 
@@ -46,10 +40,9 @@ public record LostChange(
     public static List<LostChange> of(List<KeySpaceCommit> commits) {
         List<LostChange> changes = new ArrayList<>();
         for (KeySpaceCommit commit : commits) {
-            Optional<Resource<ResourceSpec, ResourceStatus>> audit =
-                    commit.events().stream()
-                            .flatMap(event -> resource(event.current(), Kind.AUDIT).stream())
-                            .findFirst();
+            Optional<Resource<ResourceSpec, ResourceStatus>> audit = commit.events().stream()
+                    .flatMap(event -> resource(event.current(), Kind.AUDIT).stream())
+                    .findFirst();
             for (KeyEvent event : commit.events()) {
                 change(event, audit).or(() -> configFile(event)).ifPresent(changes::add);
             }
@@ -57,29 +50,26 @@ public record LostChange(
         return changes;
     }
 
-    private static Optional<LostChange> change(
-            KeyEvent event, Optional<Resource<ResourceSpec, ResourceStatus>> audit) {
+    private static Optional<LostChange> change(KeyEvent event, Optional<Resource<ResourceSpec, ResourceStatus>> audit) {
         Optional<Kind> kind = kind(event.key()).filter(k -> !NOT_SHOWN.contains(k));
         if (kind.isEmpty()) {
             return Optional.empty();
         }
         boolean deleted = event.kind() == KeyEvent.Kind.DELETE;
         @Nullable KeyValue told = deleted ? event.previous() : event.current();
-        String name =
-                Optional.ofNullable(told)
-                        .flatMap(value -> resource(value, kind.get()))
-                        .map(Resource::name)
-                        .orElse("");
+        String name = Optional.ofNullable(told)
+                .flatMap(value -> resource(value, kind.get()))
+                .map(Resource::name)
+                .orElse("");
         String key = event.key().utf8();
-        return Optional.of(
-                new LostChange(
-                        event.current().modRevision(),
-                        what(event),
-                        kind.get().word(),
-                        key.substring(key.lastIndexOf('/') + 1),
-                        name,
-                        audit.map(line -> line.meta().createdAt()),
-                        audit.map(line -> ((AuditSpec) line.spec()).actor()).orElse("")));
+        return Optional.of(new LostChange(
+                event.current().modRevision(),
+                what(event),
+                kind.get().word(),
+                key.substring(key.lastIndexOf('/') + 1),
+                name,
+                audit.map(line -> line.meta().createdAt()),
+                audit.map(line -> ((AuditSpec) line.spec()).actor()).orElse("")));
     }
 
     private static Optional<LostChange> configFile(KeyEvent event) {
@@ -88,21 +78,18 @@ public record LostChange(
             return Optional.empty();
         }
         String path = key.substring(ConfigTree.ENTRIES.length());
-        Optional<ConfigEntry.Author> author =
-                event.kind() == KeyEvent.Kind.DELETE
-                        ? Optional.empty()
-                        : Optional.of(
-                                Json.read(event.current().value().shared(), ConfigEntry.class)
-                                        .author());
-        return Optional.of(
-                new LostChange(
-                        event.current().modRevision(),
-                        what(event),
-                        "file",
-                        path,
-                        path,
-                        author.map(ConfigEntry.Author::at),
-                        author.map(ConfigEntry.Author::actor).orElse("")));
+        Optional<ConfigEntry.Author> author = event.kind() == KeyEvent.Kind.DELETE
+                ? Optional.empty()
+                : Optional.of(Json.read(event.current().value().shared(), ConfigEntry.class)
+                        .author());
+        return Optional.of(new LostChange(
+                event.current().modRevision(),
+                what(event),
+                "file",
+                path,
+                path,
+                author.map(ConfigEntry.Author::at),
+                author.map(ConfigEntry.Author::actor).orElse("")));
     }
 
     private static String what(KeyEvent event) {
@@ -120,14 +107,12 @@ public record LostChange(
     }
 
     /** Decodes a row; empty if it is of another kind or unreadable by this version. */
-    private static Optional<Resource<ResourceSpec, ResourceStatus>> resource(
-            KeyValue row, Kind kind) {
+    private static Optional<Resource<ResourceSpec, ResourceStatus>> resource(KeyValue row, Kind kind) {
         if (row.value().isEmpty() || !row.key().utf8().startsWith(Key.specPrefix(kind))) {
             return Optional.empty();
         }
         try {
-            return Optional.of(
-                    RowCodec.read(kind, row.value().shared(), row.modRevision(), Optional.empty()));
+            return Optional.of(RowCodec.read(kind, row.value().shared(), row.modRevision(), Optional.empty()));
         } catch (ProblemException e) {
             return Optional.empty();
         }

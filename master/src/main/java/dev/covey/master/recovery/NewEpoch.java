@@ -20,15 +20,14 @@ import dev.covey.runtime.store.StoreIncarnation;
 import java.util.stream.Collectors;
 
 /**
- * Builds the database contents after a recovery or restore: a new incarnation without the lost
- * masters, their inbounds, join strings and sessions.
+ * Builds the database contents after a recovery or restore: a new incarnation without the lost masters, their inbounds,
+ * join strings and sessions.
  *
  * @param cause the audit's word for what was done
  * @param event the same as the reason of an event
  * @param source what the epoch began with, for people
  */
-public record NewEpoch(
-        RecoveryRecord recovery, String cause, String event, String source, IdGenerator ids) {
+public record NewEpoch(RecoveryRecord recovery, String cause, String event, String source, IdGenerator ids) {
 
     private static final int LONGEST = 400;
 
@@ -46,25 +45,17 @@ public record NewEpoch(
         resources
                 .get(Type.NODE, recovery.survivor())
                 .filter(node -> node.spec().observer())
-                .ifPresent(
-                        node ->
-                                builder.update(
-                                        node,
-                                        node.spec().withRoles(AddMaster.voting(node.spec()))));
+                .ifPresent(node -> builder.update(node, node.spec().withRoles(AddMaster.voting(node.spec()))));
         resources.list(Type.JOIN_STRING).forEach(builder::delete);
         resources.list(Type.SESSION).forEach(builder::delete);
         return next.apply(PreparedTransaction.writes(builder.changes()));
     }
 
     private TransactionBuilder told(Resources current) {
-        String names =
-                recovery.lost().stream()
-                        .map(RecoveryRecord.Lost::name)
-                        .collect(Collectors.joining(", "));
-        String all =
-                names.length() <= LONGEST
-                        ? names
-                        : PluralForms.count(recovery.lost().size(), "master");
+        String names = recovery.lost().stream().map(RecoveryRecord.Lost::name).collect(Collectors.joining(", "));
+        String all = names.length() <= LONGEST
+                ? names
+                : PluralForms.count(recovery.lost().size(), "master");
         String without = names.isEmpty() ? "" : " without " + all + ". What only they had is lost";
         TransactionBuilder builder = new TransactionBuilder(current.view());
         builder.put(recovery.put());

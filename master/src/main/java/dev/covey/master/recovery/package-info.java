@@ -1,7 +1,4 @@
-/**
- * Builds the initial state after a forced recovery or restore, and lists the changes that were
- * lost.
- */
+/** Builds the initial state after a forced recovery or restore, and lists the changes that were lost. */
 @NullMarked
 package dev.covey.master.recovery;
 

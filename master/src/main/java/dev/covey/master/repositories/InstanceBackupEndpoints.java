@@ -51,18 +51,16 @@ public record InstanceBackupEndpoints(
     /**
      * The request to back up instances now.
      *
-     * @param instances Names or ids. Default: those of the schedule, which are all unless it names
-     *     some.
+     * @param instances Names or ids. Default: those of the schedule, which are all unless it names some.
      */
     record SaveInstancesRequest(Optional<List<String>> instances) {}
 
     /**
      * The request for one file of a backup.
      *
-     * @param path In a container, or within a virtual machine's file system. A final slash lists a
-     *     directory.
-     * @param volume The volume's name when it was saved. Default: the root disk, or the volume that
-     *     a container had mounted there.
+     * @param path In a container, or within a virtual machine's file system. A final slash lists a directory.
+     * @param volume The volume's name when it was saved. Default: the root disk, or the volume that a container had
+     *     mounted there.
      * @param partition Default: the first that has the path.
      */
     record BackupFileRequest(
@@ -78,12 +76,7 @@ public record InstanceBackupEndpoints(
      * @param diskBytes The size of its volumes.
      */
     record InstanceBackupView(
-            String id,
-            String instance,
-            String instanceName,
-            boolean vm,
-            long diskBytes,
-            Instant savedAt) {}
+            String id, String instance, String instanceName, boolean vm, long diskBytes, Instant savedAt) {}
 
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
@@ -93,16 +86,9 @@ public record InstanceBackupEndpoints(
                         AccessLevel.VIEWER,
                         ForwardingPolicy.ACTIVE,
                         EndpointDoc.lists(
-                                TAG,
-                                "Lists the backups in a repository, newest first.",
-                                InstanceBackupView.class),
+                                TAG, "Lists the backups in a repository, newest first.", InstanceBackupView.class),
                         this::list),
-                ArchiveEndpoints.starts(
-                        ALL,
-                        TAG,
-                        "Backs up instances now.",
-                        SaveInstancesRequest.class,
-                        this::save),
+                ArchiveEndpoints.starts(ALL, TAG, "Backs up instances now.", SaveInstancesRequest.class, this::save),
                 bodiless(
                         RequestMethod.POST,
                         RepositoryEndpoints.ONE + ":verify",
@@ -112,8 +98,7 @@ public record InstanceBackupEndpoints(
                 ArchiveEndpoints.starts(
                         ONE + ":restore",
                         TAG,
-                        "Creates an instance from a backup. An instance's name stands for its"
-                                + " newest backup.",
+                        "Creates an instance from a backup. An instance's name stands for its" + " newest backup.",
                         CopyInstanceRequest.class,
                         this::restore),
                 ApiEndpoint.writes(
@@ -129,18 +114,13 @@ public record InstanceBackupEndpoints(
                         this::read));
     }
 
-    private static ApiEndpoint bodiless(
-            RequestMethod method, String path, String summary, EndpointHandler handler) {
+    private static ApiEndpoint bodiless(RequestMethod method, String path, String summary, EndpointHandler handler) {
         return ApiEndpoint.writes(
                 method,
                 path,
                 AccessLevel.ADMIN,
                 new EndpointDoc(
-                        TAG,
-                        summary,
-                        EndpointDoc.Payload.NONE,
-                        202,
-                        EndpointDoc.Payload.of(OperationView.class)),
+                        TAG, summary, EndpointDoc.Payload.NONE, 202, EndpointDoc.Payload.of(OperationView.class)),
                 handler);
     }
 
@@ -150,37 +130,26 @@ public record InstanceBackupEndpoints(
 
     private ApiResponse list(ApiCall call) {
         Resources resources = executor.reader().local();
-        return ApiResponse.json(
-                new ResourceList<>(
-                        repository(call).backups(resources, broker, seals).stream()
-                                .map(
-                                        each ->
-                                                new InstanceBackupView(
-                                                        each.getId(),
-                                                        each.getInstance(),
-                                                        each.getName(),
-                                                        each.getMachine(),
-                                                        each.getDiskBytes(),
-                                                        Instant.ofEpochMilli(
-                                                                each.getSavedMillis())))
-                                .toList(),
-                        resources.view().revision()));
+        return ApiResponse.json(new ResourceList<>(
+                repository(call).backups(resources, broker, seals).stream()
+                        .map(each -> new InstanceBackupView(
+                                each.getId(),
+                                each.getInstance(),
+                                each.getName(),
+                                each.getMachine(),
+                                each.getDiskBytes(),
+                                Instant.ofEpochMilli(each.getSavedMillis())))
+                        .toList(),
+                resources.view().revision()));
     }
 
     private StoredBackup backup(ApiCall call) {
         String wanted = call.variable("backup");
         return repository(call).backups(executor.reader().local(), broker, seals).stream()
-                .filter(
-                        each ->
-                                each.getId().equals(wanted)
-                                        || each.getName().equalsIgnoreCase(wanted))
+                .filter(each -> each.getId().equals(wanted) || each.getName().equalsIgnoreCase(wanted))
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                CommandPreconditions.conflict(
-                                        "no_backup",
-                                        "There is no backup of or with the id '%s'."
-                                                .formatted(wanted)));
+                .orElseThrow(() -> CommandPreconditions.conflict(
+                        "no_backup", "There is no backup of or with the id '%s'.".formatted(wanted)));
     }
 
     private ApiResponse save(ApiCall call) {
@@ -193,17 +162,14 @@ public record InstanceBackupEndpoints(
                 Map.of(
                         RepositoryJob.INSTANCES,
                         names.stream()
-                                .map(name -> InstanceManifest.find(resources, name).id())
+                                .map(name ->
+                                        InstanceManifest.find(resources, name).id())
                                 .collect(Collectors.joining(","))));
     }
 
     private ApiResponse delete(ApiCall call) {
         String id = backup(call).getId();
-        FieldChecks.that(
-                id.equals(call.variable("backup")),
-                "backup",
-                "the id of a backup",
-                call.variable("backup"));
+        FieldChecks.that(id.equals(call.variable("backup")), "backup", "the id of a backup", call.variable("backup"));
         return start(call, RepositoryJob.Action.DELETE, Map.of(RepositoryJob.BACKUP, id));
     }
 
@@ -214,32 +180,25 @@ public record InstanceBackupEndpoints(
         return executor.accept(
                 call,
                 new CheckedOperation(
-                        "start",
-                        new StartOperation(ids.id(), action.type, name, parameters),
-                        (resources, builder) -> {
+                        "start", new StartOperation(ids.id(), action.type, name, parameters), (resources, builder) -> {
                             // Only a check leaves all data where a running restore expects it.
                             requireIdle(
                                     resources,
                                     name,
-                                    type ->
-                                            action != RepositoryJob.Action.VERIFY
-                                                    || !type.equals(RepositoryJob.RESTORE));
+                                    type -> action != RepositoryJob.Action.VERIFY
+                                            || !type.equals(RepositoryJob.RESTORE));
                             builder.expectUnchanged(Key.specPrefix(Kind.OPERATION));
                         }));
     }
 
     /** Refuses while an operation of these types uses a repository. */
     static void requireIdle(Resources resources, String name, Predicate<String> types) {
-        BackupRepository.find(resources, name)
-                .unfinished(resources, types)
-                .ifPresent(
-                        operation -> {
-                            throw CommandPreconditions.conflict(
-                                    "repository_busy",
-                                    "Expected repository '%s' to be idle.".formatted(name)
-                                            + " Wait, or run 'covey operation cancel %s'."
-                                                    .formatted(operation.name()));
-                        });
+        BackupRepository.find(resources, name).unfinished(resources, types).ifPresent(operation -> {
+            throw CommandPreconditions.conflict(
+                    "repository_busy",
+                    "Expected repository '%s' to be idle.".formatted(name)
+                            + " Wait, or run 'covey operation cancel %s'.".formatted(operation.name()));
+        });
     }
 
     private ApiResponse restore(ApiCall call) {
@@ -270,20 +229,16 @@ public record InstanceBackupEndpoints(
         Resources resources = executor.reader().local();
         BackupRepository repository = repository(call);
         String id = backup(call).getId();
-        var _ =
-                executor.execute(
-                        call,
-                        new RecordDownload(
-                                resources.needOwnCluster().key(), "a file of backup " + id));
+        var _ = executor.execute(
+                call, new RecordDownload(resources.needOwnCluster().key(), "a file of backup " + id));
         ArchiveTransfer.End source = repository.source(repository.worker(resources), id, seals);
-        var file =
-                ArchiveRequest.FileSink.newBuilder()
-                        .setPath(body.path())
-                        .setVolume(body.volume().orElse(""))
-                        .setPartition(body.partition().orElse(0));
-        return ArchiveEndpoints.relay(
-                new ArchiveTransfer.End(
-                                source.node(), source.request().toBuilder().setFile(file).build())
-                        .start(broker));
+        var file = ArchiveRequest.FileSink.newBuilder()
+                .setPath(body.path())
+                .setVolume(body.volume().orElse(""))
+                .setPartition(body.partition().orElse(0));
+        return ArchiveEndpoints.relay(new ArchiveTransfer.End(
+                        source.node(),
+                        source.request().toBuilder().setFile(file).build())
+                .start(broker));
     }
 }

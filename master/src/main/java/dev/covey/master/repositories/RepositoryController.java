@@ -20,10 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Starts the scheduled backups of instances, and the checks of their repositories. Keyed by the
- * repository's name.
- */
+/** Starts the scheduled backups of instances, and the checks of their repositories. Keyed by the repository's name. */
 public final class RepositoryController implements Controller {
     /** The parameter that marks an operation as scheduled. */
     static final String SCHEDULED = "scheduled";
@@ -56,9 +53,8 @@ public final class RepositoryController implements Controller {
     @Override
     public ReconcilePlan reconcile(String name, ReconcileContext context) {
         Resources resources = new Resources(context.untrackedView());
-        Optional<BackupRepository> repository =
-                BackupRepository.of(context.view(), name)
-                        .filter(found -> found.unfinished(resources, _ -> true).isEmpty());
+        Optional<BackupRepository> repository = BackupRepository.of(context.view(), name)
+                .filter(found -> found.unfinished(resources, _ -> true).isEmpty());
         Optional<NextRun> next = repository.flatMap(found -> nextRun(found, resources));
         if (next.isEmpty()) {
             return ReconcilePlan.NOTHING;
@@ -68,17 +64,13 @@ public final class RepositoryController implements Controller {
             return ReconcilePlan.later(Duration.between(context.time(), at).plusMillis(1));
         }
         RepositoryJob.Action action = next.get().action();
-        String cause =
-                "%s %s %s"
-                        .formatted(
-                                name,
-                                at,
-                                repository.orElseThrow().scheduled(resources, action).before());
+        String cause = "%s %s %s"
+                .formatted(
+                        name,
+                        at,
+                        repository.orElseThrow().scheduled(resources, action).before());
         return ReconcilePlan.of(
-                new DueOperation(
-                                action.type,
-                                name,
-                                Map.of(BackupRepository.PARAMETER, name, SCHEDULED, "true"))
+                new DueOperation(action.type, name, Map.of(BackupRepository.PARAMETER, name, SCHEDULED, "true"))
                         .begin(context, cause),
                 action.type + " is due");
     }
@@ -88,12 +80,7 @@ public final class RepositoryController implements Controller {
     /** If both are due at the same time, the backup goes first. */
     private static Optional<NextRun> nextRun(BackupRepository repository, Resources resources) {
         return Stream.of(RepositoryJob.Action.SAVE, RepositoryJob.Action.VERIFY)
-                .flatMap(
-                        action ->
-                                repository
-                                        .next(resources, action)
-                                        .map(at -> new NextRun(action, at))
-                                        .stream())
+                .flatMap(action -> repository.next(resources, action).map(at -> new NextRun(action, at)).stream())
                 .min(Comparator.comparing(NextRun::at).thenComparing(NextRun::action));
     }
 }

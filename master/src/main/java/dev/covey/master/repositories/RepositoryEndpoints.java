@@ -39,15 +39,13 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** The REST endpoints that add, schedule and remove repositories for backups of instances. */
-public record RepositoryEndpoints(
-        CommandExecutor executor, NodeRequestBroker broker, StoreSealer seals) {
+public record RepositoryEndpoints(CommandExecutor executor, NodeRequestBroker broker, StoreSealer seals) {
     static final String TAG = "backups";
     static final String ALL = ApiEndpoint.SELF + "/backup-repositories";
     static final String ONE = ALL + "/{repository}";
 
     private static final int MAX_REPOSITORIES = 32;
-    private static final String UNFIT_PLACES =
-            "/+(tmp|var/tmp|etc|dev|proc|sys|run)(/.*)?|.*/\\.\\.(/.*)?";
+    private static final String UNFIT_PLACES = "/+(tmp|var/tmp|etc|dev|proc|sys|run)(/.*)?|.*/\\.\\.(/.*)?";
 
     /**
      * The request to add a repository. One that exists at this place is opened, not replaced.
@@ -122,8 +120,7 @@ public record RepositoryEndpoints(
             String verifyTrouble) {}
 
     /** Writes or deletes a repository's row, unless it changes first. */
-    private record WriteRepository(
-            String verb, String name, Function<CommandContext, Optional<BackupRepository>> next)
+    private record WriteRepository(String verb, String name, Function<CommandContext, Optional<BackupRepository>> next)
             implements Command {
         @Override
         public Kind kind() {
@@ -132,15 +129,11 @@ public record RepositoryEndpoints(
 
         @Override
         public CommandPlan plan(CommandContext context) {
-            TransactionBuilder builder =
-                    context.newTransaction().expectUnchanged(BackupRepository.PREFIX);
+            TransactionBuilder builder = context.newTransaction().expectUnchanged(BackupRepository.PREFIX);
             String row = BackupRepository.PREFIX + name;
             next.apply(context)
-                    .ifPresentOrElse(
-                            value -> builder.put(row, Json.bytes(value)),
-                            () -> builder.delete(row));
-            return CommandPlan.of(
-                    builder, context.resources().needOwnCluster().key(), "repository " + name);
+                    .ifPresentOrElse(value -> builder.put(row, Json.bytes(value)), () -> builder.delete(row));
+            return CommandPlan.of(builder, context.resources().needOwnCluster().key(), "repository " + name);
         }
     }
 
@@ -151,9 +144,7 @@ public record RepositoryEndpoints(
                         ALL,
                         AccessLevel.VIEWER,
                         EndpointDoc.lists(
-                                TAG,
-                                "Lists the repositories for backups of instances.",
-                                RepositoryView.class),
+                                TAG, "Lists the repositories for backups of instances.", RepositoryView.class),
                         this::list),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -180,32 +171,25 @@ public record RepositoryEndpoints(
                         ONE,
                         AccessLevel.ADMIN,
                         EndpointDoc.noContent(
-                                TAG,
-                                "Removes a repository from the cluster. Its backups stay where they"
-                                        + " are."),
+                                TAG, "Removes a repository from the cluster. Its backups stay where they" + " are."),
                         this::remove));
     }
 
     private ApiResponse list(ApiCall call) {
         ReadResult result = executor.reading(call);
         StoreView view = result.resources().view();
-        return result.mark(
-                ApiResponse.json(
-                        new ResourceList<>(
-                                BackupRepository.all(view).stream()
-                                        .map(each -> view(result.resources(), each))
-                                        .toList(),
-                                view.revision())));
+        return result.mark(ApiResponse.json(new ResourceList<>(
+                BackupRepository.all(view).stream()
+                        .map(each -> view(result.resources(), each))
+                        .toList(),
+                view.revision())));
     }
 
     private static RepositoryView view(Resources resources, BackupRepository repository) {
         return new RepositoryView(
                 repository.name(),
                 repository.to(),
-                resources
-                        .get(Type.NODE, repository.node())
-                        .map(Resource::name)
-                        .orElse(repository.node()),
+                resources.get(Type.NODE, repository.node()).map(Resource::name).orElse(repository.node()),
                 repository.currentSchedule(resources),
                 repository.next(resources, RepositoryJob.Action.SAVE),
                 repository.trouble(resources, RepositoryJob.Action.SAVE),
@@ -216,8 +200,7 @@ public record RepositoryEndpoints(
         CommandResult result = executor.execute(call, command);
         Resources resources = executor.reader().local();
         return CommandExecutor.withWriteHeaders(
-                ApiResponse.json(
-                        status, view(resources, BackupRepository.find(resources, command.name()))),
+                ApiResponse.json(status, view(resources, BackupRepository.find(resources, command.name()))),
                 call,
                 result);
     }
@@ -237,31 +220,20 @@ public record RepositoryEndpoints(
                 requireShared(resources, repository);
             }
         }
-        return respond(
-                201,
-                call,
-                new WriteRepository(
-                        "add-repository",
-                        body.name(),
-                        context -> {
-                            requireNew(context.resources(), repository);
-                            return Optional.of(
-                                    repository.with(
-                                            RepositorySchedule.DEFAULT,
-                                            context.resources(),
-                                            context.now()));
-                        }));
+        return respond(201, call, new WriteRepository("add-repository", body.name(), context -> {
+            requireNew(context.resources(), repository);
+            return Optional.of(repository.with(RepositorySchedule.DEFAULT, context.resources(), context.now()));
+        }));
     }
 
     /** One more worker is enough to notice a directory that is only local. */
     private void requireShared(Resources resources, BackupRepository repository) {
         String first = repository.worker(resources);
-        for (var other :
-                repository
-                        .workers(resources)
-                        .filter(node -> !node.id().equals(first))
-                        .limit(1)
-                        .toList()) {
+        for (var other : repository
+                .workers(resources)
+                .filter(node -> !node.id().equals(first))
+                .limit(1)
+                .toList()) {
             try {
                 broker.ask(
                                 other.id(),
@@ -272,7 +244,10 @@ public record RepositoryEndpoints(
                 throw CommandPreconditions.conflict(
                         "not_shared",
                         "Expected every worker to have mounted %s, but '%s' cannot open the repository. %s"
-                                .formatted(repository.to(), other.name(), e.problem().message()));
+                                .formatted(
+                                        repository.to(),
+                                        other.name(),
+                                        e.problem().message()));
             }
         }
     }
@@ -282,8 +257,7 @@ public record RepositoryEndpoints(
         FieldChecks.maxCount("repositories", all.size() + 1, MAX_REPOSITORIES);
         if (all.stream().anyMatch(other -> other.name().equals(repository.name()))) {
             throw CommandPreconditions.conflict(
-                    "already_exists",
-                    "There is already a repository '%s'.".formatted(repository.name()));
+                    "already_exists", "There is already a repository '%s'.".formatted(repository.name()));
         }
     }
 
@@ -310,20 +284,17 @@ public record RepositoryEndpoints(
                     "missing");
             String region = body.region().orElse(BackupSchedule.DEFAULT_REGION);
             FieldChecks.that(
-                    InstanceSpec.isText(
-                            region
-                                    + body.accessKey().orElseThrow()
-                                    + body.secretKey().orElseThrow()),
+                    InstanceSpec.isText(region
+                            + body.accessKey().orElseThrow()
+                            + body.secretKey().orElseThrow()),
                     "secretKey",
                     "a short text",
                     "another");
-            bucket =
-                    Optional.of(
-                            new BackupSchedule.BucketAccess(
-                                    body.endpoint().orElse(BackupSchedule.endpoint(region)),
-                                    region,
-                                    body.accessKey().orElseThrow(),
-                                    seals.seal(row, body.secretKey().orElseThrow())));
+            bucket = Optional.of(new BackupSchedule.BucketAccess(
+                    body.endpoint().orElse(BackupSchedule.endpoint(region)),
+                    region,
+                    body.accessKey().orElseThrow(),
+                    seals.seal(row, body.secretKey().orElseThrow())));
         }
         return new BackupRepository(
                 body.name(),
@@ -347,8 +318,9 @@ public record RepositoryEndpoints(
         if (shared || bucket) {
             return "";
         }
-        var workers =
-                resources.list(Type.NODE).stream().filter(node -> node.spec().worker()).toList();
+        var workers = resources.list(Type.NODE).stream()
+                .filter(node -> node.spec().worker())
+                .toList();
         FieldChecks.that(
                 workers.size() == 1,
                 "node",
@@ -364,21 +336,16 @@ public record RepositoryEndpoints(
                 200,
                 call,
                 new WriteRepository(
-                        "schedule-repository",
-                        name,
-                        context -> Optional.of(scheduled(context, name, body))));
+                        "schedule-repository", name, context -> Optional.of(scheduled(context, name, body))));
     }
 
-    private static BackupRepository scheduled(
-            CommandContext context, String name, ScheduleRepositoryRequest body) {
+    private static BackupRepository scheduled(CommandContext context, String name, ScheduleRepositoryRequest body) {
         BackupRepository repository = BackupRepository.find(context.resources(), name);
         RepositorySchedule old = repository.currentSchedule(context.resources());
         // A deleted instance may stay in the schedule, to be restored later.
-        UnaryOperator<String> checked =
-                each ->
-                        old.instances().contains(each)
-                                ? each
-                                : InstanceManifest.find(context.resources(), each).name();
+        UnaryOperator<String> checked = each -> old.instances().contains(each)
+                ? each
+                : InstanceManifest.find(context.resources(), each).name();
         return repository.with(
                 new RepositorySchedule(
                         body.everyHours().orElse(old.everyHours()),
@@ -397,15 +364,9 @@ public record RepositoryEndpoints(
 
     private ApiResponse remove(ApiCall call) {
         String name = call.variable("repository");
-        return executor.finish(
-                call,
-                new WriteRepository(
-                        "remove-repository",
-                        name,
-                        context -> {
-                            InstanceBackupEndpoints.requireIdle(
-                                    context.resources(), name, _ -> true);
-                            return Optional.empty();
-                        }));
+        return executor.finish(call, new WriteRepository("remove-repository", name, context -> {
+            InstanceBackupEndpoints.requireIdle(context.resources(), name, _ -> true);
+            return Optional.empty();
+        }));
     }
 }

@@ -61,11 +61,7 @@ public final class RepositoryJob implements OperationJob {
     private final Executor threads;
 
     private RepositoryJob(
-            Action action,
-            NodeRequestBroker broker,
-            StoreSealer seals,
-            JobCommandRunner steps,
-            Executor threads) {
+            Action action, NodeRequestBroker broker, StoreSealer seals, JobCommandRunner steps, Executor threads) {
         this.action = action;
         this.broker = broker;
         this.seals = seals;
@@ -74,41 +70,26 @@ public final class RepositoryJob implements OperationJob {
     }
 
     /** Returns the jobs for all operations on repositories, including restores. */
-    public static List<OperationJob> all(
-            ImageReceiver images, StoreSealer seals, Executor threads) {
+    public static List<OperationJob> all(ImageReceiver images, StoreSealer seals, Executor threads) {
         List<OperationJob> all = new ArrayList<>();
         Stream.of(Action.values())
-                .forEach(
-                        action ->
-                                all.add(
-                                        new RepositoryJob(
-                                                action,
-                                                images.broker(),
-                                                seals,
-                                                images.steps(),
-                                                threads)));
-        all.add(
-                new InstanceCopyJob(
-                        RESTORE,
-                        job -> {
-                            BackupRepository repository = repository(job);
-                            String worker =
-                                    images.steps()
-                                            .once(
-                                                    job,
-                                                    "reader",
-                                                    () ->
-                                                            repository.node().isEmpty()
-                                                                    ? InstanceCopyJob.worker(
-                                                                            job, "")
-                                                                    : repository.worker(
-                                                                            job.resources()));
-                            return Optional.of(
-                                    repository.source(worker, job.parameter(BACKUP), seals));
-                        },
-                        images,
-                        seals,
-                        threads));
+                .forEach(action -> all.add(new RepositoryJob(action, images.broker(), seals, images.steps(), threads)));
+        all.add(new InstanceCopyJob(
+                RESTORE,
+                job -> {
+                    BackupRepository repository = repository(job);
+                    String worker = images.steps()
+                            .once(
+                                    job,
+                                    "reader",
+                                    () -> repository.node().isEmpty()
+                                            ? InstanceCopyJob.worker(job, "")
+                                            : repository.worker(job.resources()));
+                    return Optional.of(repository.source(worker, job.parameter(BACKUP), seals));
+                },
+                images,
+                seals,
+                threads));
         return all;
     }
 
@@ -142,10 +123,7 @@ public final class RepositoryJob implements OperationJob {
                 yield "repository '%s'".formatted(repository.name());
             }
             case DELETE -> {
-                ask(
-                        job,
-                        repository,
-                        RepositoryRequest.newBuilder().setDelete(job.parameter(BACKUP)));
+                ask(job, repository, RepositoryRequest.newBuilder().setDelete(job.parameter(BACKUP)));
                 yield "backup " + job.parameter(BACKUP);
             }
         };
@@ -159,15 +137,13 @@ public final class RepositoryJob implements OperationJob {
     }
 
     /** One instance that fails does not keep the others from being saved. */
-    private String saveAll(JobContext job, BackupRepository repository)
-            throws InterruptedException {
+    private String saveAll(JobContext job, BackupRepository repository) throws InterruptedException {
         ask(job, repository, RepositoryRequest.newBuilder().setUnlock(true));
         List<String> saved = new ArrayList<>();
         List<String> failures = new ArrayList<>();
         for (var instance : chosen(job, repository, failures)) {
             job.step();
-            String failure =
-                    steps.once(job, instance.id(), () -> trySave(job, repository, instance));
+            String failure = steps.once(job, instance.id(), () -> trySave(job, repository, instance));
             if (failure.isEmpty()) {
                 saved.add(instance.id());
             } else {
@@ -181,25 +157,22 @@ public final class RepositoryJob implements OperationJob {
                     job,
                     repository,
                     RepositoryRequest.newBuilder()
-                            .setRetain(
-                                    RepositoryRequest.Retention.newBuilder()
-                                            .addAllInstances(saved)
-                                            .setLast(rules.keepLast())
-                                            .setHourly(rules.keepHourly())
-                                            .setDaily(rules.keepDaily())
-                                            .setWeekly(rules.keepWeekly())
-                                            .setMonthly(rules.keepMonthly())));
+                            .setRetain(RepositoryRequest.Retention.newBuilder()
+                                    .addAllInstances(saved)
+                                    .setLast(rules.keepLast())
+                                    .setHourly(rules.keepHourly())
+                                    .setDaily(rules.keepDaily())
+                                    .setWeekly(rules.keepWeekly())
+                                    .setMonthly(rules.keepMonthly())));
         }
         if (!failures.isEmpty()) {
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "backup_failed",
-                            "%d of %s failed. %s"
-                                    .formatted(
-                                            failures.size(),
-                                            PluralForms.count(
-                                                    failures.size() + saved.size(), "backup"),
-                                            failures.getFirst())));
+            throw new ProblemException(new Problem.Failed(
+                    "backup_failed",
+                    "%d of %s failed. %s"
+                            .formatted(
+                                    failures.size(),
+                                    PluralForms.count(failures.size() + saved.size(), "backup"),
+                                    failures.getFirst())));
         }
         return PluralForms.count(saved.size(), "instance");
     }
@@ -209,14 +182,14 @@ public final class RepositoryJob implements OperationJob {
             JobContext job, BackupRepository repository, List<String> failures) {
         Resources resources = job.resources();
         Stream<Resource<WorkerInstanceSpec, InstanceStatus>> all =
-                resources.list(Type.WORKER_INSTANCE).stream()
-                        .sorted(Comparator.comparing(Resource::name));
+                resources.list(Type.WORKER_INSTANCE).stream().sorted(Comparator.comparing(Resource::name));
         if (!job.parameter(INSTANCES).isEmpty()) {
             List<String> ids = List.of(job.parameter(INSTANCES).split(",", -1));
             return all.filter(instance -> ids.contains(instance.id())).toList();
         }
         if (repository.schedule().instances().isEmpty()) {
-            return all.filter(instance -> InstanceManifest.obstacle(resources, instance).isEmpty())
+            return all.filter(instance ->
+                            InstanceManifest.obstacle(resources, instance).isEmpty())
                     .toList();
         }
         List<Resource<WorkerInstanceSpec, InstanceStatus>> named = new ArrayList<>();
@@ -225,69 +198,54 @@ public final class RepositoryJob implements OperationJob {
                     .named(Type.WORKER_INSTANCE, name)
                     .ifPresentOrElse(
                             named::add,
-                            () ->
-                                    failures.add(
-                                            "There is no instance '%s'. Restore it, or take it out of the schedule."
-                                                    .formatted(name)));
+                            () -> failures.add("There is no instance '%s'. Restore it, or take it out of the schedule."
+                                    .formatted(name)));
         }
         return named;
     }
 
     /** Returns why the backup failed; empty if it did not. */
     private String trySave(
-            JobContext job,
-            BackupRepository repository,
-            Resource<WorkerInstanceSpec, InstanceStatus> instance)
+            JobContext job, BackupRepository repository, Resource<WorkerInstanceSpec, InstanceStatus> instance)
             throws InterruptedException {
         try {
             save(job, repository, instance);
             return "";
         } catch (ProblemException e) {
             job.step(); // a cancellation is not this instance's failure
-            String failure =
-                    "Instance '%s' was not backed up: %.300s"
-                            .formatted(instance.name(), e.problem().message());
+            String failure = "Instance '%s' was not backed up: %.300s"
+                    .formatted(instance.name(), e.problem().message());
             job.log(failure);
             return failure;
         }
     }
 
     private void save(
-            JobContext job,
-            BackupRepository repository,
-            Resource<WorkerInstanceSpec, InstanceStatus> instance)
+            JobContext job, BackupRepository repository, Resource<WorkerInstanceSpec, InstanceStatus> instance)
             throws InterruptedException {
         ArchiveTransfer.End source = InstanceManifest.source(job.resources(), instance.id(), seals);
         String seed = "%s %d %s".formatted(job.operation(), job.spec().attempt(), instance.id());
-        StoredBackup backup =
-                StoredBackup.newBuilder()
-                        .setId(Sha256Digests.hex(seed).substring(0, 12))
-                        .setInstance(instance.id())
-                        .setName(instance.name())
-                        .setMachine(instance.spec().options().machine().isPresent())
-                        .setDiskBytes(
-                                source.request().getInstance().getSizesList().stream()
-                                        .mapToLong(Long::longValue)
-                                        .sum())
-                        .build();
-        var sink =
-                new ArchiveTransfer.End(
-                        repository.node().isEmpty()
-                                ? source.node()
-                                : repository.worker(job.resources()),
-                        ArchiveRequest.newBuilder()
-                                .setSave(
-                                        ArchiveRequest.BackupSink.newBuilder()
-                                                .setRepository(repository.access(seals))
-                                                .setBackup(backup))
-                                .build());
-        try (ArchiveTransfer transfer =
-                ArchiveTransfer.between(job, instance.id(), source, sink, broker, threads)) {
+        StoredBackup backup = StoredBackup.newBuilder()
+                .setId(Sha256Digests.hex(seed).substring(0, 12))
+                .setInstance(instance.id())
+                .setName(instance.name())
+                .setMachine(instance.spec().options().machine().isPresent())
+                .setDiskBytes(source.request().getInstance().getSizesList().stream()
+                        .mapToLong(Long::longValue)
+                        .sum())
+                .build();
+        var sink = new ArchiveTransfer.End(
+                repository.node().isEmpty() ? source.node() : repository.worker(job.resources()),
+                ArchiveRequest.newBuilder()
+                        .setSave(ArchiveRequest.BackupSink.newBuilder()
+                                .setRepository(repository.access(seals))
+                                .setBackup(backup))
+                        .build());
+        try (ArchiveTransfer transfer = ArchiveTransfer.between(job, instance.id(), source, sink, broker, threads)) {
             long added = transfer.next().getArchive().getAddedBytes();
             var _ = transfer.next(); // the worker has deleted its snapshot
-            job.log(
-                    "Saved '%s' as backup %s, with %d KiB of new data."
-                            .formatted(instance.name(), backup.getId(), added >> 10));
+            job.log("Saved '%s' as backup %s, with %d KiB of new data."
+                    .formatted(instance.name(), backup.getId(), added >> 10));
         }
     }
 }

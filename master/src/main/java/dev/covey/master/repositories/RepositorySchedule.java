@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Which instances are backed up to a repository, how often, and which backups stay. A backup stays
- * if any rule keeps it.
+ * Which instances are backed up to a repository, how often, and which backups stay. A backup stays if any rule keeps
+ * it.
  *
  * @param everyHours 0 for on demand only.
  * @param verifyEveryHours Between checks, which read all data; 0 for on demand only.
@@ -24,8 +24,7 @@ record RepositorySchedule(
         int keepDaily,
         int keepWeekly,
         int keepMonthly) {
-    static final RepositorySchedule DEFAULT =
-            new RepositorySchedule(0, 0, List.of(), 3, 0, 7, 4, 6);
+    static final RepositorySchedule DEFAULT = new RepositorySchedule(0, 0, List.of(), 3, 0, 7, 4, 6);
     static final int MAX_INSTANCES = 200;
 
     RepositorySchedule {

@@ -24,18 +24,16 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Moves stored dates out of the future after cluster time was set back. Otherwise backups, retries
- * and alarm mails would wait for them, and sessions and join strings would last until then. It
- * reads rows as JSON, so it also covers dates that features add later. The expiry dates of users
- * and tokens stay, because people chose them.
+ * Moves stored dates out of the future after cluster time was set back. Otherwise backups, retries and alarm mails
+ * would wait for them, and sessions and join strings would last until then. It reads rows as JSON, so it also covers
+ * dates that features add later. The expiry dates of users and tokens stay, because people chose them.
  *
  * @param to the new time
  * @param by how far the time went back
  * @param revision the last revision that was written by the old time
  */
 record DateRewind(Instant to, Duration by, long revision) {
-    private static final List<String> HISTORY =
-            List.of(Key.specPrefix(Kind.EVENT), Key.specPrefix(Kind.AUDIT));
+    private static final List<String> HISTORY = List.of(Key.specPrefix(Kind.EVENT), Key.specPrefix(Kind.AUDIT));
 
     /** Specs, statuses, and the rows of controllers and agents. */
     private static final List<String> STATE = List.of("r/", "s/", "e/", "o/", "firewall/");
@@ -43,8 +41,7 @@ record DateRewind(Instant to, Duration by, long revision) {
     private static final String DEADLINE = "expiresAt";
 
     /** The rest of a spec is the user's text, even if it looks like a date. */
-    private static final Set<String> SPEC_DATES =
-            Set.of("createdAt", "since", "at", "until", DEADLINE);
+    private static final Set<String> SPEC_DATES = Set.of("createdAt", "since", "at", "until", DEADLINE);
 
     private static final Pattern DATE = Pattern.compile("[0-9]{4}-[0-9-]{5}T[0-9:.]{8,18}Z");
 
@@ -57,8 +54,7 @@ record DateRewind(Instant to, Duration by, long revision) {
 
     /** Returns the commands that move the events and the audit log. Run them before the others. */
     List<Command> history(StoreView view, Instant now) {
-        return batches(
-                HISTORY.stream().flatMap(prefix -> view.list(prefix).stream()), now, HISTORY_BATCH);
+        return batches(HISTORY.stream().flatMap(prefix -> view.list(prefix).stream()), now, HISTORY_BATCH);
     }
 
     /** Returns the commands that move all other dates. */
@@ -102,36 +98,29 @@ record DateRewind(Instant to, Duration by, long revision) {
         public CommandPlan plan(CommandContext context) {
             TransactionBuilder builder = context.newTransaction();
             for (String key : keys) {
-                context.resources()
-                        .view()
-                        .get(key)
-                        .ifPresent(row -> rewind.write(row, context.now(), builder));
+                context.resources().view().get(key).ifPresent(row -> rewind.write(row, context.now(), builder));
             }
             return CommandPlan.of(builder, context.resources().needOwnCluster().key(), "");
         }
     }
 
     private void write(StoreRow row, Instant now, TransactionBuilder builder) {
-        rewound(row, now)
-                .ifPresent(
-                        json -> {
-                            String key = historyKey(row.key(), now);
-                            builder.expect(row.key(), row.modRevision());
-                            if (!key.equals(row.key())) {
-                                String id = key.substring(key.lastIndexOf('/') + 1);
-                                json.withObjectProperty("meta").put("id", id).put("name", id);
-                                builder.delete(row.key());
-                            }
-                            builder.put(key, Json.bytes(json));
-                        });
+        rewound(row, now).ifPresent(json -> {
+            String key = historyKey(row.key(), now);
+            builder.expect(row.key(), row.modRevision());
+            if (!key.equals(row.key())) {
+                String id = key.substring(key.lastIndexOf('/') + 1);
+                json.withObjectProperty("meta").put("id", id).put("name", id);
+                builder.delete(row.key());
+            }
+            builder.put(key, Json.bytes(json));
+        });
     }
 
     /** Returns the row's new content; empty if it has no date in the future. */
     private Optional<ObjectNode> rewound(StoreRow row, Instant now) {
         byte[] value = row.value();
-        if (value.length == 0
-                || value[0] != '{'
-                || !(Json.readTree(value) instanceof ObjectNode json)) {
+        if (value.length == 0 || value[0] != '{' || !(Json.readTree(value) instanceof ObjectNode json)) {
             return Optional.empty();
         }
         ObjectNode copy = json.deepCopy();
@@ -170,16 +159,15 @@ record DateRewind(Instant to, Duration by, long revision) {
         }
         // A deadline keeps the time that it had left.
         boolean chosen =
-                row.key().startsWith(Key.specPrefix(Kind.USER))
-                        || row.key().startsWith(Key.specPrefix(Kind.TOKEN));
-        return chosen || row.modRevision() > revision ? text : date.get().minus(by).toString();
+                row.key().startsWith(Key.specPrefix(Kind.USER)) || row.key().startsWith(Key.specPrefix(Kind.TOKEN));
+        return chosen || row.modRevision() > revision
+                ? text
+                : date.get().minus(by).toString();
     }
 
     private static Optional<Instant> date(String text) {
         try {
-            return DATE.matcher(text).matches()
-                    ? Optional.of(Instant.parse(text))
-                    : Optional.empty();
+            return DATE.matcher(text).matches() ? Optional.of(Instant.parse(text)) : Optional.empty();
         } catch (DateTimeParseException e) {
             return Optional.empty();
         }
@@ -192,8 +180,7 @@ record DateRewind(Instant to, Duration by, long revision) {
         }
         Instant at = Instant.ofEpochMilli(Long.parseLong(key.group(2), 16));
         return at.isAfter(now)
-                ? "%s%012x%s"
-                        .formatted(key.group(1), Math.max(0, past(at).toEpochMilli()), key.group(3))
+                ? "%s%012x%s".formatted(key.group(1), Math.max(0, past(at).toEpochMilli()), key.group(3))
                 : text;
     }
 

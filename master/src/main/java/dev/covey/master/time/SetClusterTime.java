@@ -30,24 +30,14 @@ record SetClusterTime(Instant before, RowMutation.Put setting) implements Comman
     @Override
     public CommandPlan plan(CommandContext context) {
         var cluster = context.resources().needOwnCluster().key();
-        String change =
-                "from %s to %s"
-                        .formatted(
-                                before.truncatedTo(ChronoUnit.SECONDS),
-                                context.now().truncatedTo(ChronoUnit.SECONDS));
-        EventSpec event =
-                new EventSpec(
-                        EventSpec.Severity.WARNING,
-                        "time_set",
-                        cluster.toString(),
-                        "Cluster time was set " + change + ".");
+        String change = "from %s to %s"
+                .formatted(before.truncatedTo(ChronoUnit.SECONDS), context.now().truncatedTo(ChronoUnit.SECONDS));
+        EventSpec event = new EventSpec(
+                EventSpec.Severity.WARNING, "time_set", cluster.toString(), "Cluster time was set " + change + ".");
         return CommandPlan.of(
                 context.newTransaction()
                         .put(setting)
-                        .event(
-                                TimeOrderedIds.id(context.now(), context.ids()),
-                                context.now(),
-                                event),
+                        .event(TimeOrderedIds.id(context.now(), context.ids()), context.now(), event),
                 cluster,
                 change);
     }

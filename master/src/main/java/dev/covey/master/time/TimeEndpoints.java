@@ -38,8 +38,7 @@ public final class TimeEndpoints {
     private final ReentrantLock setting = new ReentrantLock();
 
     /** Creates the endpoints. */
-    public TimeEndpoints(
-            CommandExecutor executor, CommandRunner commands, ClusterTime time, IdGenerator ids) {
+    public TimeEndpoints(CommandExecutor executor, CommandRunner commands, ClusterTime time, IdGenerator ids) {
         this.executor = executor;
         this.commands = commands;
         this.time = time;
@@ -52,10 +51,7 @@ public final class TimeEndpoints {
                 ApiEndpoint.live(
                         PATH,
                         AccessLevel.VIEWER,
-                        EndpointDoc.reads(
-                                TAG,
-                                "Compares cluster time with the active master's clock.",
-                                TimeView.class),
+                        EndpointDoc.reads(TAG, "Compares cluster time with the active master's clock.", TimeView.class),
                         call -> ApiResponse.json(view(executor.reading(call).resources()))),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -63,8 +59,7 @@ public final class TimeEndpoints {
                         AccessLevel.ADMIN,
                         EndpointDoc.takes(
                                 TAG,
-                                "Sets cluster time to the active master's clock, forwards or"
-                                        + " backwards.",
+                                "Sets cluster time to the active master's clock, forwards or" + " backwards.",
                                 SetTimeRequest.class,
                                 TimeView.class),
                         this::set));
@@ -74,10 +69,9 @@ public final class TimeEndpoints {
         Instant now = time.now();
         Clock clock = time.clock();
         Instant wall = clock.instant();
-        List<Instant> expiries =
-                resources.list(Type.USER).stream()
-                        .flatMap(user -> user.spec().expiresAt().stream())
-                        .toList();
+        List<Instant> expiries = resources.list(Type.USER).stream()
+                .flatMap(user -> user.spec().expiresAt().stream())
+                .toList();
         return new TimeView(
                 now,
                 wall,
@@ -92,7 +86,9 @@ public final class TimeEndpoints {
     }
 
     private static long between(List<Instant> dates, Instant after, Instant until) {
-        return dates.stream().filter(at -> at.isAfter(after) && !at.isAfter(until)).count();
+        return dates.stream()
+                .filter(at -> at.isAfter(after) && !at.isAfter(until))
+                .count();
     }
 
     private ApiResponse set(ApiCall call) {
@@ -135,24 +131,15 @@ public final class TimeEndpoints {
         }
     }
 
-    /**
-     * Also runs after a step forwards, so that repeating the request finishes an interrupted one.
-     */
+    /** Also runs after a step forwards, so that repeating the request finishes an interrupted one. */
     private void rewind(ApiCall call, DateRewind rewind) {
-        rewind.history(executor.reader().local().view(), time.now())
-                .forEach(batch -> run(call, batch));
-        rewind.state(executor.reader().local().view(), time.now())
-                .forEach(batch -> run(call, batch));
+        rewind.history(executor.reader().local().view(), time.now()).forEach(batch -> run(call, batch));
+        rewind.state(executor.reader().local().view(), time.now()).forEach(batch -> run(call, batch));
     }
 
     private void run(ApiCall call, Command batch) {
-        var _ =
-                CommandExecutor.await(
-                        call,
-                        commands.run(
-                                call.caller().actor(),
-                                new IdempotencyKey(ids.id(), new byte[0]),
-                                batch));
+        var _ = CommandExecutor.await(
+                call, commands.run(call.caller().actor(), new IdempotencyKey(ids.id(), new byte[0]), batch));
     }
 
     /**
@@ -176,8 +163,8 @@ public final class TimeEndpoints {
     /**
      * The request to set cluster time.
      *
-     * @param time The right time. The request is refused if the active master's clock differs from
-     *     it by more than five minutes.
+     * @param time The right time. The request is refused if the active master's clock differs from it by more than five
+     *     minutes.
      */
     record SetTimeRequest(Optional<Instant> time) {}
 }

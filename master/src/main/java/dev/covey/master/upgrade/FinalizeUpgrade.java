@@ -33,17 +33,13 @@ record FinalizeUpgrade() implements Command {
                 throw CommandPreconditions.conflict(
                         "nodes_outdated",
                         "Expected Covey %s or later on every node. Upgrade or remove: %s."
-                                .formatted(
-                                        latest.minVersion(), String.join(", ", state.outdated())));
+                                .formatted(latest.minVersion(), String.join(", ", state.outdated())));
             }
             builder.expectUnchanged(Key.specPrefix(Kind.NODE))
                     .expectUnchanged(ObservedNode.PREFIX)
                     .expectUnchanged(Key.specPrefix(Kind.OPERATION))
                     .put(latest.row());
         }
-        return CommandPlan.of(
-                builder,
-                context.resources().needOwnCluster().key(),
-                "feature level " + latest.number());
+        return CommandPlan.of(builder, context.resources().needOwnCluster().key(), "feature level " + latest.number());
     }
 }

@@ -6,10 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Finds and downloads signed releases of Covey. Thread-safe; blocks; fails with a {@code
- * ProblemException}.
- */
+/** Finds and downloads signed releases of Covey. Thread-safe; blocks; fails with a {@code ProblemException}. */
 public interface ReleaseRepository {
     /**
      * A release whose signature has been verified.

@@ -57,20 +57,20 @@ final class RollingUpgrade {
         UpgradeState state = new UpgradeState(context.resources());
         // A retry may come long after the plan was checked.
         state.requireIdle(context.operation());
-        VersionSkewPolicy.fault(target.version(), state.resources())
-                .ifPresent(
-                        problem -> {
-                            throw new ProblemException(problem);
-                        });
+        VersionSkewPolicy.fault(target.version(), state.resources()).ifPresent(problem -> {
+            throw new ProblemException(problem);
+        });
         List<Step> steps = new ArrayList<>();
-        for (var node :
-                state.nodes().stream().sorted(UpgradeRole.order(job.quorum().view())).toList()) {
+        for (var node : state.nodes().stream()
+                .sorted(UpgradeRole.order(job.quorum().view()))
+                .toList()) {
             if (target.nodes().contains(node.id())) {
                 prepare(node).ifPresent(steps::add);
             }
         }
-        for (List<Step> batch :
-                steps.stream().gather(Gatherers.windowFixed(MAX_CONCURRENT_DOWNLOADS)).toList()) {
+        for (List<Step> batch : steps.stream()
+                .gather(Gatherers.windowFixed(MAX_CONCURRENT_DOWNLOADS))
+                .toList()) {
             stage(batch);
         }
         job.releases().downloads().keepOnly(Set.of());
@@ -78,17 +78,16 @@ final class RollingUpgrade {
         for (Step step : steps) {
             restart(step);
         }
-        return "Nodes changed to Covey %s: %d.".formatted(target.version(), target.nodes().size());
+        return "Nodes changed to Covey %s: %d."
+                .formatted(target.version(), target.nodes().size());
     }
 
     /** Waits out a restart that an earlier master ordered, and downloads what the node lacks. */
-    private Optional<Step> prepare(Resource<NodeSpec, NodeStatus> node)
-            throws InterruptedException, IOException {
-        UpgradeOrder.Builder order =
-                UpgradeOrder.newBuilder()
-                        .setAttempt(context.operation() + "/" + context.spec().attempt())
-                        .setVersion(target.version())
-                        .setTimeoutSeconds(target.timeoutSeconds());
+    private Optional<Step> prepare(Resource<NodeSpec, NodeStatus> node) throws InterruptedException, IOException {
+        UpgradeOrder.Builder order = UpgradeOrder.newBuilder()
+                .setAttempt(context.operation() + "/" + context.spec().attempt())
+                .setVersion(target.version())
+                .setTimeoutSeconds(target.timeoutSeconds());
         UpgradeReport report = settled(new Step(node.id(), node.name(), order.build()));
         if (report.getVersion().equals(target.version())) {
             return Optional.empty();
@@ -108,9 +107,7 @@ final class RollingUpgrade {
                 step,
                 "answer",
                 restartTimeout,
-                () ->
-                        send(step, UpgradeOrder.Action.REPORT)
-                                .filter(report -> !report.getSwitching()));
+                () -> send(step, UpgradeOrder.Action.REPORT).filter(report -> !report.getSwitching()));
     }
 
     private void stage(List<Step> batch) throws InterruptedException {
@@ -131,13 +128,8 @@ final class RollingUpgrade {
                 step,
                 "be able to restart without losing quorum",
                 QUORUM_TIMEOUT,
-                () ->
-                        Optional.of(quorum.view())
-                                .filter(
-                                        view ->
-                                                !view.changing()
-                                                        && UpgradePlanner.mayRestart(
-                                                                view, step.node())));
+                () -> Optional.of(quorum.view())
+                        .filter(view -> !view.changing() && UpgradePlanner.mayRestart(view, step.node())));
         CommandPreconditions.unlocked(context.resources());
         if (step.node().equals(quorum.view().self())) {
             handOver(step);
@@ -148,23 +140,15 @@ final class RollingUpgrade {
                 step,
                 "come back healthy",
                 restartTimeout,
-                () ->
-                        send(step, UpgradeOrder.Action.SWITCH)
-                                .filter(
-                                        report ->
-                                                !report.getSwitching()
-                                                        && report.getVersion()
-                                                                .equals(target.version())));
+                () -> send(step, UpgradeOrder.Action.SWITCH)
+                        .filter(report ->
+                                !report.getSwitching() && report.getVersion().equals(target.version())));
         await(
                 step,
                 "catch up with the database",
                 QUORUM_TIMEOUT,
-                () ->
-                        Optional.of(quorum.view())
-                                .filter(
-                                        view ->
-                                                view.member(step.node()).isEmpty()
-                                                        || quorum.caughtUp(step.node())));
+                () -> Optional.of(quorum.view())
+                        .filter(view -> view.member(step.node()).isEmpty() || quorum.caughtUp(step.node())));
         await(
                 step,
                 "serve its inbounds again",
@@ -176,14 +160,9 @@ final class RollingUpgrade {
     private Set<String> failedInbounds(Step step) {
         return context.resources().list(Type.INBOUND).stream()
                 .filter(inbound -> inbound.spec().node().equals(step.node()))
-                .filter(
-                        inbound ->
-                                inbound.status()
-                                        .filter(
-                                                status ->
-                                                        status.state()
-                                                                == InboundStatus.State.FAILED)
-                                        .isPresent())
+                .filter(inbound -> inbound.status()
+                        .filter(status -> status.state() == InboundStatus.State.FAILED)
+                        .isPresent())
                 .map(Resource::id)
                 .collect(Collectors.toSet());
     }
@@ -192,40 +171,31 @@ final class RollingUpgrade {
     private void handOver(Step step) throws InterruptedException {
         QuorumView view = job.quorum().view();
         UpgradeState state = new UpgradeState(context.resources());
-        var successor =
-                state.nodes().stream()
-                        .filter(node -> node.spec().master() && !node.id().equals(view.self()))
-                        .filter(
-                                node ->
-                                        view.member(node.id())
-                                                .filter(QuorumMember::votes)
-                                                .filter(view::isReachable)
-                                                .isPresent())
-                        .max(
-                                Comparator.comparing(
-                                        node -> state.version(node).equals(target.version())));
+        var successor = state.nodes().stream()
+                .filter(node -> node.spec().master() && !node.id().equals(view.self()))
+                .filter(node -> view.member(node.id())
+                        .filter(QuorumMember::votes)
+                        .filter(view::isReachable)
+                        .isPresent())
+                .max(Comparator.comparing(node -> state.version(node).equals(target.version())));
         if (successor.isPresent()) {
             context.log("handing over to '%s'".formatted(successor.get().name()));
             // Repeats a failed transfer. After a successful one, the wait's leadership check
             // throws.
-            await(
-                    step,
-                    "hand over",
-                    QUORUM_TIMEOUT,
-                    () -> {
-                        job.quorum()
-                                .transferLeadership(successor.get().id())
-                                .handle((_, _) -> true)
-                                .toCompletableFuture()
-                                .join();
-                        return Optional.empty();
-                    });
+            await(step, "hand over", QUORUM_TIMEOUT, () -> {
+                job.quorum()
+                        .transferLeadership(successor.get().id())
+                        .handle((_, _) -> true)
+                        .toCompletableFuture()
+                        .join();
+                return Optional.empty();
+            });
         }
     }
 
     private Optional<UpgradeReport> send(Step step, UpgradeOrder.Action action) {
-        Optional<UpgradeReport> report =
-                job.nodes().send(step.node(), step.order().toBuilder().setAction(action).build());
+        Optional<UpgradeReport> report = job.nodes()
+                .send(step.node(), step.order().toBuilder().setAction(action).build());
         String failure = report.map(UpgradeReport::getFailure).orElse("");
         if (!failure.isEmpty()) {
             throw stopped("Node '%s' failed. %s".formatted(step.name(), ObservedNode.cut(failure)));
@@ -244,17 +214,14 @@ final class RollingUpgrade {
             }
             TaskRunner.pause(POLL);
         }
-        throw stopped(
-                "Expected node '%s' to %s within %d s."
-                        .formatted(step.name(), what, timeout.toSeconds()));
+        throw stopped("Expected node '%s' to %s within %d s.".formatted(step.name(), what, timeout.toSeconds()));
     }
 
     private static ProblemException stopped(String why) {
-        return new ProblemException(
-                new Problem.Failed(
-                        "upgrade_stopped",
-                        why
-                                + " The upgrade has stopped. If 'covey upgrade status' shows"
-                                + " upgraded nodes, 'covey upgrade --back' returns them."));
+        return new ProblemException(new Problem.Failed(
+                "upgrade_stopped",
+                why
+                        + " The upgrade has stopped. If 'covey upgrade status' shows"
+                        + " upgraded nodes, 'covey upgrade --back' returns them."));
     }
 }

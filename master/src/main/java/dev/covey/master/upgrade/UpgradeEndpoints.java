@@ -26,10 +26,7 @@ import java.util.Optional;
 
 /** REST endpoints that show versions, plan and start upgrades, and raise the feature level. */
 public record UpgradeEndpoints(
-        CommandExecutor executor,
-        NodeUpgradeClient nodes,
-        ReleaseRepository releases,
-        IdGenerator ids) {
+        CommandExecutor executor, NodeUpgradeClient nodes, ReleaseRepository releases, IdGenerator ids) {
     /** The path of the cluster's versions and feature level. */
     public static final String PATH = ApiEndpoint.SELF + "/upgrade";
 
@@ -44,20 +41,18 @@ public record UpgradeEndpoints(
                 ApiEndpoint.reads(
                         PATH,
                         AccessLevel.MEMBER,
-                        EndpointDoc.reads(
-                                TAG,
-                                "Returns the nodes' versions and the feature level.",
-                                UpgradeView.class),
+                        EndpointDoc.reads(TAG, "Returns the nodes' versions and the feature level.", UpgradeView.class),
                         this::show),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         PATH + ":plan",
                         AccessLevel.ADMIN,
                         EndpointDoc.takes(
-                                TAG,
-                                "Returns what an upgrade would do.",
-                                UpgradeRequest.class,
-                                UpgradePlanView.class).withoutPlan(),
+                                        TAG,
+                                        "Returns what an upgrade would do.",
+                                        UpgradeRequest.class,
+                                        UpgradePlanView.class)
+                                .withoutPlan(),
                         call -> ApiResponse.json(planner(call).plan())),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -74,57 +69,39 @@ public record UpgradeEndpoints(
                         RequestMethod.POST,
                         PATH + ":finalize",
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(
-                                TAG, "Raises the feature level. This cannot be undone."),
+                        EndpointDoc.noContent(TAG, "Raises the feature level. This cannot be undone."),
                         call -> executor.finish(call, new FinalizeUpgrade())),
                 ApiEndpoint.reads(
                         PACKAGES + "{digest}",
                         AccessLevel.MEMBER,
-                        EndpointDoc.reads(
-                                TAG,
-                                "Returns a chunk of a package to a node.",
-                                "application/octet-stream").with(BlobChunks.OFFSET).forNodes(),
-                        call ->
-                                BlobChunks.download(
-                                        call, executor.reader(), releases.downloads())));
+                        EndpointDoc.reads(TAG, "Returns a chunk of a package to a node.", "application/octet-stream")
+                                .with(BlobChunks.OFFSET)
+                                .forNodes(),
+                        call -> BlobChunks.download(call, executor.reader(), releases.downloads())));
     }
 
     private ApiResponse show(ApiCall call) {
         ReadResult result = executor.reading(call);
         UpgradeState state = new UpgradeState(result.resources());
         QuorumView quorum = executor.live().quorum().view();
-        List<NodeVersion> items =
-                state.nodes().stream()
-                        .sorted(UpgradeRole.order(quorum))
-                        .map(
-                                node ->
-                                        new NodeVersion(
-                                                node.name(),
-                                                UpgradeRole.of(node, quorum),
-                                                UpgradeState.state(node),
-                                                state.version(node)))
-                        .toList();
+        List<NodeVersion> items = state.nodes().stream()
+                .sorted(UpgradeRole.order(quorum))
+                .map(node -> new NodeVersion(
+                        node.name(), UpgradeRole.of(node, quorum), UpgradeState.state(node), state.version(node)))
+                .toList();
         FeatureLevel level = state.level();
-        Optional<NextFeatureLevel> next =
-                Optional.of(FeatureLevel.latest())
-                        .filter(latest -> latest.number() > level.number())
-                        .map(
-                                latest ->
-                                        new NextFeatureLevel(
-                                                latest.number(),
-                                                latest.minVersion().toString(),
-                                                latest.features(),
-                                                state.outdated()));
+        Optional<NextFeatureLevel> next = Optional.of(FeatureLevel.latest())
+                .filter(latest -> latest.number() > level.number())
+                .map(latest -> new NextFeatureLevel(
+                        latest.number(), latest.minVersion().toString(), latest.features(), state.outdated()));
         Optional<String> source = call.authenticatedCaller().flatMap(_ -> state.source());
-        return result.mark(
-                ApiResponse.json(
-                        new UpgradeView(
-                                items,
-                                level.number(),
-                                level.minVersion().toString(),
-                                next,
-                                source,
-                                state.running().findFirst())));
+        return result.mark(ApiResponse.json(new UpgradeView(
+                items,
+                level.number(),
+                level.minVersion().toString(),
+                next,
+                source,
+                state.running().findFirst())));
     }
 
     private UpgradePlanner planner(ApiCall call) {
@@ -137,38 +114,30 @@ public record UpgradeEndpoints(
                 "source",
                 "a directory, a URL or an apt repository (--from)",
                 "nothing");
-        var release =
-                source.map(
-                        text ->
-                                releases.find(
-                                        text, request.version().flatMap(ReleaseVersion::parse)));
-        List<String> ready =
-                state.nodes().stream()
-                        .filter(node -> UpgradeState.state(node) == NodeStatus.State.READY)
-                        .map(Resource::id)
-                        .toList();
+        var release = source.map(text -> releases.find(text, request.version().flatMap(ReleaseVersion::parse)));
+        List<String> ready = state.nodes().stream()
+                .filter(node -> UpgradeState.state(node) == NodeStatus.State.READY)
+                .map(Resource::id)
+                .toList();
         Map<String, UpgradeReport> reports = nodes.survey(ready);
-        return new UpgradePlanner(
-                request, state, executor.live().quorum().view(), reports, release);
+        return new UpgradePlanner(request, state, executor.live().quorum().view(), reports, release);
     }
 
     private ApiResponse start(ApiCall call) {
         UpgradePlanner planner = planner(call);
         UpgradePlanView plan = planner.plan();
         if (!plan.obstacles().isEmpty()) {
-            throw CommandPreconditions.conflict("upgrade_blocked", plan.obstacles().getFirst());
+            throw CommandPreconditions.conflict(
+                    "upgrade_blocked", plan.obstacles().getFirst());
         }
         UpgradeRequest request = planner.request();
-        UpgradeTarget target =
-                new UpgradeTarget(
-                        plan.version(),
-                        planner.release().map(ReleaseRepository.Release::packages).orElse(Map.of()),
-                        plan.steps().stream().map(UpgradePlanView.UpgradeStep::node).toList(),
-                        request.timeoutSeconds());
+        UpgradeTarget target = new UpgradeTarget(
+                plan.version(),
+                planner.release().map(ReleaseRepository.Release::packages).orElse(Map.of()),
+                plan.steps().stream().map(UpgradePlanView.UpgradeStep::node).toList(),
+                request.timeoutSeconds());
         return executor.accept(
-                call,
-                new StartUpgrade(
-                        ids.id(), target, request.source().filter(_ -> !request.goesBack())));
+                call, new StartUpgrade(ids.id(), target, request.source().filter(_ -> !request.goesBack())));
     }
 
     /**
@@ -195,6 +164,5 @@ public record UpgradeEndpoints(
      *
      * @param waitingFor The nodes that must be upgraded first.
      */
-    record NextFeatureLevel(
-            int level, String minVersion, String features, List<String> waitingFor) {}
+    record NextFeatureLevel(int level, String minVersion, String features, List<String> waitingFor) {}
 }

@@ -8,11 +8,10 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Runs a rolling upgrade. Progress is read from the nodes and not stored, so the next active master
- * resumes the job by running it again.
+ * Runs a rolling upgrade. Progress is read from the nodes and not stored, so the next active master resumes the job by
+ * running it again.
  */
-public record UpgradeJob(
-        NodeUpgradeClient nodes, ReleaseRepository releases, QuorumMembership quorum, Clock clock)
+public record UpgradeJob(NodeUpgradeClient nodes, ReleaseRepository releases, QuorumMembership quorum, Clock clock)
         implements OperationJob {
     static final String TYPE = "upgrade";
     static final String DISTRIBUTE = "Distribute the package";

@@ -39,29 +39,22 @@ record UpgradePlanner(
     private static final ReleaseVersion SELF_UPGRADING = new ReleaseVersion(1, 1, 0);
 
     UpgradePlanView plan() {
-        ReleaseVersion target =
-                release.map(ReleaseRepository.Release::version)
-                        .or(() -> request.version().flatMap(ReleaseVersion::parse))
-                        .orElseGet(this::previous);
+        ReleaseVersion target = release.map(ReleaseRepository.Release::version)
+                .or(() -> request.version().flatMap(ReleaseVersion::parse))
+                .orElseGet(this::previous);
         Set<String> only = ids(request.nodes());
         Set<String> skipped = ids(request.skip());
-        var changing =
-                state.nodes().stream()
-                        .filter(node -> request.nodes().isEmpty() || only.contains(node.id()))
-                        .filter(node -> !skipped.contains(node.id()))
-                        .filter(node -> !state.version(node).equals(target.toString()))
-                        .sorted(UpgradeRole.order(quorum))
-                        .toList();
-        List<String> obstacles = new ArrayList<>(clusterObstacle(target).stream().toList());
+        var changing = state.nodes().stream()
+                .filter(node -> request.nodes().isEmpty() || only.contains(node.id()))
+                .filter(node -> !skipped.contains(node.id()))
+                .filter(node -> !state.version(node).equals(target.toString()))
+                .sorted(UpgradeRole.order(quorum))
+                .toList();
+        List<String> obstacles =
+                new ArrayList<>(clusterObstacle(target).stream().toList());
         if (obstacles.isEmpty()) {
-            changing.forEach(
-                    node ->
-                            obstacle(node, target)
-                                    .ifPresent(
-                                            why ->
-                                                    obstacles.add(
-                                                            "Node '%s' %s"
-                                                                    .formatted(node.name(), why))));
+            changing.forEach(node ->
+                    obstacle(node, target).ifPresent(why -> obstacles.add("Node '%s' %s".formatted(node.name(), why))));
         }
         return new UpgradePlanView(
                 target.toString(), changing.stream().map(this::step).toList(), obstacles, notes());
@@ -89,19 +82,14 @@ record UpgradePlanner(
     private ReleaseVersion previous() {
         Optional<ReleaseVersion> newest = running().max(Comparator.naturalOrder());
         Stream<ReleaseVersion> kept =
-                reports.values().stream()
-                        .flatMap(
-                                report ->
-                                        ReleaseVersion.parse(report.getPreviousVersion()).stream());
+                reports.values().stream().flatMap(report -> ReleaseVersion.parse(report.getPreviousVersion()).stream());
         return Stream.concat(running(), kept)
                 .filter(version -> newest.filter(version::isBefore).isPresent())
                 .max(Comparator.naturalOrder())
-                .orElseThrow(
-                        () ->
-                                CommandPreconditions.conflict(
-                                        "no_previous_version",
-                                        "Expected an older version on the nodes, but they have"
-                                                + " none. Name an older release with --from."));
+                .orElseThrow(() -> CommandPreconditions.conflict(
+                        "no_previous_version",
+                        "Expected an older version on the nodes, but they have"
+                                + " none. Name an older release with --from."));
     }
 
     private Optional<String> clusterObstacle(ReleaseVersion target) {
@@ -109,19 +97,15 @@ record UpgradePlanner(
         if (refusal.isPresent()) {
             return refusal.map(Problem::message);
         }
-        if (Stream.concat(running(), Stream.of(target))
-                .anyMatch(version -> version.isBefore(SELF_UPGRADING))) {
-            return Optional.of(
-                    "Covey 1.0 cannot take part in a cluster-wide upgrade. Run 'covey upgrade"
-                            + " local' on one node after the other; see docs/upgrading.md.");
+        if (Stream.concat(running(), Stream.of(target)).anyMatch(version -> version.isBefore(SELF_UPGRADING))) {
+            return Optional.of("Covey 1.0 cannot take part in a cluster-wide upgrade. Run 'covey upgrade"
+                    + " local' on one node after the other; see docs/upgrading.md.");
         }
         return running()
                 .filter(version -> VersionSkewPolicy.apart(version.toString(), target.toString()))
                 .findFirst()
-                .map(
-                        version ->
-                                "Covey %s cannot run beside %s. Change one minor version at a time."
-                                        .formatted(target, version));
+                .map(version -> "Covey %s cannot run beside %s. Change one minor version at a time."
+                        .formatted(target, version));
     }
 
     private Optional<String> obstacle(Resource<NodeSpec, NodeStatus> node, ReleaseVersion target) {
@@ -136,31 +120,30 @@ record UpgradePlanner(
             return Optional.of("cannot upgrade itself. " + ObservedNode.cut(report.getObstacle()));
         }
         if (!request.goesBack()
-                && ReleaseVersion.parse(report.getVersion()).filter(target::isBefore).isPresent()) {
-            return Optional.of(
-                    "runs a newer version than %s. To downgrade, add --back.".formatted(target));
+                && ReleaseVersion.parse(report.getVersion())
+                        .filter(target::isBefore)
+                        .isPresent()) {
+            return Optional.of("runs a newer version than %s. To downgrade, add --back.".formatted(target));
         }
         if (release.isEmpty() && !report.getPreviousVersion().equals(target.toString())) {
-            return Optional.of(
-                    "has not kept Covey %s. Name its release with --from.".formatted(target));
+            return Optional.of("has not kept Covey %s. Name its release with --from.".formatted(target));
         }
-        if (release.isPresent()
-                && !release.get().packages().containsKey(report.getArchitecture())) {
-            return Optional.of(
-                    "needs a package for %s, but the release has none."
-                            .formatted(ObservedNode.cut(report.getArchitecture())));
+        if (release.isPresent() && !release.get().packages().containsKey(report.getArchitecture())) {
+            return Optional.of("needs a package for %s, but the release has none."
+                    .formatted(ObservedNode.cut(report.getArchitecture())));
         }
         return mayRestart(quorum, node.id())
                 ? Optional.empty()
-                : Optional.of(
-                        "cannot restart without losing quorum. Bring the other masters back"
-                                + " first.");
+                : Optional.of("cannot restart without losing quorum. Bring the other masters back" + " first.");
     }
 
     /** Returns false if quorum depends on the node only because another voter is unreachable. */
     static boolean mayRestart(QuorumView quorum, String node) {
         FaultTolerance tolerance = quorum.tolerance(_ -> "");
-        return quorum.member(node).filter(QuorumMember::votes).filter(quorum::isReachable).isEmpty()
+        return quorum.member(node)
+                        .filter(QuorumMember::votes)
+                        .filter(quorum::isReachable)
+                        .isEmpty()
                 || tolerance.mayLose() > 0
                 || tolerance.reached() == tolerance.votes().size();
     }
@@ -168,16 +151,14 @@ record UpgradePlanner(
     private List<String> notes() {
         List<String> notes = new ArrayList<>();
         if (quorum.voters().size() < 3) {
-            notes.add(
-                    "With fewer than three votes, the API is unavailable while a master restarts.");
+            notes.add("With fewer than three votes, the API is unavailable while a master restarts.");
         }
         notes.add(
                 "VPN connections, load balancers and containers keep running. A singleton instance is stopped if its node's agent is away for %d seconds."
                         .formatted(SingletonTimeouts.STOPPED.toSeconds()));
         if (!request.goesBack()) {
-            notes.add(
-                    "You can go back with 'covey upgrade --back' until 'covey upgrade finalize'"
-                            + " raises the feature level.");
+            notes.add("You can go back with 'covey upgrade --back' until 'covey upgrade finalize'"
+                    + " raises the feature level.");
         }
         return notes;
     }

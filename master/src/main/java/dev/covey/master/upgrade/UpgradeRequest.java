@@ -9,8 +9,8 @@ import java.util.Optional;
 /**
  * The request to plan or start an upgrade.
  *
- * @param source A directory on the active master, a URL, or "deb URL SUITE COMPONENT". Defaults to
- *     the source of the last upgrade.
+ * @param source A directory on the active master, a URL, or "deb URL SUITE COMPONENT". Defaults to the source of the
+ *     last upgrade.
  * @param version Defaults to the newest version of the source.
  * @param back Go to an older version. Without a source, nodes use the version that they kept.
  * @param nodes Only these nodes.
@@ -26,13 +26,8 @@ record UpgradeRequest(
         @IntRange(min = 10, max = 3600) Optional<Integer> nodeTimeoutSeconds) {
     UpgradeRequest {
         source.ifPresent(text -> FieldChecks.text("source", text, 1, 500));
-        version.ifPresent(
-                text ->
-                        FieldChecks.that(
-                                ReleaseVersion.parse(text).isPresent(),
-                                "version",
-                                "a version such as 1.2.0",
-                                text));
+        version.ifPresent(text ->
+                FieldChecks.that(ReleaseVersion.parse(text).isPresent(), "version", "a version such as 1.2.0", text));
     }
 
     boolean goesBack() {

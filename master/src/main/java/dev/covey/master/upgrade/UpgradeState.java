@@ -57,10 +57,8 @@ record UpgradeState(Resources resources) {
     private static boolean hasEnded(Resource<OperationSpec, OperationStatus> operation) {
         return operation
                 .status()
-                .filter(
-                        status ->
-                                status.attempt() == operation.spec().attempt()
-                                        && status.state().ended())
+                .filter(status -> status.attempt() == operation.spec().attempt()
+                        && status.state().ended())
                 .isPresent();
     }
 
@@ -69,21 +67,18 @@ record UpgradeState(Resources resources) {
         CommandPreconditions.unlocked(resources);
         Optional<String> other = running().filter(id -> !id.equals(own)).findFirst();
         if (other.isPresent()) {
-            throw new ProblemException(
-                    new Problem.Locked(
-                            other.get(),
-                            "Expected no running upgrade. Wait for it, or run 'covey operation cancel %s'."
-                                    .formatted(other.get())));
+            throw new ProblemException(new Problem.Locked(
+                    other.get(),
+                    "Expected no running upgrade. Wait for it, or run 'covey operation cancel %s'."
+                            .formatted(other.get())));
         }
     }
 
     /** Returns the names of the nodes that are not known to support the latest feature level. */
     List<String> outdated() {
         return nodes().stream()
-                .filter(
-                        node ->
-                                version(node).isEmpty()
-                                        || FeatureLevel.latest().refusal(version(node)).isPresent())
+                .filter(node -> version(node).isEmpty()
+                        || FeatureLevel.latest().refusal(version(node)).isPresent())
                 .map(Resource::name)
                 .sorted()
                 .toList();

@@ -64,18 +64,15 @@ public record AttachVolume(String volume, AttachVolumeRequest request) implement
                 .filter(node -> !node.isEmpty())
                 .ifPresent(node -> requireUsable(resources, found, node));
         return CommandPlan.of(
-                builder,
-                found.resource().key(),
-                "name %s, instance %s".formatted(found.name(), instance.name()));
+                builder, found.resource().key(), "name %s, instance %s".formatted(found.name(), instance.name()));
     }
 
     private static void requireUsable(Resources resources, PlacedVolume volume, String node) {
         if (!volume.isUsableOn(node)) {
-            String where =
-                    resources
-                            .get(Type.NODE, volume.location().node())
-                            .map(other -> "it is on '%s'".formatted(other.name()))
-                            .orElse("that worker lacks its pool");
+            String where = resources
+                    .get(Type.NODE, volume.location().node())
+                    .map(other -> "it is on '%s'".formatted(other.name()))
+                    .orElse("that worker lacks its pool");
             throw CommandPreconditions.conflict(
                     "volume_elsewhere",
                     "Expected volume '%s' on the instance's worker, but %s. Migrate the instance first."

@@ -21,8 +21,7 @@ import java.util.OptionalLong;
  * @param volume id or name
  * @param revision the expected revision, if any
  */
-public record ChangeVolume(String volume, OptionalLong revision, UpdateVolumeRequest request)
-        implements Command {
+public record ChangeVolume(String volume, OptionalLong revision, UpdateVolumeRequest request) implements Command {
 
     private static final int DEFAULT_MINUTES = 15;
 
@@ -36,8 +35,9 @@ public record ChangeVolume(String volume, OptionalLong revision, UpdateVolumeReq
     public record UpdateVolumeRequest(
             Optional<Long> bytes,
             Optional<String> replicateTo,
+
             @IntRange(min = 1, max = VolumeSpec.Replication.MAX_MINUTES)
-                    Optional<Integer> replicateEveryMinutes) {}
+            Optional<Integer> replicateEveryMinutes) {}
 
     @Override
     public Kind kind() {
@@ -55,19 +55,15 @@ public record ChangeVolume(String volume, OptionalLong revision, UpdateVolumeReq
         PlacedVolume old = PlacedVolume.find(resources, volume);
         CommandPreconditions.revision(old.resource(), revision);
         TransactionBuilder builder = context.newTransaction();
-        VolumeSpec grown =
-                request.bytes()
-                        .map(bytes -> VolumeRoom.grown(resources, old, bytes))
-                        .orElse(old.spec());
+        VolumeSpec grown = request.bytes()
+                .map(bytes -> VolumeRoom.grown(resources, old, bytes))
+                .orElse(old.spec());
         VolumeSpec next = grown.withReplication(replication(resources, old));
         if (!next.equals(old.spec())) {
             VolumeChecks.requireNotMigrating(resources, old, builder);
             builder.update(old.resource(), next);
         }
-        return CommandPlan.of(
-                builder,
-                old.resource().key(),
-                "name %s, %d bytes".formatted(old.name(), next.bytes()));
+        return CommandPlan.of(builder, old.resource().key(), "name %s, %d bytes".formatted(old.name(), next.bytes()));
     }
 
     private Optional<VolumeSpec.Replication> replication(Resources resources, PlacedVolume old) {
@@ -75,39 +71,28 @@ public record ChangeVolume(String volume, OptionalLong revision, UpdateVolumeReq
         if (request.replicateTo().filter(String::isEmpty).isPresent()) {
             return Optional.empty();
         }
-        Optional<String> node =
-                request.replicateTo()
-                        .map(name -> replicaNode(resources, old, name))
-                        .or(() -> before.map(VolumeSpec.Replication::node));
+        Optional<String> node = request.replicateTo()
+                .map(name -> replicaNode(resources, old, name))
+                .or(() -> before.map(VolumeSpec.Replication::node));
         FieldChecks.that(
                 node.isPresent() || request.replicateEveryMinutes().isEmpty(),
                 "replicateTo",
                 "given with an interval",
                 "missing");
-        int minutes =
-                request.replicateEveryMinutes()
-                        .or(() -> before.map(VolumeSpec.Replication::everyMinutes))
-                        .orElse(DEFAULT_MINUTES);
+        int minutes = request.replicateEveryMinutes()
+                .or(() -> before.map(VolumeSpec.Replication::everyMinutes))
+                .orElse(DEFAULT_MINUTES);
         return node.map(id -> new VolumeSpec.Replication(id, minutes));
     }
 
     private static String replicaNode(Resources resources, PlacedVolume volume, String name) {
         FieldChecks.that(
-                !volume.isShared(),
-                "replicateTo",
-                "none, because all workers of a shared pool see the volume",
-                name);
+                !volume.isShared(), "replicateTo", "none, because all workers of a shared pool see the volume", name);
         FieldChecks.that(
-                !volume.location().node().isEmpty(),
-                "replicateTo",
-                "none until the volume has a worker",
-                name);
+                !volume.location().node().isEmpty(), "replicateTo", "none until the volume has a worker", name);
         String node = CreateVolume.workerWith(resources, volume.pool(), name);
         FieldChecks.that(
-                !node.equals(volume.location().node()),
-                "replicateTo",
-                "a worker other than the volume's own",
-                name);
+                !node.equals(volume.location().node()), "replicateTo", "a worker other than the volume's own", name);
         if (!volume.replicaNode().equals(Optional.of(node))) {
             VolumeRoom.require(resources, volume.spec(), node, volume.spec().bytes());
         }

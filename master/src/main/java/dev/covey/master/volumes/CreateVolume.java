@@ -35,11 +35,7 @@ public record CreateVolume(CreateVolumeRequest request) implements Command {
      * @param image A qcow2 or raw image with its initial content.
      */
     public record CreateVolumeRequest(
-            String name,
-            long bytes,
-            Optional<String> pool,
-            Optional<String> node,
-            Optional<String> image) {}
+            String name, long bytes, Optional<String> pool, Optional<String> node, Optional<String> image) {}
 
     @Override
     public Kind kind() {
@@ -55,28 +51,20 @@ public record CreateVolume(CreateVolumeRequest request) implements Command {
     public CommandPlan plan(CommandContext context) {
         Resources resources = context.resources();
         TransactionBuilder builder = context.newTransaction();
-        Optional<Resource<PoolSpec, NoStatus>> pool =
-                request.pool().map(name -> resources.find(Type.POOL, name));
+        Optional<Resource<PoolSpec, NoStatus>> pool = request.pool().map(name -> resources.find(Type.POOL, name));
         Optional<Resource<ImageSpec, NoStatus>> image =
                 request.image().map(name -> ImageChecks.requireComplete(resources, name));
-        image.ifPresent(
-                found ->
-                        FieldChecks.that(
-                                found.spec().layout().isDisk(),
-                                "image",
-                                "a qcow2 or raw image",
-                                found.name()));
+        image.ifPresent(found ->
+                FieldChecks.that(found.spec().layout().isDisk(), "image", "a qcow2 or raw image", found.name()));
         Stream.concat(pool.stream(), image.stream())
                 .forEach(used -> builder.expect(used.key().specRow(), used.revision()));
-        String node =
-                request.node()
-                        .map(name -> workerWith(resources, pool.map(Resource::spec), name))
-                        .orElse("");
-        VolumeSpec spec =
-                VolumeSpec.of(
-                        request.bytes(),
-                        pool.map(Resource::id).orElse(""),
-                        new VolumeSpec.Origin(node, image.map(Resource::id).orElse(""), ""));
+        String node = request.node()
+                .map(name -> workerWith(resources, pool.map(Resource::spec), name))
+                .orElse("");
+        VolumeSpec spec = VolumeSpec.of(
+                request.bytes(),
+                pool.map(Resource::id).orElse(""),
+                new VolumeSpec.Origin(node, image.map(Resource::id).orElse(""), ""));
         VolumeRoom.require(resources, spec, node, spec.bytes());
         ResourceMeta meta = context.newMeta(request.name());
         return CommandPlan.of(

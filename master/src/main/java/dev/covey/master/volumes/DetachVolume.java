@@ -19,8 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Detaches a volume from its instance. A container must be stopped, because a running one keeps its
- * mounts.
+ * Detaches a volume from its instance. A container must be stopped, because a running one keeps its mounts.
  *
  * @param volume id or name
  */
@@ -40,43 +39,31 @@ public record DetachVolume(String volume) implements Command {
     public CommandPlan plan(CommandContext context) {
         PlacedVolume found = PlacedVolume.find(context.resources(), volume);
         TransactionBuilder builder = context.newTransaction();
-        context.resources()
-                .get(Type.WORKER_INSTANCE, found.spec().instance())
-                .ifPresent(
-                        instance -> {
-                            InstanceOptions options = instance.spec().options();
-                            if (options.rootVolume().equals(Optional.of(found.id()))) {
-                                throw CommandPreconditions.conflict(
-                                        "root_volume",
-                                        "Expected a data volume, but instance '%s' boots from '%s'."
-                                                .formatted(instance.name(), found.name()));
-                            }
-                            InstanceMigration.requireNone(context.resources(), instance, builder);
-                            requireStoppedIfContainer(instance);
-                            List<VolumeMount> others =
-                                    options.volumes().stream()
-                                            .filter(mount -> !mount.volume().equals(found.id()))
-                                            .toList();
-                            builder.update(
-                                            instance,
-                                            instance.spec().with(options.withVolumes(others)))
-                                    .update(found.resource(), found.spec().attachedTo(""));
-                        });
+        context.resources().get(Type.WORKER_INSTANCE, found.spec().instance()).ifPresent(instance -> {
+            InstanceOptions options = instance.spec().options();
+            if (options.rootVolume().equals(Optional.of(found.id()))) {
+                throw CommandPreconditions.conflict(
+                        "root_volume",
+                        "Expected a data volume, but instance '%s' boots from '%s'."
+                                .formatted(instance.name(), found.name()));
+            }
+            InstanceMigration.requireNone(context.resources(), instance, builder);
+            requireStoppedIfContainer(instance);
+            List<VolumeMount> others = options.volumes().stream()
+                    .filter(mount -> !mount.volume().equals(found.id()))
+                    .toList();
+            builder.update(instance, instance.spec().with(options.withVolumes(others)))
+                    .update(found.resource(), found.spec().attachedTo(""));
+        });
         return CommandPlan.of(builder, found.resource().key(), "name " + found.name());
     }
 
     /** Otherwise the volume could be deleted while the container still writes to it. */
-    private static void requireStoppedIfContainer(
-            Resource<WorkerInstanceSpec, InstanceStatus> instance) {
-        boolean mayRun =
-                instance.status()
-                        .filter(
-                                status ->
-                                        !status.node().isEmpty()
-                                                && (instance.spec().running()
-                                                        || status.state()
-                                                                != InstanceStatus.State.STOPPED))
-                        .isPresent();
+    private static void requireStoppedIfContainer(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+        boolean mayRun = instance.status()
+                .filter(status -> !status.node().isEmpty()
+                        && (instance.spec().running() || status.state() != InstanceStatus.State.STOPPED))
+                .isPresent();
         if (mayRun && instance.spec().options().machine().isEmpty()) {
             throw CommandPreconditions.conflict(
                     "not_stopped",

@@ -55,22 +55,16 @@ public record PoolEndpoints(CommandExecutor executor, ListHandler lists, IdGener
                         ONE + ":extend",
                         AccessLevel.ADMIN,
                         VolumeEndpoints.starts(
-                                "Adds workers to a pool.",
-                                EndpointDoc.Payload.of(ExtendPoolRequest.class)),
+                                "Adds workers to a pool.", EndpointDoc.Payload.of(ExtendPoolRequest.class)),
                         this::extend),
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
                         ONE,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Deletes a pool that has no volumes.").conditional(),
-                        call ->
-                                executor.finish(
-                                        call,
-                                        new DeleteUnused<>(
-                                                Type.POOL,
-                                                _ -> "",
-                                                call.variable("pool"),
-                                                call.ifMatch()))));
+                        EndpointDoc.noContent(TAG, "Deletes a pool that has no volumes.")
+                                .conditional(),
+                        call -> executor.finish(
+                                call, new DeleteUnused<>(Type.POOL, _ -> "", call.variable("pool"), call.ifMatch()))));
     }
 
     private ApiResponse get(ApiCall call) {
@@ -84,17 +78,11 @@ public record PoolEndpoints(CommandExecutor executor, ListHandler lists, IdGener
         if (executor.reader().local().named(Type.POOL, body.name()).isPresent()) {
             throw new ProblemException(new Problem.AlreadyExists(Kind.POOL, body.name()));
         }
-        return start(
-                call,
-                ids.id(),
-                body.name(),
-                new PoolSpec(body.driver(), body.source(), List.of()),
-                body.nodes());
+        return start(call, ids.id(), body.name(), new PoolSpec(body.driver(), body.source(), List.of()), body.nodes());
     }
 
     private ApiResponse extend(ApiCall call) {
-        Resource<PoolSpec, NoStatus> pool =
-                executor.reader().local().find(Type.POOL, call.variable("pool"));
+        Resource<PoolSpec, NoStatus> pool = executor.reader().local().find(Type.POOL, call.variable("pool"));
         return start(
                 call,
                 pool.id(),
@@ -103,19 +91,12 @@ public record PoolEndpoints(CommandExecutor executor, ListHandler lists, IdGener
                 call.body(ExtendPoolRequest.class).nodes());
     }
 
-    private ApiResponse start(
-            ApiCall call, String pool, String name, PoolSpec spec, Optional<List<String>> nodes) {
-        List<String> workers =
-                nodes.orElse(List.of()).stream()
-                        .map(
-                                node ->
-                                        CreateVolume.workerWith(
-                                                executor.reader().local(), Optional.empty(), node))
-                        .toList();
+    private ApiResponse start(ApiCall call, String pool, String name, PoolSpec spec, Optional<List<String>> nodes) {
+        List<String> workers = nodes.orElse(List.of()).stream()
+                .map(node -> CreateVolume.workerWith(executor.reader().local(), Optional.empty(), node))
+                .toList();
         return executor.accept(
-                call,
-                PoolJob.start(
-                        ids.id(), pool, name, new PoolSpec(spec.driver(), spec.source(), workers)));
+                call, PoolJob.start(ids.id(), pool, name, new PoolSpec(spec.driver(), spec.source(), workers)));
     }
 
     /**
@@ -126,8 +107,7 @@ public record PoolEndpoints(CommandExecutor executor, ListHandler lists, IdGener
      * @param source An absolute path, VG/THINPOOL for LVM, or a ZFS dataset.
      * @param nodes The workers that must have it. Default: all that can use it.
      */
-    record CreatePoolRequest(
-            String name, PoolSpec.Driver driver, String source, Optional<List<String>> nodes) {}
+    record CreatePoolRequest(String name, PoolSpec.Driver driver, String source, Optional<List<String>> nodes) {}
 
     /**
      * The request to add workers to a pool.

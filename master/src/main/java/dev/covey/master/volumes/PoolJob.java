@@ -40,8 +40,7 @@ public record PoolJob(NodeRequestBroker broker, JobCommandRunner commands) imple
 
     /** Returns the command that starts the job. Without nodes in {@code wanted}, it tries all. */
     static Command start(String operation, String pool, String name, PoolSpec wanted) {
-        return new StartOperation(
-                operation, TYPE, name, Map.of("pool", pool, "spec", Json.text(wanted)));
+        return new StartOperation(operation, TYPE, name, Map.of("pool", pool, "spec", Json.text(wanted)));
     }
 
     @Override
@@ -64,24 +63,19 @@ public record PoolJob(NodeRequestBroker broker, JobCommandRunner commands) imple
         context.stage(CHECK);
         String id = context.parameter("pool");
         PoolSpec wanted = Json.read(Json.utf8(context.parameter("spec")), PoolSpec.class);
-        List<String> usable =
-                new ArrayList<>(
-                        context.resources()
-                                .get(Type.POOL, id)
-                                .map(pool -> pool.spec().nodes())
-                                .orElse(List.of()));
+        List<String> usable = new ArrayList<>(context.resources()
+                .get(Type.POOL, id)
+                .map(pool -> pool.spec().nodes())
+                .orElse(List.of()));
         String lastFailure = "There is no ready worker.";
-        for (Resource<NodeSpec, NodeStatus> node :
-                candidates(context.resources(), wanted, usable)) {
+        for (Resource<NodeSpec, NodeStatus> node : candidates(context.resources(), wanted, usable)) {
             // Later workers must find the directory that the first one made, or nothing is shared.
-            var inspect =
-                    InspectPool.newBuilder()
-                            .setCreate(!wanted.isShared() || usable.isEmpty())
-                            .setPool(
-                                    PoolItem.newBuilder()
-                                            .setId(id)
-                                            .setDriver(EnumNames.of(wanted.driver()))
-                                            .setSource(wanted.source()));
+            var inspect = InspectPool.newBuilder()
+                    .setCreate(!wanted.isShared() || usable.isEmpty())
+                    .setPool(PoolItem.newBuilder()
+                            .setId(id)
+                            .setDriver(EnumNames.of(wanted.driver()))
+                            .setSource(wanted.source()));
             try {
                 broker.start(
                                 context,
@@ -92,9 +86,8 @@ public record PoolJob(NodeRequestBroker broker, JobCommandRunner commands) imple
                 usable.add(node.id());
             } catch (ProblemException e) {
                 context.step();
-                lastFailure =
-                        "Worker '%s' cannot use the pool. %s"
-                                .formatted(node.name(), e.problem().message());
+                lastFailure = "Worker '%s' cannot use the pool. %s"
+                        .formatted(node.name(), e.problem().message());
                 if (!wanted.nodes().isEmpty()) {
                     throw CommandPreconditions.conflict("pool_unusable", lastFailure);
                 }
@@ -107,28 +100,19 @@ public record PoolJob(NodeRequestBroker broker, JobCommandRunner commands) imple
         commands.run(
                 context,
                 "save",
-                new SavePool(
-                        id,
-                        context.spec().subject(),
-                        new PoolSpec(wanted.driver(), wanted.source(), usable)));
-        return "pool %s on %s"
-                .formatted(context.spec().subject(), PluralForms.count(usable.size(), "worker"));
+                new SavePool(id, context.spec().subject(), new PoolSpec(wanted.driver(), wanted.source(), usable)));
+        return "pool %s on %s".formatted(context.spec().subject(), PluralForms.count(usable.size(), "worker"));
     }
 
     private static List<Resource<NodeSpec, NodeStatus>> candidates(
             Resources resources, PoolSpec wanted, List<String> known) {
         return resources.list(Type.NODE).stream()
                 .filter(node -> node.spec().worker() && !known.contains(node.id()))
-                .filter(
-                        node ->
-                                wanted.nodes().isEmpty()
-                                        ? node.status()
-                                                .filter(
-                                                        status ->
-                                                                status.state()
-                                                                        == NodeStatus.State.READY)
-                                                .isPresent()
-                                        : wanted.nodes().contains(node.id()))
+                .filter(node -> wanted.nodes().isEmpty()
+                        ? node.status()
+                                .filter(status -> status.state() == NodeStatus.State.READY)
+                                .isPresent()
+                        : wanted.nodes().contains(node.id()))
                 .sorted(Comparator.comparing(Resource::name))
                 .toList();
     }
@@ -151,19 +135,14 @@ public record PoolJob(NodeRequestBroker broker, JobCommandRunner commands) imple
             context.resources()
                     .get(Type.POOL, id)
                     .ifPresentOrElse(
-                            old ->
-                                    builder.update(
-                                            old,
-                                            new PoolSpec(
-                                                    spec.driver(),
-                                                    spec.source(),
-                                                    Stream.concat(
-                                                                    old.spec().nodes().stream(),
-                                                                    spec.nodes().stream())
-                                                            .toList())),
-                            () ->
-                                    builder.create(
-                                            ResourceMeta.first(id, name, context.now()), spec));
+                            old -> builder.update(
+                                    old,
+                                    new PoolSpec(
+                                            spec.driver(),
+                                            spec.source(),
+                                            Stream.concat(old.spec().nodes().stream(), spec.nodes().stream())
+                                                    .toList())),
+                            () -> builder.create(ResourceMeta.first(id, name, context.now()), spec));
             return CommandPlan.of(builder, new Key(Kind.POOL, id), "name " + name);
         }
     }

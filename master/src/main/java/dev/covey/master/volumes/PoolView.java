@@ -14,10 +14,7 @@ import java.util.List;
  * @param nodes Names of the workers that have it.
  */
 public record PoolView(
-        @JsonUnwrapped ResourceHeader header,
-        PoolSpec.Driver driver,
-        String source,
-        List<String> nodes) {
+        @JsonUnwrapped ResourceHeader header, PoolSpec.Driver driver, String source, List<String> nodes) {
 
     /** Builds the view of a stored resource. */
     public static PoolView of(Resource<?, ?> resource, PoolSpec spec, ViewContext context) {

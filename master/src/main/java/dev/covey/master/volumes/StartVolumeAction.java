@@ -15,8 +15,7 @@ import java.util.Map;
  * @param volume id or name
  * @param snapshot its name; empty if the action has none
  */
-record StartVolumeAction(String id, VolumeAction what, String volume, String snapshot)
-        implements Command {
+record StartVolumeAction(String id, VolumeAction what, String volume, String snapshot) implements Command {
 
     @Override
     public Kind kind() {
@@ -31,17 +30,12 @@ record StartVolumeAction(String id, VolumeAction what, String volume, String sna
     @Override
     public CommandPlan plan(CommandContext context) {
         PlacedVolume found = PlacedVolume.find(context.resources(), volume);
-        CommandPlan plan =
-                new StartOperation(
-                                id,
-                                what.type(),
-                                found.name(),
-                                Map.of(
-                                        VolumeAction.VOLUME,
-                                        found.id(),
-                                        VolumeAction.SNAPSHOT_NAME,
-                                        snapshot))
-                        .plan(context);
+        CommandPlan plan = new StartOperation(
+                        id,
+                        what.type(),
+                        found.name(),
+                        Map.of(VolumeAction.VOLUME, found.id(), VolumeAction.SNAPSHOT_NAME, snapshot))
+                .plan(context);
         what.check(context.resources(), found, snapshot, plan.builder());
         return plan;
     }

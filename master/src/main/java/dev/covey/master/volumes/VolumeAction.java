@@ -41,17 +41,16 @@ public enum VolumeAction {
     }
 
     /** Refuses the action unless it can run now. The request and the job both check. */
-    void check(
-            Resources resources, PlacedVolume volume, String snapshot, TransactionBuilder builder) {
+    void check(Resources resources, PlacedVolume volume, String snapshot, TransactionBuilder builder) {
         VolumeChecks.requireReady(volume);
         VolumeChecks.requireNotMigrating(resources, volume, builder);
         switch (this) {
             case SNAPSHOT -> {
                 FieldChecks.name("name", snapshot);
-                FieldChecks.maxCount(
-                        "snapshots", volume.snapshots().size() + 1, VolumeSpec.MAX_SNAPSHOTS);
+                FieldChecks.maxCount("snapshots", volume.snapshots().size() + 1, VolumeSpec.MAX_SNAPSHOTS);
                 FieldChecks.that(
-                        volume.snapshots().stream().noneMatch(each -> each.name().equals(snapshot)),
+                        volume.snapshots().stream()
+                                .noneMatch(each -> each.name().equals(snapshot)),
                         "name",
                         "one that no snapshot of this volume has",
                         snapshot);
@@ -60,35 +59,21 @@ public enum VolumeAction {
                 var _ = find(volume, snapshot);
                 resources
                         .get(Type.INSTANCE, volume.spec().instance())
-                        .filter(
-                                instance ->
-                                        instance.status()
-                                                .filter(
-                                                        status ->
-                                                                status.state()
-                                                                        == InstanceStatus.State
-                                                                                .STOPPED)
-                                                .isEmpty())
-                        .ifPresent(
-                                instance -> {
-                                    throw CommandPreconditions.conflict(
-                                            "not_stopped",
-                                            "Expected instance '%1$s' to be stopped for a rollback. Run 'covey instance stop %2$s'."
-                                                    .formatted(
-                                                            instance.name(),
-                                                            ShellWords.lastArgument(
-                                                                    instance.name())));
-                                });
+                        .filter(instance -> instance.status()
+                                .filter(status -> status.state() == InstanceStatus.State.STOPPED)
+                                .isEmpty())
+                        .ifPresent(instance -> {
+                            throw CommandPreconditions.conflict(
+                                    "not_stopped",
+                                    "Expected instance '%1$s' to be stopped for a rollback. Run 'covey instance stop %2$s'."
+                                            .formatted(instance.name(), ShellWords.lastArgument(instance.name())));
+                        });
             }
             case DELETE_SNAPSHOT -> {
                 var _ = find(volume, snapshot);
             }
             case REPLICATE ->
-                    FieldChecks.that(
-                            volume.replicaNode().isPresent(),
-                            "volume",
-                            "one that is replicated",
-                            volume.name());
+                FieldChecks.that(volume.replicaNode().isPresent(), "volume", "one that is replicated", volume.name());
         }
     }
 
@@ -96,15 +81,12 @@ public enum VolumeAction {
         return volume.snapshots().stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                CommandPreconditions.conflict(
-                                        "no_snapshot",
-                                        "Volume '%s' has no snapshot '%s'. See 'covey volume snapshots %s'."
-                                                .formatted(
-                                                        volume.name(),
-                                                        DisplayNames.abbreviated(
-                                                                name, DisplayNames.MAX_LENGTH),
-                                                        ShellWords.lastArgument(volume.name()))));
+                .orElseThrow(() -> CommandPreconditions.conflict(
+                        "no_snapshot",
+                        "Volume '%s' has no snapshot '%s'. See 'covey volume snapshots %s'."
+                                .formatted(
+                                        volume.name(),
+                                        DisplayNames.abbreviated(name, DisplayNames.MAX_LENGTH),
+                                        ShellWords.lastArgument(volume.name()))));
     }
 }

@@ -15,8 +15,7 @@ public final class VolumeChecks {
     private VolumeChecks() {}
 
     /** Refuses a change to a volume while its instance migrates. */
-    static void requireNotMigrating(
-            Resources resources, PlacedVolume volume, TransactionBuilder builder) {
+    static void requireNotMigrating(Resources resources, PlacedVolume volume, TransactionBuilder builder) {
         resources
                 .get(Type.INSTANCE, volume.spec().instance())
                 .ifPresent(instance -> InstanceMigration.requireNone(resources, instance, builder));
@@ -29,7 +28,8 @@ public final class VolumeChecks {
             throw CommandPreconditions.conflict(
                     "volume_not_ready",
                     "Expected volume '%s' to be ready, but it is not. %s"
-                            .formatted(volume.name(), status.map(VolumeStatus::why).orElse(""))
+                            .formatted(
+                                    volume.name(), status.map(VolumeStatus::why).orElse(""))
                             .strip());
         }
     }

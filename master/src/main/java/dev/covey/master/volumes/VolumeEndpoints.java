@@ -30,7 +30,8 @@ public record VolumeEndpoints(CommandExecutor executor, ListHandler lists, IdGen
 
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
-        return Stream.concat(volumeEndpoints().stream(), operationEndpoints().stream()).toList();
+        return Stream.concat(volumeEndpoints().stream(), operationEndpoints().stream())
+                .toList();
     }
 
     private List<ApiEndpoint> volumeEndpoints() {
@@ -49,25 +50,24 @@ public record VolumeEndpoints(CommandExecutor executor, ListHandler lists, IdGen
                         RequestMethod.POST,
                         ALL,
                         EndpointDoc.creates(
-                                TAG,
-                                "Creates a volume.",
-                                CreateVolume.CreateVolumeRequest.class,
-                                VolumeView.class),
+                                TAG, "Creates a volume.", CreateVolume.CreateVolumeRequest.class, VolumeView.class),
                         this::create),
                 write(
                         RequestMethod.PATCH,
                         ONE,
                         EndpointDoc.takes(
-                                TAG,
-                                "Grows a volume or changes its replication.",
-                                ChangeVolume.UpdateVolumeRequest.class,
-                                VolumeView.class).conditional(),
+                                        TAG,
+                                        "Grows a volume or changes its replication.",
+                                        ChangeVolume.UpdateVolumeRequest.class,
+                                        VolumeView.class)
+                                .conditional(),
                         this::change),
                 write(
                         RequestMethod.DELETE,
                         ONE,
-                        EndpointDoc.noContent(
-                                TAG, "Deletes a volume.").with(FORCE).conditional(),
+                        EndpointDoc.noContent(TAG, "Deletes a volume.")
+                                .with(FORCE)
+                                .conditional(),
                         this::delete),
                 write(
                         RequestMethod.POST,
@@ -81,8 +81,7 @@ public record VolumeEndpoints(CommandExecutor executor, ListHandler lists, IdGen
                 write(
                         RequestMethod.POST,
                         ONE + ":detach",
-                        EndpointDoc.reads(
-                                TAG, "Detaches a volume from its instance.", VolumeView.class),
+                        EndpointDoc.reads(TAG, "Detaches a volume from its instance.", VolumeView.class),
                         call -> executor.change(call, new DetachVolume(call.variable("volume")))));
     }
 
@@ -96,9 +95,7 @@ public record VolumeEndpoints(CommandExecutor executor, ListHandler lists, IdGen
                 write(
                         RequestMethod.POST,
                         ONE + "/snapshots",
-                        starts(
-                                "Takes a snapshot of a volume.",
-                                EndpointDoc.Payload.of(VolumeSnapshotRequest.class)),
+                        starts("Takes a snapshot of a volume.", EndpointDoc.Payload.of(VolumeSnapshotRequest.class)),
                         this::snapshot),
                 write(
                         RequestMethod.POST,
@@ -109,15 +106,10 @@ public record VolumeEndpoints(CommandExecutor executor, ListHandler lists, IdGen
                         RequestMethod.DELETE,
                         SNAPSHOT,
                         starts("Deletes a snapshot."),
-                        call ->
-                                start(
-                                        call,
-                                        VolumeAction.DELETE_SNAPSHOT,
-                                        call.variable("snapshot"))));
+                        call -> start(call, VolumeAction.DELETE_SNAPSHOT, call.variable("snapshot"))));
     }
 
-    private static ApiEndpoint write(
-            RequestMethod method, String path, EndpointDoc doc, EndpointHandler handler) {
+    private static ApiEndpoint write(RequestMethod method, String path, EndpointDoc doc, EndpointHandler handler) {
         return ApiEndpoint.writes(method, path, AccessLevel.ADMIN, doc, handler);
     }
 
@@ -126,8 +118,7 @@ public record VolumeEndpoints(CommandExecutor executor, ListHandler lists, IdGen
     }
 
     static EndpointDoc starts(String summary, EndpointDoc.Payload request) {
-        return new EndpointDoc(
-                TAG, summary, request, 202, EndpointDoc.Payload.of(OperationView.class));
+        return new EndpointDoc(TAG, summary, request, 202, EndpointDoc.Payload.of(OperationView.class));
     }
 
     private ApiResponse get(ApiCall call) {
@@ -136,34 +127,23 @@ public record VolumeEndpoints(CommandExecutor executor, ListHandler lists, IdGen
     }
 
     private ApiResponse create(ApiCall call) {
-        return executor.create(
-                call, new CreateVolume(call.body(CreateVolume.CreateVolumeRequest.class)));
+        return executor.create(call, new CreateVolume(call.body(CreateVolume.CreateVolumeRequest.class)));
     }
 
     private ApiResponse change(ApiCall call) {
         return executor.change(
                 call,
                 new ChangeVolume(
-                        call.variable("volume"),
-                        call.ifMatch(),
-                        call.body(ChangeVolume.UpdateVolumeRequest.class)));
+                        call.variable("volume"), call.ifMatch(), call.body(ChangeVolume.UpdateVolumeRequest.class)));
     }
 
     private ApiResponse delete(ApiCall call) {
-        return executor.finish(
-                call,
-                new DeleteVolume(
-                        call.variable("volume"),
-                        call.ifMatch(),
-                        FORCE.isSet(call)));
+        return executor.finish(call, new DeleteVolume(call.variable("volume"), call.ifMatch(), FORCE.isSet(call)));
     }
 
     private ApiResponse attach(ApiCall call) {
         return executor.change(
-                call,
-                new AttachVolume(
-                        call.variable("volume"),
-                        call.body(AttachVolume.AttachVolumeRequest.class)));
+                call, new AttachVolume(call.variable("volume"), call.body(AttachVolume.AttachVolumeRequest.class)));
     }
 
     private ApiResponse snapshot(ApiCall call) {
@@ -174,8 +154,7 @@ public record VolumeEndpoints(CommandExecutor executor, ListHandler lists, IdGen
     }
 
     private ApiResponse start(ApiCall call, VolumeAction action, String snapshot) {
-        return executor.accept(
-                call, new StartVolumeAction(ids.id(), action, call.variable("volume"), snapshot));
+        return executor.accept(call, new StartVolumeAction(ids.id(), action, call.variable("volume"), snapshot));
     }
 
     /**

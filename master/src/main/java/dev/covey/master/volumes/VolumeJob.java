@@ -95,11 +95,10 @@ public record VolumeJob(VolumeAction action, NodeRequestBroker broker, JobComman
                     .contains(e.problem().code())) {
                 throw e;
             }
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "outcome_unknown",
-                            "Its worker restarted or does not answer. If it had begun the rollback,"
-                                    + " it finishes it, and the newer data is gone."));
+            throw new ProblemException(new Problem.Failed(
+                    "outcome_unknown",
+                    "Its worker restarted or does not answer. If it had begun the rollback,"
+                            + " it finishes it, and the newer data is gone."));
         }
     }
 
@@ -117,8 +116,7 @@ public record VolumeJob(VolumeAction action, NodeRequestBroker broker, JobComman
      *
      * @param before the volume as it was when its worker was asked
      */
-    private record RecordSnapshot(PlacedVolume before, String id, Optional<String> name)
-            implements Command {
+    private record RecordSnapshot(PlacedVolume before, String id, Optional<String> name) implements Command {
 
         @Override
         public Kind kind() {
@@ -141,16 +139,14 @@ public record VolumeJob(VolumeAction action, NodeRequestBroker broker, JobComman
                 if (!volume.location().copy().equals(before.location().copy())) {
                     throw CommandPreconditions.conflict(
                             "volume_moved",
-                            "The volume moved to another worker meanwhile. Take the snapshot"
-                                    + " again.");
+                            "The volume moved to another worker meanwhile. Take the snapshot" + " again.");
                 }
-                all.add(
-                        new VolumeSpec.VolumeSnapshot(
-                                id,
-                                name.get(),
-                                context.now(),
-                                volume.spec().bytes(),
-                                volume.location().failovers()));
+                all.add(new VolumeSpec.VolumeSnapshot(
+                        id,
+                        name.get(),
+                        context.now(),
+                        volume.spec().bytes(),
+                        volume.location().failovers()));
             }
             return CommandPlan.of(
                     builder.update(volume.resource(), volume.spec().withSnapshots(all)),

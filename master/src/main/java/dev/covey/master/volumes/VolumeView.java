@@ -64,19 +64,15 @@ public record VolumeView(
     /** Builds the view of a stored resource. */
     public static VolumeView of(Resource<?, ?> resource, VolumeSpec spec, ViewContext context) {
         Optional<VolumeStatus> status = resource.status().map(VolumeStatus.class::cast);
-        PlacedVolume volume =
-                PlacedVolume.of(
-                        context.resources(),
-                        new Resource<>(
-                                Kind.VOLUME, resource.meta(), spec, status, resource.revision()));
+        PlacedVolume volume = PlacedVolume.of(
+                context.resources(), new Resource<>(Kind.VOLUME, resource.meta(), spec, status, resource.revision()));
         String node = volume.location().node();
-        String path =
-                context.resources().get(Type.WORKER_INSTANCE, spec.instance()).stream()
-                        .flatMap(instance -> instance.spec().options().volumes().stream())
-                        .filter(mount -> mount.volume().equals(resource.id()))
-                        .map(VolumeMount::path)
-                        .findFirst()
-                        .orElse("");
+        String path = context.resources().get(Type.WORKER_INSTANCE, spec.instance()).stream()
+                .flatMap(instance -> instance.spec().options().volumes().stream())
+                .filter(mount -> mount.volume().equals(resource.id()))
+                .map(VolumeMount::path)
+                .findFirst()
+                .orElse("");
         return new VolumeView(
                 ResourceHeader.of(resource),
                 spec.bytes(),
@@ -87,16 +83,10 @@ public record VolumeView(
                 path,
                 spec.holdsData(),
                 spec.replication()
-                        .map(
-                                replication ->
-                                        new ReplicationView(
-                                                context.name(
-                                                        Type.NODE,
-                                                        volume.replicaNode()
-                                                                .orElse(replication.node())),
-                                                replication.everyMinutes(),
-                                                status.flatMap(VolumeStatus::replica)
-                                                        .flatMap(VolumeStatus.Replica::dataFrom))),
+                        .map(replication -> new ReplicationView(
+                                context.name(Type.NODE, volume.replicaNode().orElse(replication.node())),
+                                replication.everyMinutes(),
+                                status.flatMap(VolumeStatus::replica).flatMap(VolumeStatus.Replica::dataFrom))),
                 volume.snapshots().stream()
                         .map(each -> new SnapshotView(each.name(), each.at(), each.bytes()))
                         .toList(),

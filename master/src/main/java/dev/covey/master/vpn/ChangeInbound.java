@@ -23,8 +23,7 @@ import tools.jackson.databind.JsonNode;
  * @param inbound id or name
  * @param revision the expected revision, if any
  */
-public record ChangeInbound(String inbound, OptionalLong revision, InboundInput input)
-        implements Command {
+public record ChangeInbound(String inbound, OptionalLong revision, InboundInput input) implements Command {
 
     @Override
     public Kind kind() {
@@ -54,8 +53,7 @@ public record ChangeInbound(String inbound, OptionalLong revision, InboundInput 
             builder.expectUnchanged(Key.specPrefix(Kind.INBOUND));
         }
         builder.update(old, next.next(), spec);
-        return CommandPlan.of(
-                builder, old.key(), "name " + next.name() + changes(old.spec(), spec));
+        return CommandPlan.of(builder, old.key(), "name " + next.name() + changes(old.spec(), spec));
     }
 
     /** Names the changed settings for the audit log. Keys never change here. */

@@ -36,18 +36,17 @@ public record ChangeUser(String user, OptionalLong revision, UserInput input) im
         Resource<UserSpec, UserStatus> old = context.resources().find(Type.USER, user);
         CommandPreconditions.revision(old, revision);
         UserSpec was = old.spec();
-        UserSpec spec =
-                new UserSpec(
-                        was.number(),
-                        input.enabled().orElse(was.enabled()),
-                        input.dataLimitBytes().orElse(was.dataLimitBytes()),
-                        was.usedOffsetBytes(),
-                        input.expiry(was.expiresAt()),
-                        input.routeIds(context.resources()).orElse(was.routes()),
-                        input.note().orElse(was.note()),
-                        was.credential(),
-                        was.subscription(),
-                        was.subscriptionHash());
+        UserSpec spec = new UserSpec(
+                was.number(),
+                input.enabled().orElse(was.enabled()),
+                input.dataLimitBytes().orElse(was.dataLimitBytes()),
+                was.usedOffsetBytes(),
+                input.expiry(was.expiresAt()),
+                input.routeIds(context.resources()).orElse(was.routes()),
+                input.note().orElse(was.note()),
+                was.credential(),
+                was.subscription(),
+                was.subscriptionHash());
         ResourceMeta meta = old.meta();
         ResourceMeta next = input.labels().of(meta.named(input.name().orElse(meta.name())));
         TransactionBuilder builder = context.newTransaction();

@@ -40,8 +40,7 @@ public record CreateInbound(String node, InboundInput input, RealityKeys reality
     @Override
     public CommandPlan plan(CommandContext context) {
         FieldChecks.that(input.name().isPresent(), "name", "a name", "missing");
-        FieldChecks.that(
-                input.masquerade().isPresent(), "masquerade", "HOST or HOST:PORT", "missing");
+        FieldChecks.that(input.masquerade().isPresent(), "masquerade", "HOST or HOST:PORT", "missing");
         HostPort.parse("masquerade", input.masquerade().orElseThrow(), 443);
         CommandPreconditions.unlocked(context.resources());
         Resource<NodeSpec, NodeStatus> on = context.resources().find(Type.NODE, node);

@@ -27,8 +27,8 @@ public record CreateUser(UserInput input, StoreSealer seals) implements Command 
     private static final long LEAP = 1_000_000;
 
     /**
-     * Skips user numbers that may have been assigned after the restored state. Workers may still
-     * report traffic for them, which must not be charged to new users.
+     * Skips user numbers that may have been assigned after the restored state. Workers may still report traffic for
+     * them, which must not be charged to new users.
      */
     public static void skipUserNumbers(StoreView view, TransactionBuilder builder) {
         builder.put(LAST_NUMBER, Json.utf8(Long.toString(last(view) + LEAP)));

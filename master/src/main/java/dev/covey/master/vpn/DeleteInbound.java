@@ -34,7 +34,6 @@ public record DeleteInbound(String inbound, OptionalLong revision) implements Co
         Resource<InboundSpec, InboundStatus> old = context.resources().find(Type.INBOUND, inbound);
         CommandPreconditions.revision(old, revision);
         CommandPreconditions.unlocked(context.resources());
-        return CommandPlan.of(
-                context.newTransaction().delete(old), old.key(), "name " + old.name());
+        return CommandPlan.of(context.newTransaction().delete(old), old.key(), "name " + old.name());
     }
 }

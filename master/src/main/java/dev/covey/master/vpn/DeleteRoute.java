@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Deletes a route that no elastic cluster serves; its inbounds stay, without a route. Users that
- * may use this route only keep that restriction, so they get nothing rather than everything.
+ * Deletes a route that no elastic cluster serves; its inbounds stay, without a route. Users that may use this route
+ * only keep that restriction, so they get nothing rather than everything.
  *
  * @param route id or name
  * @param revision the expected revision, if any
@@ -46,12 +46,13 @@ public record DeleteRoute(String route, OptionalLong revision) implements Comman
         CommandPreconditions.revision(old, revision);
         CommandPreconditions.unlocked(context.resources());
         mustBeUnneeded(context.resources(), old);
-        List<Resource<InboundSpec, InboundStatus>> members =
-                context.resources().list(Type.INBOUND).stream()
-                        .filter(i -> i.spec().route().equals(old.id()))
-                        .toList();
+        List<Resource<InboundSpec, InboundStatus>> members = context.resources().list(Type.INBOUND).stream()
+                .filter(i -> i.spec().route().equals(old.id()))
+                .toList();
         TransactionBuilder builder = context.newTransaction();
-        members.stream().limit(MAX_AT_ONCE).forEach(i -> builder.update(i, i.spec().inRoute("")));
+        members.stream()
+                .limit(MAX_AT_ONCE)
+                .forEach(i -> builder.update(i, i.spec().inRoute("")));
         String detail = "name " + old.name() + ", inbounds " + members.size();
         if (members.size() > MAX_AT_ONCE) {
             return CommandPlan.of(builder, old.key(), detail).partial();
@@ -61,23 +62,19 @@ public record DeleteRoute(String route, OptionalLong revision) implements Comman
     }
 
     /** Rejects deleting a route that an elastic cluster needs for new inbounds. */
-    private static void mustBeUnneeded(
-            Resources resources, Resource<RouteSpec, RouteStatus> route) {
+    private static void mustBeUnneeded(Resources resources, Resource<RouteSpec, RouteStatus> route) {
         resources.list(Type.CLUSTER).stream()
-                .filter(
-                        cluster ->
-                                cluster.spec()
-                                        .elastic()
-                                        .flatMap(ElasticSpec::vpn)
-                                        .filter(vpn -> vpn.route().equals(route.id()))
-                                        .isPresent())
+                .filter(cluster -> cluster.spec()
+                        .elastic()
+                        .flatMap(ElasticSpec::vpn)
+                        .filter(vpn -> vpn.route().equals(route.id()))
+                        .isPresent())
                 .findFirst()
-                .ifPresent(
-                        cluster -> {
-                            throw CommandPreconditions.conflict(
-                                    "in_use",
-                                    "Expected no cluster to serve route '%s', but '%s' does. Delete that first."
-                                            .formatted(route.name(), cluster.name()));
-                        });
+                .ifPresent(cluster -> {
+                    throw CommandPreconditions.conflict(
+                            "in_use",
+                            "Expected no cluster to serve route '%s', but '%s' does. Delete that first."
+                                    .formatted(route.name(), cluster.name()));
+                });
     }
 }

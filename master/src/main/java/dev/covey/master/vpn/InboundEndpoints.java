@@ -33,7 +33,8 @@ public final class InboundEndpoints {
     private static final String TAG = "inbounds";
     private static final String ALL = SELF + "/inbounds";
     private static final String ONE = ALL + "/{inbound}";
-    private static final QueryParameter FORCE = QueryParameter.flag("force", "Skips the check that the masquerade site is reachable and speaks TLS 1.3.");
+    private static final QueryParameter FORCE =
+            QueryParameter.flag("force", "Skips the check that the masquerade site is reachable and speaks TLS 1.3.");
 
     private final CommandExecutor executor;
     private final ListHandler lists;
@@ -43,11 +44,7 @@ public final class InboundEndpoints {
 
     /** Creates the endpoints. The probe checks masquerade sites when they are set. */
     public InboundEndpoints(
-            CommandExecutor executor,
-            ListHandler lists,
-            StoreSealer seals,
-            IdGenerator ids,
-            SiteProbe probe) {
+            CommandExecutor executor, ListHandler lists, StoreSealer seals, IdGenerator ids, SiteProbe probe) {
         this.executor = executor;
         this.lists = lists;
         this.seals = seals;
@@ -68,10 +65,11 @@ public final class InboundEndpoints {
                         ALL,
                         AccessLevel.ADMIN,
                         EndpointDoc.creates(
-                                TAG,
-                                "Creates an inbound on a worker.",
-                                CreateInboundRequest.class,
-                                InboundView.class).with(FORCE),
+                                        TAG,
+                                        "Creates an inbound on a worker.",
+                                        CreateInboundRequest.class,
+                                        InboundView.class)
+                                .with(FORCE),
                         this::create),
                 ApiEndpoint.live(
                         ONE,
@@ -82,40 +80,36 @@ public final class InboundEndpoints {
                         RequestMethod.PATCH,
                         ONE,
                         AccessLevel.ADMIN,
-                        EndpointDoc.takes(
-                                TAG,
-                                "Updates an inbound.",
-                                UpdateInboundRequest.class,
-                                InboundView.class).with(FORCE).conditional(),
+                        EndpointDoc.takes(TAG, "Updates an inbound.", UpdateInboundRequest.class, InboundView.class)
+                                .with(FORCE)
+                                .conditional(),
                         this::change),
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
                         ONE,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Deletes an inbound.").conditional().withOwnPlan(),
+                        EndpointDoc.noContent(TAG, "Deletes an inbound.")
+                                .conditional()
+                                .withOwnPlan(),
                         this::delete));
     }
 
     private ApiResponse get(ApiCall call) {
         ReadResult result = executor.reading(call);
-        return executor.show(
-                result, result.resources().find(Type.INBOUND, call.variable("inbound")));
+        return executor.show(result, result.resources().find(Type.INBOUND, call.variable("inbound")));
     }
 
     private ApiResponse create(ApiCall call) {
         var body = call.body(CreateInboundRequest.class);
         InboundInput input = body.settings().input();
         checkSite(call, input.masquerade());
-        return executor.create(
-                call,
-                new CreateInbound(body.node(), input, RealityKeys.generate(ids::secret), seals));
+        return executor.create(call, new CreateInbound(body.node(), input, RealityKeys.generate(ids::secret), seals));
     }
 
     private ApiResponse change(ApiCall call) {
         InboundInput input = call.body(UpdateInboundRequest.class).input();
         checkSite(call, input.masquerade());
-        return executor.change(
-                call, new ChangeInbound(call.variable("inbound"), call.ifMatch(), input));
+        return executor.change(call, new ChangeInbound(call.variable("inbound"), call.ifMatch(), input));
     }
 
     private ApiResponse delete(ApiCall call) {
@@ -124,10 +118,8 @@ public final class InboundEndpoints {
             return executor.finish(call, new DeleteInbound(inbound, call.ifMatch()));
         }
         ReadResult result = executor.reading(call);
-        return result.mark(
-                ApiResponse.json(
-                        new DeletionPlanner(result.resources(), executor.live())
-                                .inbound(result.resources().find(Type.INBOUND, inbound))));
+        return result.mark(ApiResponse.json(new DeletionPlanner(result.resources(), executor.live())
+                .inbound(result.resources().find(Type.INBOUND, inbound))));
     }
 
     /** Checks that the masquerade site is reachable and supports TLS 1.3. */
@@ -140,16 +132,15 @@ public final class InboundEndpoints {
         switch (finding) {
             case GOOD -> {}
             case NO_TLS_1_3 ->
-                    throw CommandPreconditions.conflict(
-                            "masquerade_no_tls13",
-                            "Expected site '%s' to speak TLS 1.3, but it does not.".formatted(site)
-                                    + " Choose another site, or use force.");
+                throw CommandPreconditions.conflict(
+                        "masquerade_no_tls13",
+                        "Expected site '%s' to speak TLS 1.3, but it does not.".formatted(site)
+                                + " Choose another site, or use force.");
             case UNREACHABLE ->
-                    throw CommandPreconditions.conflict(
-                            "masquerade_unreachable",
-                            "Expected site '%s' to be reachable from this master, but it is not."
-                                            .formatted(site)
-                                    + " Choose another site, or use force.");
+                throw CommandPreconditions.conflict(
+                        "masquerade_unreachable",
+                        "Expected site '%s' to be reachable from this master, but it is not.".formatted(site)
+                                + " Choose another site, or use force.");
         }
     }
 
@@ -174,13 +165,7 @@ public final class InboundEndpoints {
             Map<String, Optional<String>> labels) {
         InboundInput input() {
             return new InboundInput(
-                    name,
-                    port,
-                    masquerade,
-                    route,
-                    blockTorrents,
-                    allowedNetworks,
-                    new LabelPatch(labels));
+                    name, port, masquerade, route, blockTorrents, allowedNetworks, new LabelPatch(labels));
         }
     }
 

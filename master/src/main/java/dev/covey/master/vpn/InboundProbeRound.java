@@ -33,12 +33,12 @@ public final class InboundProbeRound {
     private final Map<String, Map<String, ProbeOutcome>> outcomes = new HashMap<>();
 
     /**
-     * Assigns each inbound to its own worker and to the next workers on a hash ring. The ring has
-     * one worker for each public address, because workers that share one are not independent.
+     * Assigns each inbound to its own worker and to the next workers on a hash ring. The ring has one worker for each
+     * public address, because workers that share one are not independent.
      *
      * @param workers public addresses of the workers that can probe, by node id
-     * @param behindSameNat tests two node ids; such workers may be unable to reach each other's
-     *     public address although users do
+     * @param behindSameNat tests two node ids; such workers may be unable to reach each other's public address although
+     *     users do
      */
     public InboundProbeRound(
             long number,
@@ -48,8 +48,7 @@ public final class InboundProbeRound {
         this.number = number;
         this.inbounds = List.copyOf(inbounds);
         NavigableMap<String, String> ring = new TreeMap<>();
-        new TreeMap<>(workers)
-                .forEach((node, address) -> ring.putIfAbsent(Sha256Digests.hex(address), node));
+        new TreeMap<>(workers).forEach((node, address) -> ring.putIfAbsent(Sha256Digests.hex(address), node));
         inbounds.stream()
                 .filter(inbound -> workers.containsKey(inbound.node()))
                 .forEach(inbound -> assign(inbound.node(), inbound));
@@ -75,7 +74,8 @@ public final class InboundProbeRound {
     public Optional<ProbeRequest> request(String node) {
         ProbeRequest.Builder request = ProbeRequest.newBuilder().setRound(number);
         for (ProbedInbound inbound : targets(node)) {
-            request.addTargets(inbound.target().toBuilder().setOwn(inbound.node().equals(node)));
+            request.addTargets(
+                    inbound.target().toBuilder().setOwn(inbound.node().equals(node)));
         }
         return request.getTargetsCount() == 0 ? Optional.empty() : Optional.of(request.build());
     }
@@ -101,8 +101,8 @@ public final class InboundProbeRound {
     }
 
     /**
-     * A witness that loses half of its servers probably has a fault of its own. A single lost
-     * server never discredits it: among three workers, that is already half.
+     * A witness that loses half of its servers probably has a fault of its own. A single lost server never discredits
+     * it: among three workers, that is already half.
      */
     private boolean isCredible(String witness) {
         Map<String, Boolean> reached = new HashMap<>();
@@ -144,9 +144,7 @@ public final class InboundProbeRound {
             return ProbeVerdict.HEALTHY;
         }
         boolean noEvidence = failing.isEmpty() && own != ProbeOutcome.FAILED;
-        return noEvidence || inbound.verdict() == ProbeVerdict.UNREACHABLE
-                ? inbound.verdict()
-                : ProbeVerdict.SUSPECT;
+        return noEvidence || inbound.verdict() == ProbeVerdict.UNREACHABLE ? inbound.verdict() : ProbeVerdict.SUSPECT;
     }
 
     private List<String> witnesses(ProbedInbound inbound, ProbeOutcome outcome) {

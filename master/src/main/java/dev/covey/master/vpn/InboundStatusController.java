@@ -56,9 +56,8 @@ public final class InboundStatusController implements Controller {
     @Override
     public Collection<String> touched(RowChange change, StoreView view) {
         String id = change.id();
-        boolean ofNode =
-                change.key().startsWith(Key.statusPrefix(Kind.NODE))
-                        || change.key().startsWith(Key.specPrefix(Kind.NODE));
+        boolean ofNode = change.key().startsWith(Key.statusPrefix(Kind.NODE))
+                || change.key().startsWith(Key.specPrefix(Kind.NODE));
         return ofNode ? on(id, view) : List.of(id);
     }
 
@@ -78,16 +77,14 @@ public final class InboundStatusController implements Controller {
                 .orElse(ReconcilePlan.NOTHING);
     }
 
-    private static ReconcilePlan plan(
-            Resource<InboundSpec, InboundStatus> inbound, ReconcileContext context) {
+    private static ReconcilePlan plan(Resource<InboundSpec, InboundStatus> inbound, ReconcileContext context) {
         Optional<Resource<NodeSpec, NodeStatus>> node =
                 context.resources().get(Type.NODE, inbound.spec().node());
-        InboundStatus now =
-                judge(
-                        inbound.spec(),
-                        node,
-                        ObservedInbound.of(context.view(), inbound.id()),
-                        ProbeVerdict.of(context.view(), inbound.id()));
+        InboundStatus now = judge(
+                inbound.spec(),
+                node,
+                ObservedInbound.of(context.view(), inbound.id()),
+                ProbeVerdict.of(context.view(), inbound.id()));
         TransactionBuilder builder = context.newTransaction();
         builder.status(inbound.key(), now);
         boolean changed = inbound.status().filter(s -> s.state() == now.state()).isEmpty();
@@ -111,15 +108,12 @@ public final class InboundStatusController implements Controller {
     }
 
     /** A lost worker raises an alarm of its own, so its inbounds raise none. */
-    private static Optional<EventSpec> probeEvent(
-            Resource<InboundSpec, InboundStatus> inbound, InboundStatus now) {
+    private static Optional<EventSpec> probeEvent(Resource<InboundSpec, InboundStatus> inbound, InboundStatus now) {
         boolean wasWithdrawn =
                 inbound.status().filter(InboundStatus::withdrawnByProbes).isPresent();
         String subject = inbound.key().toString();
         if (now.withdrawnByProbes() && !wasWithdrawn) {
-            String text =
-                    "Inbound '%s' is no longer offered to users. %s"
-                            .formatted(inbound.name(), now.why());
+            String text = "Inbound '%s' is no longer offered to users. %s".formatted(inbound.name(), now.why());
             return Optional.of(new EventSpec(Severity.ALARM, "inbound_unreachable", subject, text));
         }
         if (wasWithdrawn && now.state() == State.ACTIVE) {
@@ -138,14 +132,11 @@ public final class InboundStatusController implements Controller {
         if (node.isEmpty()) {
             return unavailable(Reason.SERVER_UNAVAILABLE, "Its worker was removed.", seen);
         }
-        NodeStatus.State worker =
-                node.get().status().map(NodeStatus::state).orElse(NodeStatus.State.JOINING);
+        NodeStatus.State worker = node.get().status().map(NodeStatus::state).orElse(NodeStatus.State.JOINING);
         if (worker == NodeStatus.State.LOST || worker == NodeStatus.State.REMOVED) {
             return verdict == ProbeVerdict.SERVING_SILENTLY
                     ? unavailable(
-                            Reason.NO_DATA,
-                            "No data from server: its agent is silent, but probes get through.",
-                            seen)
+                            Reason.NO_DATA, "No data from server: its agent is silent, but probes get through.", seen)
                     : unavailable(Reason.SERVER_UNAVAILABLE, "Server unavailable.", seen);
         }
         if (observed.isEmpty()) {
@@ -160,24 +151,21 @@ public final class InboundStatusController implements Controller {
         return switch (verdict) {
             case HEALTHY, SERVING_SILENTLY -> new InboundStatus(State.ACTIVE, "", seen);
             case SUSPECT ->
-                    new InboundStatus(
-                            State.ACTIVE,
-                            "Probes fail, but too few servers confirm it: check port %d."
-                                    .formatted(spec.port()),
-                            seen,
-                            Optional.of(Reason.SUSPECT));
+                new InboundStatus(
+                        State.ACTIVE,
+                        "Probes fail, but too few servers confirm it: check port %d.".formatted(spec.port()),
+                        seen,
+                        Optional.of(Reason.SUSPECT));
             case UNREACHABLE ->
-                    unavailable(
-                            Reason.UNREACHABLE,
-                            "Unreachable from your servers: check the firewall for port %d."
-                                    .formatted(spec.port()),
-                            seen);
+                unavailable(
+                        Reason.UNREACHABLE,
+                        "Unreachable from your servers: check the firewall for port %d.".formatted(spec.port()),
+                        seen);
             case MASQUERADE_DOWN ->
-                    unavailable(
-                            Reason.MASQUERADE_DOWN,
-                            "Masquerade site unavailable: the worker gets no TLS 1.3 from %s."
-                                    .formatted(spec.masquerade()),
-                            seen);
+                unavailable(
+                        Reason.MASQUERADE_DOWN,
+                        "Masquerade site unavailable: the worker gets no TLS 1.3 from %s.".formatted(spec.masquerade()),
+                        seen);
         };
     }
 

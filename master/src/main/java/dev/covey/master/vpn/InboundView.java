@@ -35,14 +35,9 @@ public record InboundView(
         long bytesPerSecond) {
     /** Builds the view of a stored resource. */
     public static InboundView of(Resource<?, ?> resource, InboundSpec spec, ViewContext context) {
-        InboundStatus status =
-                resource.status()
-                        .map(InboundStatus.class::cast)
-                        .orElse(
-                                new InboundStatus(
-                                        InboundStatus.State.PENDING,
-                                        "Its worker has not reported it yet.",
-                                        0));
+        InboundStatus status = resource.status()
+                .map(InboundStatus.class::cast)
+                .orElse(new InboundStatus(InboundStatus.State.PENDING, "Its worker has not reported it yet.", 0));
         var metrics = context.metrics().inbound(resource.id());
         return new InboundView(
                 ResourceHeader.of(resource),
@@ -57,8 +52,7 @@ public record InboundView(
                 spec.allowedNetworks(),
                 spec.publicKey(),
                 spec.shortIds(),
-                new Health(
-                        status.state(), status.why(), status.observedGeneration(), status.reason()),
+                new Health(status.state(), status.why(), status.observedGeneration(), status.reason()),
                 metrics.map(NodeMetrics.InboundMetrics::online).orElse(0),
                 metrics.map(NodeMetrics.InboundMetrics::bytesPerSecond).orElse(0L));
     }

@@ -13,10 +13,7 @@ import dev.covey.runtime.resource.Resources;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * Tracks the ports that Covey uses on a node, to find free ones. It does not know about other
- * programs.
- */
+/** Tracks the ports that Covey uses on a node, to find free ones. It does not know about other programs. */
 public final class PortPlan {
 
     private final Resource<NodeSpec, NodeStatus> node;

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Changes a verdict only after three consecutive rounds have contradicted it. Streaks are kept in
- * memory: a new active master starts them again from the stored verdicts. For one thread.
+ * Changes a verdict only after three consecutive rounds have contradicted it. Streaks are kept in memory: a new active
+ * master starts them again from the stored verdicts. For one thread.
  */
 public final class ProbeHysteresis {
 
@@ -21,27 +21,23 @@ public final class ProbeHysteresis {
     public Map<String, ProbeVerdict> advance(InboundProbeRound round) {
         Map<String, ProbeVerdict> changed = new TreeMap<>();
         Map<String, Streak> next = new HashMap<>();
-        round.findings()
-                .forEach(
-                        (inbound, found) -> {
-                            if (found == inbound.verdict()) {
-                                return;
-                            }
-                            Streak streak = extended(inbound.id(), found.withdraws());
-                            if (streak.rounds() >= ROUNDS) {
-                                changed.put(inbound.id(), found);
-                            } else {
-                                next.put(inbound.id(), streak);
-                            }
-                        });
+        round.findings().forEach((inbound, found) -> {
+            if (found == inbound.verdict()) {
+                return;
+            }
+            Streak streak = extended(inbound.id(), found.withdraws());
+            if (streak.rounds() >= ROUNDS) {
+                changed.put(inbound.id(), found);
+            } else {
+                next.put(inbound.id(), streak);
+            }
+        });
         streaks = next;
         return changed;
     }
 
     private Streak extended(String inbound, boolean withdraws) {
         Streak before = streaks.get(inbound);
-        return new Streak(
-                withdraws,
-                before != null && before.withdraws() == withdraws ? before.rounds() + 1 : 1);
+        return new Streak(withdraws, before != null && before.withdraws() == withdraws ? before.rounds() + 1 : 1);
     }
 }

@@ -4,10 +4,7 @@ import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreView;
 
-/**
- * What probes say about an inbound. Dispatch stores it in the row {@code o/probe/ID}; a healthy
- * inbound has no row.
- */
+/** What probes say about an inbound. Dispatch stores it in the row {@code o/probe/ID}; a healthy inbound has no row. */
 public enum ProbeVerdict {
     /** Nothing speaks against it. */
     HEALTHY,

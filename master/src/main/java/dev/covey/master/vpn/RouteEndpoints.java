@@ -48,8 +48,7 @@ public final class RouteEndpoints {
                         RequestMethod.POST,
                         ALL,
                         AccessLevel.ADMIN,
-                        EndpointDoc.creates(
-                                TAG, "Creates a route.", CreateRouteRequest.class, RouteView.class),
+                        EndpointDoc.creates(TAG, "Creates a route.", CreateRouteRequest.class, RouteView.class),
                         this::create),
                 ApiEndpoint.reads(
                         ONE,
@@ -60,16 +59,15 @@ public final class RouteEndpoints {
                         RequestMethod.PATCH,
                         ONE,
                         AccessLevel.ADMIN,
-                        EndpointDoc.takes(
-                                TAG, "Updates a route.", UpdateRouteRequest.class, RouteView.class).conditional(),
+                        EndpointDoc.takes(TAG, "Updates a route.", UpdateRouteRequest.class, RouteView.class)
+                                .conditional(),
                         this::change),
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
                         ONE,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(
-                                        TAG,
-                                        "Deletes a route. Its inbounds are kept, without a route.").conditional()
+                        EndpointDoc.noContent(TAG, "Deletes a route. Its inbounds are kept, without a route.")
+                                .conditional()
                                 .withOwnPlan(),
                         this::delete));
     }
@@ -83,19 +81,13 @@ public final class RouteEndpoints {
         var body = call.body(CreateRouteRequest.class);
         String name = body.name();
         Optional<RouteSpec.Algorithm> algorithm = body.algorithm();
-        return executor.create(
-                call, new CreateRoute(name, algorithm.orElse(RouteSpec.Algorithm.LEAST_LOADED)));
+        return executor.create(call, new CreateRoute(name, algorithm.orElse(RouteSpec.Algorithm.LEAST_LOADED)));
     }
 
     private ApiResponse change(ApiCall call) {
         var body = call.body(UpdateRouteRequest.class);
-        ChangeRoute change =
-                new ChangeRoute(
-                        call.variable("route"),
-                        call.ifMatch(),
-                        body.name(),
-                        body.algorithm(),
-                        new LabelPatch(body.labels()));
+        ChangeRoute change = new ChangeRoute(
+                call.variable("route"), call.ifMatch(), body.name(), body.algorithm(), new LabelPatch(body.labels()));
         return executor.change(call, change);
     }
 
@@ -105,10 +97,8 @@ public final class RouteEndpoints {
             return executor.finish(call, new DeleteRoute(route, call.ifMatch()));
         }
         ReadResult result = executor.reading(call);
-        return result.mark(
-                ApiResponse.json(
-                        new DeletionPlanner(result.resources(), executor.live())
-                                .route(result.resources().find(Type.ROUTE, route))));
+        return result.mark(ApiResponse.json(new DeletionPlanner(result.resources(), executor.live())
+                .route(result.resources().find(Type.ROUTE, route))));
     }
 
     /**
@@ -127,7 +117,5 @@ public final class RouteEndpoints {
      * @param labels Labels to set; null removes one.
      */
     record UpdateRouteRequest(
-            Optional<String> name,
-            Optional<RouteSpec.Algorithm> algorithm,
-            Map<String, Optional<String>> labels) {}
+            Optional<String> name, Optional<RouteSpec.Algorithm> algorithm, Map<String, Optional<String>> labels) {}
 }

@@ -18,21 +18,17 @@ public record RouteView(
         RouteStatus status) {
     /** Builds the view of a stored resource. */
     public static RouteView of(Resource<?, ?> resource, RouteSpec spec, ViewContext context) {
-        var inbounds =
-                context.resources().list(Type.INBOUND).stream()
-                        .filter(each -> each.spec().route().equals(resource.id()))
-                        .toList();
-        long active =
-                inbounds.stream()
-                        .flatMap(each -> each.status().stream())
-                        .filter(status -> status.state() == InboundStatus.State.ACTIVE)
-                        .count();
+        var inbounds = context.resources().list(Type.INBOUND).stream()
+                .filter(each -> each.spec().route().equals(resource.id()))
+                .toList();
+        long active = inbounds.stream()
+                .flatMap(each -> each.status().stream())
+                .filter(status -> status.state() == InboundStatus.State.ACTIVE)
+                .count();
         return new RouteView(
                 ResourceHeader.of(resource),
                 spec.algorithm(),
                 inbounds.stream().map(Resource::id).toList(),
-                resource.status()
-                        .map(RouteStatus.class::cast)
-                        .orElse(new RouteStatus(inbounds.size(), (int) active)));
+                resource.status().map(RouteStatus.class::cast).orElse(new RouteStatus(inbounds.size(), (int) active)));
     }
 }

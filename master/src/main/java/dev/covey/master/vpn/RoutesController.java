@@ -70,20 +70,19 @@ public final class RoutesController implements Controller {
         if (resources.get(Type.ROUTE, key).isEmpty()) {
             return ReconcilePlan.NOTHING;
         }
-        List<Resource<InboundSpec, InboundStatus>> inbounds =
-                resources.list(Type.INBOUND).stream()
-                        .filter(i -> i.spec().route().equals(key))
-                        .toList();
+        List<Resource<InboundSpec, InboundStatus>> inbounds = resources.list(Type.INBOUND).stream()
+                .filter(i -> i.spec().route().equals(key))
+                .toList();
         long live = inbounds.stream().filter(i -> isLive(resources, i)).count();
         TransactionBuilder builder = context.newTransaction();
         builder.status(route, new RouteStatus(inbounds.size(), Math.toIntExact(live)));
         return ReconcilePlan.of(builder, "%s: %d of %d live".formatted(key, live, inbounds.size()));
     }
 
-    private static boolean isLive(
-            Resources resources, Resource<InboundSpec, InboundStatus> inbound) {
-        boolean active =
-                inbound.status().filter(s -> s.state() == InboundStatus.State.ACTIVE).isPresent();
+    private static boolean isLive(Resources resources, Resource<InboundSpec, InboundStatus> inbound) {
+        boolean active = inbound.status()
+                .filter(s -> s.state() == InboundStatus.State.ACTIVE)
+                .isPresent();
         return active
                 && resources
                         .get(Type.NODE, inbound.spec().node())

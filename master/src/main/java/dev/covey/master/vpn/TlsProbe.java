@@ -22,19 +22,18 @@ public final class TlsProbe implements SiteProbe {
     private static final Duration LONGEST = Duration.ofSeconds(5);
 
     /** Trusts any certificate, because no data is sent. */
-    private static final TrustManager ANYONE =
-            new X509TrustManager() {
-                @Override
-                public void checkClientTrusted(X509Certificate[] chain, String type) {}
+    private static final TrustManager ANYONE = new X509TrustManager() {
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type) {}
 
-                @Override
-                public void checkServerTrusted(X509Certificate[] chain, String type) {}
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type) {}
 
-                @Override
-                public X509Certificate[] getAcceptedIssuers() {
-                    return new X509Certificate[0];
-                }
-            };
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return new X509Certificate[0];
+        }
+    };
 
     @Override
     public Finding probe(HostPort site) {
@@ -50,10 +49,7 @@ public final class TlsProbe implements SiteProbe {
 
     private static boolean shakesHands(Socket plain, HostPort site) throws IOException {
         try (SSLSocket socket =
-                (SSLSocket)
-                        context()
-                                .getSocketFactory()
-                                .createSocket(plain, site.host(), site.port(), true)) {
+                (SSLSocket) context().getSocketFactory().createSocket(plain, site.host(), site.port(), true)) {
             SSLParameters parameters = socket.getSSLParameters();
             parameters.setProtocols(new String[] {"TLSv1.3"});
             if (site.host().matches(".*[A-Za-z].*") && site.host().indexOf(':') < 0) {

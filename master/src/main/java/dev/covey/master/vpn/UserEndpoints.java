@@ -33,8 +33,10 @@ public final class UserEndpoints {
     private static final String TAG = "users";
     private static final String ALL = SELF + "/users";
     private static final String ONE = ALL + "/{user}";
-    private static final QueryParameter QR_OF = QueryParameter.text("of", "What the code holds: 'subscription', the default, or 'link'.");
-    private static final QueryParameter REVISION = QueryParameter.number("revision", "The user's revision. It is ignored, but makes a browser load the image again.");
+    private static final QueryParameter QR_OF =
+            QueryParameter.text("of", "What the code holds: 'subscription', the default, or 'link'.");
+    private static final QueryParameter REVISION = QueryParameter.number(
+            "revision", "The user's revision. It is ignored, but makes a browser load the image again.");
 
     private final CommandExecutor executor;
     private final ListHandler lists;
@@ -43,10 +45,7 @@ public final class UserEndpoints {
 
     /** Creates the endpoints. */
     public UserEndpoints(
-            CommandExecutor executor,
-            ListHandler lists,
-            StoreSealer seals,
-            SubscriptionService subscriptions) {
+            CommandExecutor executor, ListHandler lists, StoreSealer seals, SubscriptionService subscriptions) {
         this.executor = executor;
         this.lists = lists;
         this.seals = seals;
@@ -65,63 +64,50 @@ public final class UserEndpoints {
                         RequestMethod.POST,
                         ALL,
                         AccessLevel.ADMIN,
-                        EndpointDoc.creates(
-                                TAG, "Creates a user.", UserSettingsRequest.class, UserView.class),
+                        EndpointDoc.creates(TAG, "Creates a user.", UserSettingsRequest.class, UserView.class),
                         this::create),
                 ApiEndpoint.live(
-                        ONE,
-                        AccessLevel.VIEWER,
-                        EndpointDoc.reads(TAG, "Returns a user.", UserView.class),
-                        this::get),
+                        ONE, AccessLevel.VIEWER, EndpointDoc.reads(TAG, "Returns a user.", UserView.class), this::get),
                 ApiEndpoint.writes(
                         RequestMethod.PATCH,
                         ONE,
                         AccessLevel.ADMIN,
-                        EndpointDoc.takes(
-                                TAG, "Updates a user.", UserSettingsRequest.class, UserView.class).conditional(),
+                        EndpointDoc.takes(TAG, "Updates a user.", UserSettingsRequest.class, UserView.class)
+                                .conditional(),
                         this::change),
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
                         ONE,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Deletes a user and closes their connections.").conditional(),
-                        call ->
-                                executor.finish(
-                                        call,
-                                        new DeleteUser(call.variable("user"), call.ifMatch()))),
+                        EndpointDoc.noContent(TAG, "Deletes a user and closes their connections.")
+                                .conditional(),
+                        call -> executor.finish(call, new DeleteUser(call.variable("user"), call.ifMatch()))),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         ONE + ":reset",
                         AccessLevel.ADMIN,
-                        EndpointDoc.reads(
-                                TAG, "Resets a user's traffic usage to 0.", UserView.class),
+                        EndpointDoc.reads(TAG, "Resets a user's traffic usage to 0.", UserView.class),
                         call -> executor.change(call, new ResetUsage(call.variable("user")))),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         ONE + ":revoke",
                         AccessLevel.ADMIN,
                         EndpointDoc.reads(
-                                TAG,
-                                "Revokes a user's link and credential and issues new ones.",
-                                UserView.class),
-                        call ->
-                                executor.change(
-                                        call, new RevokeUser(call.variable("user"), seals))),
+                                TAG, "Revokes a user's link and credential and issues new ones.", UserView.class),
+                        call -> executor.change(call, new RevokeUser(call.variable("user"), seals))),
                 ApiEndpoint.live(
                         ONE + "/link",
                         AccessLevel.ADMIN,
-                        EndpointDoc.reads(
-                                TAG,
-                                "Returns a user's links. Treat them as secrets.",
-                                UserLinks.class),
+                        EndpointDoc.reads(TAG, "Returns a user's links. Treat them as secrets.", UserLinks.class),
                         this::link),
                 ApiEndpoint.live(
                         ONE + "/qr",
                         AccessLevel.ADMIN,
                         EndpointDoc.reads(
-                                TAG,
-                                "Returns a user's link as a QR code. Treat it as a secret.",
-                                "image/svg+xml").with(QR_OF, REVISION),
+                                        TAG,
+                                        "Returns a user's link as a QR code. Treat it as a secret.",
+                                        "image/svg+xml")
+                                .with(QR_OF, REVISION),
                         this::qr));
     }
 
@@ -153,18 +139,12 @@ public final class UserEndpoints {
         ReadResult result = executor.reading(call);
         UserLinks links = links(call, result);
         String of = QR_OF.of(call).orElse("subscription");
-        String text =
-                switch (of) {
-                    case "subscription" -> links.subscriptionUrl();
-                    case "link" ->
-                            links.links().stream()
-                                    .findFirst()
-                                    .map(UserLinks.Link::link)
-                                    .orElseThrow(UserEndpoints::noLink);
-                    default ->
-                            throw HttpErrors.malformed(
-                                    "unknown_qr", "Expected 'of' to be subscription or link.");
-                };
+        String text = switch (of) {
+            case "subscription" -> links.subscriptionUrl();
+            case "link" ->
+                links.links().stream().findFirst().map(UserLinks.Link::link).orElseThrow(UserEndpoints::noLink);
+            default -> throw HttpErrors.malformed("unknown_qr", "Expected 'of' to be subscription or link.");
+        };
         String svg = QrSvg.of(text).orElseThrow(UserEndpoints::noLink);
         return result.mark(ApiResponse.of(200, "image/svg+xml", Json.utf8(svg)));
     }

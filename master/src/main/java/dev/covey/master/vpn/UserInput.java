@@ -27,12 +27,10 @@ public record UserInput(
 
     /** The ids of the routes, which must exist. */
     Optional<List<String>> routeIds(Resources resources) {
-        return routes.map(
-                all ->
-                        all.stream()
-                                .map(r -> resources.find(Type.ROUTE, r).id())
-                                .distinct()
-                                .toList());
+        return routes.map(all -> all.stream()
+                .map(r -> resources.find(Type.ROUTE, r).id())
+                .distinct()
+                .toList());
     }
 
     /** Returns the new expiry, given the current one. */

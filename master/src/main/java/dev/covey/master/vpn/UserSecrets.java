@@ -8,8 +8,8 @@ import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.ids.IdGenerator;
 
 /**
- * The secrets of one user: the credential of the cores and the token of the subscription. They are
- * made together and revoked together.
+ * The secrets of one user: the credential of the cores and the token of the subscription. They are made together and
+ * revoked together.
  *
  * @param credential sealed UUID
  * @param token sealed subscription token

@@ -42,7 +42,9 @@ public record UserView(
                 counter.down(),
                 spec.expiresAt(),
                 spec.routes(),
-                spec.routes().stream().map(route -> context.name(Type.ROUTE, route)).toList(),
+                spec.routes().stream()
+                        .map(route -> context.name(Type.ROUTE, route))
+                        .toList(),
                 spec.note(),
                 context.onlineUsers().contains(spec.number()) ? 1 : 0,
                 resource.status()

@@ -29,9 +29,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Maps changed store rows to the resources that a watch stream must send again. Not thread-safe.
- */
+/** Maps changed store rows to the resources that a watch stream must send again. Not thread-safe. */
 final class AffectedResources {
 
     private static final Map<String, Kind> WORDS =
@@ -61,12 +59,10 @@ final class AffectedResources {
     Set<Key> by(Collection<RowChange> changes, Resources resources) {
         Set<Key> keys = new LinkedHashSet<>();
         for (RowChange change : changes) {
-            resource(change.key())
-                    .ifPresent(
-                            key -> {
-                                add(keys, key, change);
-                                addNaming(keys, key, change, resources);
-                            });
+            resource(change.key()).ifPresent(key -> {
+                add(keys, key, change);
+                addNaming(keys, key, change, resources);
+            });
             if (wanted.contains(Kind.USER)) {
                 counted(change.key()).ifPresent(id -> keys.add(new Key(Kind.USER, id)));
             }
@@ -133,9 +129,7 @@ final class AffectedResources {
     }
 
     private Optional<String> counted(String row) {
-        return row.startsWith(UsageCounter.PREFIX)
-                ? UsageCounter.number(row).map(users::get)
-                : Optional.empty();
+        return row.startsWith(UsageCounter.PREFIX) ? UsageCounter.number(row).map(users::get) : Optional.empty();
     }
 
     /** An instance shows its migration and the sizes of its volumes. */

@@ -14,8 +14,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A bounded queue that passes row changes from the store's thread to a watch stream. If it
- * overflows, the consumer must resync.
+ * A bounded queue that passes row changes from the store's thread to a watch stream. If it overflows, the consumer must
+ * resync.
  */
 final class RowChangeQueue implements AutoCloseable {
 

@@ -48,10 +48,7 @@ final class WatchStream {
     private Roles roles;
     private long sights;
 
-    /**
-     * Quorum state that node views show but the store does not hold: leader, voters, unreachable
-     * voters.
-     */
+    /** Quorum state that node views show but the store does not hold: leader, voters, unreachable voters. */
     private record Roles(Optional<String> leader, List<String> voters, List<String> silent) {
         static Roles of(QuorumView group) {
             return new Roles(
@@ -120,8 +117,7 @@ final class WatchStream {
         return grows ? all.subList(Math.max(0, all.size() - MAX_LINES), all.size()) : all;
     }
 
-    private void follow(RowChangeQueue changes, AffectedResources affected)
-            throws IOException, InterruptedException {
+    private void follow(RowChangeQueue changes, AffectedResources affected) throws IOException, InterruptedException {
         begun = clock.nanos();
         while (options.allowed().getAsBoolean()) {
             RowChangeQueue.ChangeBatch batch = changes.take(SECOND);
@@ -136,8 +132,7 @@ final class WatchStream {
         }
     }
 
-    private void changed(RowChangeQueue.ChangeBatch batch, AffectedResources affected)
-            throws IOException {
+    private void changed(RowChangeQueue.ChangeBatch batch, AffectedResources affected) throws IOException {
         Resources current = reader.local();
         ViewContext views = new ViewContext(current, live);
         for (Key key : affected.by(batch.rows(), current)) {
@@ -187,8 +182,7 @@ final class WatchStream {
             sse.send(name(Kind.CLUSTER, "put"), revision, views.of(cluster.get()));
         }
         for (var node : resources.list(Type.NODE)) {
-            if (options.kinds().contains(Kind.NODE)
-                    && !node.spec().roles().equals(Set.of(NodeRole.WORKER))) {
+            if (options.kinds().contains(Kind.NODE) && !node.spec().roles().equals(Set.of(NodeRole.WORKER))) {
                 sse.send(name(Kind.NODE, "put"), revision, views.of(node));
             }
         }

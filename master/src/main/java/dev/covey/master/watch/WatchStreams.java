@@ -31,11 +31,7 @@ public final class WatchStreams implements EventStreamSource {
 
     /** Creates a factory of streams that watch the given store. */
     public WatchStreams(
-            Store store,
-            StoreReader reader,
-            LiveState live,
-            LinkedClusterCache linkedClusters,
-            Clock clock) {
+            Store store, StoreReader reader, LiveState live, LinkedClusterCache linkedClusters, Clock clock) {
         this.linkedClusters = linkedClusters;
         this.clock = clock;
         this.store = store;
@@ -43,54 +39,33 @@ public final class WatchStreams implements EventStreamSource {
         this.live = live;
     }
 
-    /**
-     * Returns a streaming response that closes when the client disconnects or loses authorization.
-     */
+    /** Returns a streaming response that closes when the client disconnects or loses authorization. */
     @Override
     public ApiResponse open(EventStreamSource.Options options) {
         if (!slots.tryAcquire()) {
-            throw new ProblemException(
-                    new Problem.LimitReached(
-                            "too_many_streams",
-                            "Expected fewer than "
-                                    + MAX_STREAMS
-                                    + " open event streams. Close some."));
+            throw new ProblemException(new Problem.LimitReached(
+                    "too_many_streams", "Expected fewer than " + MAX_STREAMS + " open event streams. Close some."));
         }
-        return ApiResponse.stream(
-                SseWriter.TYPE,
-                out -> {
-                    try {
-                        new WatchStream(
-                                        store,
-                                        reader,
-                                        live,
-                                        linkedClusters,
-                                        clock,
-                                        options,
-                                        new SseWriter(out))
-                                .run();
-                    } finally {
-                        slots.release();
-                    }
-                });
+        return ApiResponse.stream(SseWriter.TYPE, out -> {
+            try {
+                new WatchStream(store, reader, live, linkedClusters, clock, options, new SseWriter(out)).run();
+            } finally {
+                slots.release();
+            }
+        });
     }
 
     /** Parses comma-separated plural kind names; {@code metrics} is left to the caller. */
     public static Set<Kind> kinds(String words) {
         Set<Kind> kinds = EnumSet.noneOf(Kind.class);
-        Arrays.stream(words.split(","))
-                .filter(word -> !word.equals("metrics"))
-                .forEach(word -> kinds.add(kind(word)));
+        Arrays.stream(words.split(",")).filter(word -> !word.equals("metrics")).forEach(word -> kinds.add(kind(word)));
         return kinds;
     }
 
     private static Kind kind(String word) {
         return Kind.ofPlural(word)
                 .filter(kind -> kind != Kind.SESSION)
-                .orElseThrow(
-                        () ->
-                                HttpErrors.malformed(
-                                        "unknown_kind",
-                                        "Expected kinds such as nodes,inbounds,routes,users."));
+                .orElseThrow(() ->
+                        HttpErrors.malformed("unknown_kind", "Expected kinds such as nodes,inbounds,routes,users."));
     }
 }

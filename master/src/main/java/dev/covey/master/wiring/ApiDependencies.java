@@ -35,8 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param self this master's node id
  */
-public record ApiDependencies(
-        String self, Machine machine, State state, Trust trust, External outside) {
+public record ApiDependencies(String self, Machine machine, State state, Trust trust, External outside) {
 
     /**
      * Facilities of the local machine.
@@ -58,8 +57,7 @@ public record ApiDependencies(
      * @param cache cache of decoded rows, shared by all readers on this master
      * @param metrics live node metrics, collected by the active master
      */
-    public record State(
-            Store store, ResourceCache cache, QuorumMembership quorum, ClusterMetrics metrics) {}
+    public record State(Store store, ResourceCache cache, QuorumMembership quorum, ClusterMetrics metrics) {}
 
     /**
      * Secrets and certificates.
@@ -82,8 +80,8 @@ public record ApiDependencies(
     /**
      * Connections to other systems.
      *
-     * @param forwarder creates the forwarder to the active master; {@link
-     *     ActiveMasterForwarder#NONE} for a single master
+     * @param forwarder creates the forwarder to the active master; {@link ActiveMasterForwarder#NONE} for a single
+     *     master
      * @param loggedIn called with the name of each administrator who logs in
      * @param host the machine's addresses, which may get the virtual IP
      * @param broker sends interactive requests to workers

@@ -25,9 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the controllers and agent sessions while this master is active, and redirects agents
- * otherwise. Follows the store's leadership by itself between {@link #start} and {@link #close}.
- * Safe for use by many threads.
+ * Runs the controllers and agent sessions while this master is active, and redirects agents otherwise. Follows the
+ * store's leadership by itself between {@link #start} and {@link #close}. Safe for use by many threads.
  */
 public final class ControlPlane implements AgentStreamAcceptor, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControlPlane.class);
@@ -125,8 +124,7 @@ public final class ControlPlane implements AgentStreamAcceptor, AutoCloseable {
 
     private Listener redirect(AgentStream stream) {
         Optional<String> active = store().leadership().leadershipState().leader();
-        Refused.Builder refused =
-                Refused.newBuilder().setCode("not_active").setMessage("This master is a standby.");
+        Refused.Builder refused = Refused.newBuilder().setCode("not_active").setMessage("This master is a standby.");
         // If the leader is unknown, let the agent keep its own list.
         if (active.isPresent() && !active.equals(Optional.of(context.self()))) {
 

@@ -5,9 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/**
- * Keeps the last thousand controller decisions for troubleshooting. Safe for use by many threads.
- */
+/** Keeps the last thousand controller decisions for troubleshooting. Safe for use by many threads. */
 final class DecisionLog {
     private static final int MOST = 1_000;
 

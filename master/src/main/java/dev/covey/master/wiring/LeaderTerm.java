@@ -61,10 +61,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/**
- * The controllers and dispatcher of one period in which this master leads. Safe for use by many
- * threads.
- */
+/** The controllers and dispatcher of one period in which this master leads. Safe for use by many threads. */
 final class LeaderTerm {
     /** Generous, because mail servers that scan content can be slow. */
     private static final Duration MAILED_WITHIN = Duration.ofMinutes(1);
@@ -85,45 +82,36 @@ final class LeaderTerm {
                 new ServerCpuMonitor(context.time().clock(), context.time().cluster()::now);
         Running controllers = new Running();
         Running sessions = new Running();
-        this.dispatch =
-                new AgentDispatcher(
-                        new AgentDispatcher.TermInfo(epoch, context.self()),
-                        new AgentDispatcher.Dependencies(
-                                context.store().store(),
-                                context.store().cache(),
-                                this::mayBeInGroup,
-                                context.time().cluster(),
-                                context.metrics(),
-                                context.secrets().unsealer(),
-                                context.secrets().issuer(),
-                                context.secrets().signer()),
-                        context.ids(),
-                        sessions,
-                        this::heardAfterSilence);
-        ControllerEngine.Ports ports =
-                new ControllerEngine.Ports(
+        this.dispatch = new AgentDispatcher(
+                new AgentDispatcher.TermInfo(epoch, context.self()),
+                new AgentDispatcher.Dependencies(
                         context.store().store(),
                         context.store().cache(),
+                        this::mayBeInGroup,
                         context.time().cluster(),
-                        context.ids(),
-                        effector());
-        this.engine =
-                new ControllerEngine(
-                        epoch, new ControllerRegistry(controllers()), ports, controllers, journal);
+                        context.metrics(),
+                        context.secrets().unsealer(),
+                        context.secrets().issuer(),
+                        context.secrets().signer()),
+                context.ids(),
+                sessions,
+                this::heardAfterSilence);
+        ControllerEngine.Ports ports = new ControllerEngine.Ports(
+                context.store().store(), context.store().cache(), context.time().cluster(), context.ids(), effector());
+        this.engine = new ControllerEngine(epoch, new ControllerRegistry(controllers()), ports, controllers, journal);
         running.add(controllers);
         running.add(sessions);
     }
 
     /** A step machine handle that is safe to wake before the machine starts. */
     private static final class Running implements Runnable {
-        private volatile StepScheduler.StepHandle handle =
-                new StepScheduler.StepHandle() {
-                    @Override
-                    public void wake() {}
+        private volatile StepScheduler.StepHandle handle = new StepScheduler.StepHandle() {
+            @Override
+            public void wake() {}
 
-                    @Override
-                    public void close() {}
-                };
+            @Override
+            public void close() {}
+        };
 
         @Override
         public void run() {
@@ -131,21 +119,14 @@ final class LeaderTerm {
         }
 
         /** Steps a machine until it has finished. */
-        void start(
-                StepScheduler scheduler,
-                String name,
-                StepLoop.Step machine,
-                BooleanSupplier finished) {
-            handle =
-                    scheduler.start(
-                            name,
-                            nanos -> {
-                                Duration pause = machine.step(nanos);
-                                if (finished.getAsBoolean()) {
-                                    handle.close();
-                                }
-                                return pause;
-                            });
+        void start(StepScheduler scheduler, String name, StepLoop.Step machine, BooleanSupplier finished) {
+            handle = scheduler.start(name, nanos -> {
+                Duration pause = machine.step(nanos);
+                if (finished.getAsBoolean()) {
+                    handle.close();
+                }
+                return pause;
+            });
             handle.wake();
         }
     }
@@ -184,37 +165,34 @@ final class LeaderTerm {
 
     private EffectExecutor effector() {
         EffectExecutor group = QuorumChangeEffect.on(context.store().quorum());
-        EffectExecutor work = context.jobs().effector(context.threads(), context.store().store());
-        EffectExecutor mail =
-                new EmailSender(context.secrets().unsealer(), context.threads(), MAILED_WITHIN)
-                        .effector(context.store().store());
-        EffectExecutor ip =
-                new VirtualIpHolder(context.host(), context.store().store(), context.time().clock())
-                        .effector(context.threads());
-        EffectExecutor name =
-                new DnsPublisher(context.secrets().unsealer())
-                        .effector(context.threads(), context.store().store());
-        EffectExecutor stacks =
-                new StackEffectHandler(
-                                new StackReconciler(context.time().clock()),
-                                context.secrets().unsealer())
-                        .effector(context.threads(), context.store().store(), metrics, serverCpu);
-        EffectExecutor webhook =
-                new WebhookSender(context.secrets().unsealer(), context.time().clock())
-                        .effector(context.threads(), context.store().store());
-        return (effect, scope) ->
-                switch (effect) {
-                    case OperationEffect _ -> work.start(effect, scope);
-                    case MailEffect _ -> mail.start(effect, scope);
-                    case WebhookEffect _ -> webhook.start(effect, scope);
-                    case HoldVirtualIpEffect _ -> ip.start(effect, scope);
-                    case DnsPublishEffect _ -> name.start(effect, scope);
-                    case StackEffect _ -> stacks.start(effect, scope);
-                    case QuorumChangeEffect _ -> group.start(effect, scope);
-                    // Java seals only within a package; ArchitectureTest checks that no case is
-                    // missing.
-                    default -> throw new IllegalStateException("no handler for " + effect.id());
-                };
+        EffectExecutor work =
+                context.jobs().effector(context.threads(), context.store().store());
+        EffectExecutor mail = new EmailSender(context.secrets().unsealer(), context.threads(), MAILED_WITHIN)
+                .effector(context.store().store());
+        EffectExecutor ip = new VirtualIpHolder(
+                        context.host(), context.store().store(), context.time().clock())
+                .effector(context.threads());
+        EffectExecutor name = new DnsPublisher(context.secrets().unsealer())
+                .effector(context.threads(), context.store().store());
+        EffectExecutor stacks = new StackEffectHandler(
+                        new StackReconciler(context.time().clock()),
+                        context.secrets().unsealer())
+                .effector(context.threads(), context.store().store(), metrics, serverCpu);
+        EffectExecutor webhook = new WebhookSender(
+                        context.secrets().unsealer(), context.time().clock())
+                .effector(context.threads(), context.store().store());
+        return (effect, scope) -> switch (effect) {
+            case OperationEffect _ -> work.start(effect, scope);
+            case MailEffect _ -> mail.start(effect, scope);
+            case WebhookEffect _ -> webhook.start(effect, scope);
+            case HoldVirtualIpEffect _ -> ip.start(effect, scope);
+            case DnsPublishEffect _ -> name.start(effect, scope);
+            case StackEffect _ -> stacks.start(effect, scope);
+            case QuorumChangeEffect _ -> group.start(effect, scope);
+            // Java seals only within a package; ArchitectureTest checks that no case is
+            // missing.
+            default -> throw new IllegalStateException("no handler for " + effect.id());
+        };
     }
 
     /** Returns the controllers in resync order; the one with a key per user comes last. */
@@ -254,7 +232,8 @@ final class LeaderTerm {
 
     /** Includes nodes being removed, because the leader's membership may be uncommitted. */
     private boolean mayBeInGroup(String node) {
-        return inGroup(node) || QuorumController.isRemoving(context.store().store().view(), node);
+        return inGroup(node)
+                || QuorumController.isRemoving(context.store().store().view(), node);
     }
 
     private NodeLiveness liveness() {

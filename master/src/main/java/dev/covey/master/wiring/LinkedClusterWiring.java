@@ -13,9 +13,7 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.forwarding.EventStreamRelay;
 import dev.covey.runtime.task.TaskRunner;
 
-/**
- * Wires up the API components that link to other clusters, poll them and forward requests to them.
- */
+/** Wires up the API components that link to other clusters, poll them and forward requests to them. */
 final class LinkedClusterWiring {
 
     private final ApiDependencies.Machine machine;
@@ -36,8 +34,7 @@ final class LinkedClusterWiring {
     }
 
     LinkedClusterForwarder forwarder() {
-        return new HttpsLinkedClusterForwarder(
-                client, seals, new EventStreamRelay(machine.tasks(), machine.clock()));
+        return new HttpsLinkedClusterForwarder(client, seals, new EventStreamRelay(machine.tasks(), machine.clock()));
     }
 
     ClusterLinkHandler linking(CommandExecutor executor) {
@@ -45,8 +42,6 @@ final class LinkedClusterWiring {
     }
 
     TaskRunner.Cancel startPolling(TaskRunner tasks, CommandRunner commands) {
-        return new LinkedClusterPoller(
-                        reader::local, client, seals, cache, machine.time(), commands)
-                .start(tasks);
+        return new LinkedClusterPoller(reader::local, client, seals, cache, machine.time(), commands).start(tasks);
     }
 }

@@ -103,10 +103,7 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Wires up and serves everything on a master's HTTPS port: REST API, streams and console.
- * Thread-safe.
- */
+/** Wires up and serves everything on a master's HTTPS port: REST API, streams and console. Thread-safe. */
 public final class MasterApi implements AutoCloseable {
 
     /** Short enough to answer before the client times out. */
@@ -123,30 +120,25 @@ public final class MasterApi implements AutoCloseable {
      *
      * @param socket a Unix socket that serves the same API, with the same tokens, to this machine
      */
-    public MasterApi(
-            ApiDependencies ports, EmbeddedHttpServer.Listen listen, Optional<Path> socket) {
+    public MasterApi(ApiDependencies ports, EmbeddedHttpServer.Listen listen, Optional<Path> socket) {
         Wiring wiring = new Wiring(ports);
         ApiRouter router = wiring.door();
-        Function<ApiRequest, ApiResponse> handler =
-                request -> {
-                    ApiResponse response = router.apply(request);
-                    wiring.exporter.answered(response.status());
-                    return response;
-                };
+        Function<ApiRequest, ApiResponse> handler = request -> {
+            ApiResponse response = router.apply(request);
+            wiring.exporter.answered(response.status());
+            return response;
+        };
         TaskRunner tasks = ports.machine().tasks();
         server = EmbeddedHttpServer.start(listen, handler, ports.machine().clock(), tasks);
         local = socket.flatMap(path -> listenLocally(path, handler, ports.machine()));
-        backgroundTasks =
-                List.of(
-                        wiring.mirror().start(tasks),
-                        wiring.linkedClusters.startPolling(tasks, wiring.commands),
-                        wiring.failedLogins.start(tasks));
+        backgroundTasks = List.of(
+                wiring.mirror().start(tasks),
+                wiring.linkedClusters.startPolling(tasks, wiring.commands),
+                wiring.failedLogins.start(tasks));
     }
 
     private static Optional<EmbeddedHttpServer> listenLocally(
-            Path socket,
-            Function<ApiRequest, ApiResponse> handler,
-            ApiDependencies.Machine machine) {
+            Path socket, Function<ApiRequest, ApiResponse> handler, ApiDependencies.Machine machine) {
         try {
             return Optional.of(EmbeddedHttpServer.start(socket, handler, machine.tasks()));
         } catch (IOException e) {
@@ -199,71 +191,63 @@ public final class MasterApi implements AutoCloseable {
             ResourceCache cache = state.cache();
             this.reader = new StoreReader(state.store(), cache, machine.clock());
             this.linkedClusters = new LinkedClusterWiring(ports, reader);
-            this.live =
-                    new LiveState(
-                            state.metrics(),
-                            state.quorum(),
-                            state.store().leadership(),
-                            new ResourceViews(linkedClusters.sights()),
-                            () -> X509Fingerprint.of(ports.trust().authorities().get().current()));
+            this.live = new LiveState(
+                    state.metrics(),
+                    state.quorum(),
+                    state.store().leadership(),
+                    new ResourceViews(linkedClusters.sights()),
+                    () -> X509Fingerprint.of(ports.trust().authorities().get().current()));
             this.commands = new CommandRunner(state.store(), machine.time(), machine.ids(), cache);
             this.executor = new CommandExecutor(reader, live, commands);
-            this.authenticator = new RequestAuthenticator(machine.time(), ports.trust().root());
-            this.lists =
-                    new ListHandler(
-                            executor,
-                            new WatchStreams(
-                                    state.store(),
-                                    reader,
-                                    live,
-                                    linkedClusters.sights(),
-                                    machine.clock()),
-                            authenticator);
+            this.authenticator =
+                    new RequestAuthenticator(machine.time(), ports.trust().root());
+            this.lists = new ListHandler(
+                    executor,
+                    new WatchStreams(state.store(), reader, live, linkedClusters.sights(), machine.clock()),
+                    authenticator);
             this.failedLogins = new FailedLoginAudit(state.store(), machine.time(), machine.ids());
             this.exporter = new MasterMetricsExporter(reader, live);
             this.forwarder = ports.outside().forwarder().apply(reader);
-            this.formatter =
-                    new JoinCommandFormatter(
-                            ports.trust().authorities(), ports.trust().serverPin(), ports.self());
+            this.formatter = new JoinCommandFormatter(
+                    ports.trust().authorities(), ports.trust().serverPin(), ports.self());
         }
 
         MetricsMirror mirror() {
             return new MetricsMirror(
-                    forwarder, live.leadership(), live.metrics(), ports.machine().ids());
+                    forwarder,
+                    live.leadership(),
+                    live.metrics(),
+                    ports.machine().ids());
         }
 
         ApiRouter door() {
-            ApiRouter.Delegates delegates =
-                    new ApiRouter.Delegates(
-                            live.leadership(),
-                            forwarder,
-                            linkedClusters.forwarder(),
-                            new ConsoleAssetHandler("/console/"));
+            ApiRouter.Delegates delegates = new ApiRouter.Delegates(
+                    live.leadership(), forwarder, linkedClusters.forwarder(), new ConsoleAssetHandler("/console/"));
             return new ApiRouter(
-                    endpoints(), authenticator, reader, delegates, ports.machine().ids());
+                    endpoints(),
+                    authenticator,
+                    reader,
+                    delegates,
+                    ports.machine().ids());
         }
 
         List<ApiEndpoint> endpoints() {
             List<ApiEndpoint> all = new ArrayList<>();
             all.addAll(new ClusterEndpoints(executor, lists).endpoints());
-            StackEffectHandler clouds =
-                    new StackEffectHandler(
-                            new StackReconciler(ports.machine().clock()),
-                            ports.trust().seals()::open);
-            ElasticClusterHandler elastic =
-                    new ElasticClusterHandler(
-                            executor, ports.trust().seals(), clouds, ports.machine().ids());
-            all.addAll(
-                    new FleetEndpoints(
-                                    executor,
-                                    linkedClusters.linking(executor),
-                                    linkedClusters.forwarder(),
-                                    connecting(),
-                                    elastic)
-                            .endpoints());
-            all.addAll(
-                    new DiscoveryEndpoints(executor, authenticator, ports.trust().authorities())
-                            .endpoints());
+            StackEffectHandler clouds = new StackEffectHandler(
+                    new StackReconciler(ports.machine().clock()), ports.trust().seals()::open);
+            ElasticClusterHandler elastic = new ElasticClusterHandler(
+                    executor, ports.trust().seals(), clouds, ports.machine().ids());
+            all.addAll(new FleetEndpoints(
+                            executor,
+                            linkedClusters.linking(executor),
+                            linkedClusters.forwarder(),
+                            connecting(),
+                            elastic)
+                    .endpoints());
+            all.addAll(new DiscoveryEndpoints(
+                            executor, authenticator, ports.trust().authorities())
+                    .endpoints());
             all.addAll(mail().endpoints());
             all.addAll(time().endpoints());
             all.addAll(webhook().endpoints());
@@ -271,21 +255,15 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(FeatureLevel.LEVEL_2.gate(reader, firewall().endpoints()));
             all.addAll(fleet());
             all.addAll(vpn());
-            var deletion =
-                    new ClusterDeletionEndpoints(
-                            executor, ports.trust().seals(), ports.machine().ids());
+            var deletion = new ClusterDeletionEndpoints(
+                    executor, ports.trust().seals(), ports.machine().ids());
             all.addAll(FeatureLevel.LEVEL_2.gate(reader, configFiles(deletion).endpoints()));
             all.addAll(instances(clouds));
             all.addAll(FeatureLevel.LEVEL_2.gate(reader, guests()));
             all.addAll(accounts());
-            all.addAll(
-                    new SystemEndpoints(
-                                    reader,
-                                    live,
-                                    exporter,
-                                    ports.outside().packages(),
-                                    () -> formatter.here(reader.local()))
-                            .endpoints());
+            all.addAll(new SystemEndpoints(
+                            reader, live, exporter, ports.outside().packages(), () -> formatter.here(reader.local()))
+                    .endpoints());
             all.addAll(new EpochEndpoint(ports.self(), reader, live).endpoints());
             all.addAll(FeatureLevel.LEVEL_2.gate(reader, deletion.endpoints()));
             all.add(OpenApiEndpoint.create());
@@ -299,7 +277,10 @@ public final class MasterApi implements AutoCloseable {
 
         private TimeEndpoints time() {
             return new TimeEndpoints(
-                    executor, commands, ports.machine().clusterTime(), ports.machine().ids());
+                    executor,
+                    commands,
+                    ports.machine().clusterTime(),
+                    ports.machine().ids());
         }
 
         private MailEndpoints mail() {
@@ -323,22 +304,17 @@ public final class MasterApi implements AutoCloseable {
 
         private WebhookEndpoints webhook() {
             StoreSealer seals = ports.trust().seals();
-            WebhookSender webhookSender = new WebhookSender(seals::open, ports.machine().clock());
-            return new WebhookEndpoints(executor, seals, webhookSender, ports.machine().time());
+            WebhookSender webhookSender =
+                    new WebhookSender(seals::open, ports.machine().clock());
+            return new WebhookEndpoints(
+                    executor, seals, webhookSender, ports.machine().time());
         }
 
         private FirewallEndpoints firewall() {
             ApiDependencies.Machine machine = ports.machine();
-            var inspector =
-                    new FirewallInspector(
-                            ports.outside().broker(), machine.tasks(), machine.clock());
+            var inspector = new FirewallInspector(ports.outside().broker(), machine.tasks(), machine.clock());
             return new FirewallEndpoints(
-                    executor,
-                    inspector,
-                    ports.self(),
-                    machine.clock(),
-                    machine.time(),
-                    machine.ids());
+                    executor, inspector, ports.self(), machine.clock(), machine.time(), machine.ids());
         }
 
         private AddressEndpoints address() {
@@ -354,126 +330,102 @@ public final class MasterApi implements AutoCloseable {
         private List<ApiEndpoint> fleet() {
             ApiDependencies.Machine machine = ports.machine();
             ApiDependencies.External external = ports.outside();
-            NodeCredentialIssuer issuer =
-                    new NodeCredentialIssuer(
-                            ports.trust().keys(),
-                            ports.trust().authorities(),
-                            ports.trust().masters(),
-                            machine.time(),
-                            machine.ids());
-            LeadershipTransferHandler transfer =
-                    new LeadershipTransferHandler(
-                            executor, live.quorum(), ports.trust().seals(), machine.ids());
+            NodeCredentialIssuer issuer = new NodeCredentialIssuer(
+                    ports.trust().keys(),
+                    ports.trust().authorities(),
+                    ports.trust().masters(),
+                    machine.time(),
+                    machine.ids());
+            LeadershipTransferHandler transfer = new LeadershipTransferHandler(
+                    executor, live.quorum(), ports.trust().seals(), machine.ids());
             List<ApiEndpoint> all = new ArrayList<>();
             all.addAll(new NodeEndpoints(executor, lists, connecting(), transfer).endpoints());
             all.addAll(new LeaveEndpoint(executor, transfer).endpoints());
             MasterEndpoints masters = new MasterEndpoints(executor, machine.time());
             all.addAll(masters.endpoints());
-            all.addAll(
-                    new StatusEndpoint(
-                                    executor,
-                                    masters,
-                                    new MemberProber(
-                                            machine.tasks(),
-                                            machine.clock(),
-                                            ports.outside().routes()),
-                                    machine.clock())
-                            .endpoints());
+            all.addAll(new StatusEndpoint(
+                            executor,
+                            masters,
+                            new MemberProber(
+                                    machine.tasks(),
+                                    machine.clock(),
+                                    ports.outside().routes()),
+                            machine.clock())
+                    .endpoints());
             all.addAll(new MasterRoleEndpoints(executor, live.quorum()).endpoints());
             all.addAll(new JoinStringEndpoints(executor, lists, formatter).endpoints());
-            DialBackProber dialBack =
-                    new DialBackProber(machine.tasks(), machine.ids(), machine.clock());
-            all.addAll(
-                    new JoinEndpoint(executor, issuer, dialBack, machine.time(), machine.ids())
-                            .endpoints());
+            DialBackProber dialBack = new DialBackProber(machine.tasks(), machine.ids(), machine.clock());
+            all.addAll(new JoinEndpoint(executor, issuer, dialBack, machine.time(), machine.ids()).endpoints());
             all.addAll(new OperationEndpoints(executor, lists, external.provisioner()).endpoints());
             all.addAll(new ConfirmationEndpoints(executor, ports.trust().seals()).endpoints());
-            BackupLister files =
-                    new BackupLister(
-                            new BackupTargetResolver(machine.clock()), ports.trust().seals());
-            all.addAll(
-                    new BackupEndpoints(executor, files, ports.trust().seals(), machine.ids())
-                            .endpoints());
-            all.addAll(
-                    new CertificateEndpoints(
-                                    executor,
-                                    ports.trust().authorities(),
-                                    machine.time(),
-                                    machine.ids())
-                            .endpoints());
+            BackupLister files = new BackupLister(
+                    new BackupTargetResolver(machine.clock()), ports.trust().seals());
+            all.addAll(new BackupEndpoints(executor, files, ports.trust().seals(), machine.ids()).endpoints());
+            all.addAll(new CertificateEndpoints(executor, ports.trust().authorities(), machine.time(), machine.ids())
+                    .endpoints());
             all.addAll(new OverviewEndpoints(executor).endpoints());
-            all.addAll(
-                    new UpgradeEndpoints(
-                                    executor,
-                                    new NodeUpgradeClient(external.broker()),
-                                    external.packages().releases(),
-                                    machine.ids())
-                            .endpoints());
+            all.addAll(new UpgradeEndpoints(
+                            executor,
+                            new NodeUpgradeClient(external.broker()),
+                            external.packages().releases(),
+                            machine.ids())
+                    .endpoints());
             return all;
         }
 
         private List<ApiEndpoint> vpn() {
             ApiDependencies.Trust trust = ports.trust();
             ApiDependencies.Machine machine = ports.machine();
-            SubscriptionService subscriptions =
-                    new SubscriptionService(
-                            ports.state().store()::view,
-                            trust.seals()::open,
-                            machine.time(),
-                            new RoutingSnapshotCache(
-                                    live.metrics(), machine.clock(), ports.self()));
+            SubscriptionService subscriptions = new SubscriptionService(
+                    ports.state().store()::view,
+                    trust.seals()::open,
+                    machine.time(),
+                    new RoutingSnapshotCache(live.metrics(), machine.clock(), ports.self()));
             List<ApiEndpoint> all = new ArrayList<>();
-            all.addAll(
-                    new InboundEndpoints(
-                                    executor,
-                                    lists,
-                                    trust.seals(),
-                                    ports.machine().ids(),
-                                    ports.outside().probe())
-                            .endpoints());
+            all.addAll(new InboundEndpoints(
+                            executor,
+                            lists,
+                            trust.seals(),
+                            ports.machine().ids(),
+                            ports.outside().probe())
+                    .endpoints());
             all.addAll(new RouteEndpoints(executor, lists).endpoints());
-            all.addAll(
-                    new UserEndpoints(executor, lists, trust.seals(), subscriptions).endpoints());
+            all.addAll(new UserEndpoints(executor, lists, trust.seals(), subscriptions).endpoints());
             all.addAll(new SubscriptionEndpoint(subscriptions).endpoints());
             var relay =
-                    new SubscriptionRelayEndpoints(
-                            reader, subscriptions, trust.keys(), machine.time(), machine.ids());
+                    new SubscriptionRelayEndpoints(reader, subscriptions, trust.keys(), machine.time(), machine.ids());
             all.addAll(relay.endpoints());
             return all;
         }
 
         private List<ApiEndpoint> instances(StackEffectHandler clouds) {
             List<ApiEndpoint> all = new ArrayList<>();
-            all.addAll(
-                    new ImageEndpoints(
-                                    executor,
-                                    lists,
-                                    ports.machine().images(),
-                                    ports.outside().provisioner(),
-                                    ports.machine().ids())
-                            .endpoints());
+            all.addAll(new ImageEndpoints(
+                            executor,
+                            lists,
+                            ports.machine().images(),
+                            ports.outside().provisioner(),
+                            ports.machine().ids())
+                    .endpoints());
             all.addAll(new InstanceDependencyEndpoints(executor, lists).endpoints());
-            all.addAll(
-                    new DomainEndpoints(
-                                    executor,
-                                    ports.trust().seals(),
-                                    ports.machine().time(),
-                                    ports.machine().ids())
-                            .endpoints());
-            all.addAll(
-                    new CloudEndpoints(
-                                    executor,
-                                    lists,
-                                    ports.trust().seals(),
-                                    clouds,
-                                    ports.machine().ids())
-                            .endpoints());
+            all.addAll(new DomainEndpoints(
+                            executor,
+                            ports.trust().seals(),
+                            ports.machine().time(),
+                            ports.machine().ids())
+                    .endpoints());
+            all.addAll(new CloudEndpoints(
+                            executor,
+                            lists,
+                            ports.trust().seals(),
+                            clouds,
+                            ports.machine().ids())
+                    .endpoints());
             all.addAll(new LoadBalancerEndpoints(executor, lists).endpoints());
             all.addAll(new InstanceEndpoints(executor, lists, ports.trust().seals()).endpoints());
-            all.addAll(
-                    new InstanceConsoleEndpoints(
-                                    executor, ports.outside().broker(), ports.machine().ids())
-                            .endpoints());
+            all.addAll(new InstanceConsoleEndpoints(
+                            executor, ports.outside().broker(), ports.machine().ids())
+                    .endpoints());
             return all;
         }
 
@@ -493,18 +445,15 @@ public final class MasterApi implements AutoCloseable {
 
         private List<ApiEndpoint> accounts() {
             ApiDependencies.Machine machine = ports.machine();
-            LoginService logins =
-                    new LoginService(
-                            reader,
-                            ports.trust().passwords(),
-                            new LoginThrottle(machine.clock()),
-                            new PasswordHashingPool(machine.tasks()::executeHeavy),
-                            failedLogins,
-                            ports.outside().loggedIn());
+            LoginService logins = new LoginService(
+                    reader,
+                    ports.trust().passwords(),
+                    new LoginThrottle(machine.clock()),
+                    new PasswordHashingPool(machine.tasks()::executeHeavy),
+                    failedLogins,
+                    ports.outside().loggedIn());
             List<ApiEndpoint> all = new ArrayList<>();
-            all.addAll(
-                    new SessionEndpoints(executor, logins, new BearerTokens(machine.ids()::secret))
-                            .endpoints());
+            all.addAll(new SessionEndpoints(executor, logins, new BearerTokens(machine.ids()::secret)).endpoints());
             all.addAll(new AccountEndpoints(executor, lists, logins, machine.ids()).endpoints());
             return all;
         }

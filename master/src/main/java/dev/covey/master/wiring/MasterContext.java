@@ -60,6 +60,5 @@ public record MasterContext(
     public record Timing(Clock clock, ClusterTime cluster) {}
 
     /** The operations that need the master keys. */
-    public record Secrets(
-            SecretUnsealer unsealer, NodeCertificateIssuer issuer, MasterListSigner signer) {}
+    public record Secrets(SecretUnsealer unsealer, NodeCertificateIssuer issuer, MasterListSigner signer) {}
 }

@@ -11,27 +11,21 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** The load of instances, as workers and clouds report it. Thread-safe. */
-record MeasuredLoads(
-        ClusterMetrics metrics,
-        CloudConnectionMetrics connectionMetrics,
-        ServerCpuMonitor serverCpu)
+record MeasuredLoads(ClusterMetrics metrics, CloudConnectionMetrics connectionMetrics, ServerCpuMonitor serverCpu)
         implements InstanceLoadSource {
     @Override
     public List<Point> of(String place, String instance, ScalingPolicy.Metric metric) {
         List<Point> inCloud = inCloud(place, instance, metric);
-        return inCloud.isEmpty()
-                ? history(place, figures -> amount(figures, instance, metric))
-                : inCloud;
+        return inCloud.isEmpty() ? history(place, figures -> amount(figures, instance, metric)) : inCloud;
     }
 
     @Override
     public List<Point> waiting(String node, String instance) {
         return history(
                 node,
-                figures ->
-                        figures.instance(instance)
-                                .map(NodeMetrics.InstanceMetrics::contention)
-                                .map(each -> each.queuedRequests() > 0 ? 1 : each.cpuStalled()));
+                figures -> figures.instance(instance)
+                        .map(NodeMetrics.InstanceMetrics::contention)
+                        .map(each -> each.queuedRequests() > 0 ? 1 : each.cpuStalled()));
     }
 
     private List<Point> inCloud(String cluster, String instance, ScalingPolicy.Metric metric) {
@@ -47,22 +41,16 @@ record MeasuredLoads(
 
     private List<Point> history(String node, Function<NodeMetrics, Optional<Double>> amount) {
         return metrics.history(node).stream()
-                .flatMap(
-                        figures ->
-                                amount
-                                        .apply(figures)
-                                        .map(value -> new Point(figures.at(), value))
-                                        .stream())
+                .flatMap(figures -> amount.apply(figures).map(value -> new Point(figures.at(), value)).stream())
                 .toList();
     }
 
-    private static Optional<Double> amount(
-            NodeMetrics figures, String instance, ScalingPolicy.Metric metric) {
+    private static Optional<Double> amount(NodeMetrics figures, String instance, ScalingPolicy.Metric metric) {
         return switch (metric) {
             case CPU ->
-                    instance.isEmpty()
-                            ? Optional.of(figures.cpu())
-                            : figures.instance(instance).map(i -> i.contention().cpuDemand());
+                instance.isEmpty()
+                        ? Optional.of(figures.cpu())
+                        : figures.instance(instance).map(i -> i.contention().cpuDemand());
             case REQUESTS -> figures.member(instance).map(m -> m.requestsPerSecond());
             case CONNECTIONS -> figures.member(instance).map(m -> (double) m.connections());
         };

@@ -57,8 +57,7 @@ public record ResourceViews(LinkedClusterCache linkedClusters) implements ViewCo
     public Record view(Resource<?, ?> resource, ViewContext context) {
         ResourceSpec stored = resource.spec();
         return switch (stored) {
-            case ClusterSpec spec ->
-                    ClusterView.of(resource, spec, context, linkedClusters.of(resource.id()));
+            case ClusterSpec spec -> ClusterView.of(resource, spec, context, linkedClusters.of(resource.id()));
             case NodeSpec spec -> NodeView.of(resource, spec, context);
             case JoinStringSpec spec -> JoinStringView.of(resource, spec);
             case InboundSpec spec -> InboundView.of(resource, spec, context);

@@ -19,13 +19,12 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DnsNameControllerTest {
-    private static final DnsName NAME =
-            new DnsName(
-                    "covey.example.org",
-                    new HostPort("10.0.0.53", 53),
-                    "covey",
-                    "hmac-sha256",
-                    ResourceSeeder.sealed("c2VjcmV0"));
+    private static final DnsName NAME = new DnsName(
+            "covey.example.org",
+            new HostPort("10.0.0.53", 53),
+            "covey",
+            "hmac-sha256",
+            ResourceSeeder.sealed("c2VjcmV0"));
 
     private final EngineFixture bench = new EngineFixture(new DnsNameController());
 
@@ -37,8 +36,7 @@ class DnsNameControllerTest {
     }
 
     private void is(String id, NodeStatus.State state) {
-        bench.seed.status(
-                Kind.NODE, id, new NodeStatus(state, bench.time.now(), "", "1.0", List.of()));
+        bench.seed.status(Kind.NODE, id, new NodeStatus(state, bench.time.now(), "", "1.0", List.of()));
         bench.settle();
     }
 
@@ -48,10 +46,7 @@ class DnsNameControllerTest {
         node("m3", 3, NodeStatus.State.JOINING, NodeRole.MASTER);
         node("w1", 4, NodeStatus.State.READY, NodeRole.WORKER);
         bench.seed.cluster("c");
-        bench.seed.change(
-                Type.OWN_CLUSTER,
-                "c",
-                spec -> spec.with(StableAddress.NONE.withDnsName(Optional.of(NAME))));
+        bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.with(StableAddress.NONE.withDnsName(Optional.of(NAME))));
         bench.settle();
     }
 
@@ -94,8 +89,7 @@ class DnsNameControllerTest {
         bench.started
                 .getLast()
                 .end()
-                .completeExceptionally(
-                        new ProblemException(new Problem.Failed("dns_failed", "It is away.")));
+                .completeExceptionally(new ProblemException(new Problem.Failed("dns_failed", "It is away.")));
         bench.settle();
         bench.pass(DnsNameController.AGAIN.plusSeconds(1));
         assertThat(last().number()).isGreaterThan(second);

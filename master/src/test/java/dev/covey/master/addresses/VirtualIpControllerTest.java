@@ -23,8 +23,7 @@ class VirtualIpControllerTest {
     private final EngineFixture bench = new EngineFixture(new VirtualIpController("m1"));
 
     private void wanted(Optional<VirtualIp> ip) {
-        bench.seed.change(
-                Type.OWN_CLUSTER, "c", spec -> spec.with(StableAddress.NONE.withVirtualIp(ip)));
+        bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.with(StableAddress.NONE.withVirtualIp(ip)));
         bench.settle();
     }
 
@@ -66,11 +65,7 @@ class VirtualIpControllerTest {
         HeldAddress elsewhere = new HeldAddress(Optional.of(IP), "m2", "0.1", false, 0, true, "");
         byte[] value = Json.bytes(elsewhere);
         bench.store.commit(
-                StoreTransaction.of(
-                        List.of(),
-                        List.of(new RowMutation.Put(HeldAddress.ROW, value)),
-                        "test",
-                        "test"));
+                StoreTransaction.of(List.of(), List.of(new RowMutation.Put(HeldAddress.ROW, value)), "test", "test"));
         bench.reign();
         assertThat(last().waits()).isTrue();
         bench.reign();
@@ -87,16 +82,14 @@ class VirtualIpControllerTest {
             bench.started
                     .getLast()
                     .end()
-                    .completeExceptionally(
-                            new ProblemException(new Problem.Failed("virtual_ip", "It is taken.")));
+                    .completeExceptionally(new ProblemException(new Problem.Failed("virtual_ip", "It is taken.")));
             bench.settle();
             assertThat(row().problem()).isEqualTo("It is taken.");
             bench.pass(VirtualIpController.AGAIN.plusSeconds(1));
         }
-        assertThat(
-                        bench.resources().list(Type.EVENT).stream()
-                                .map(Resource::spec)
-                                .map(EventSpec::text))
+        assertThat(bench.resources().list(Type.EVENT).stream()
+                        .map(Resource::spec)
+                        .map(EventSpec::text))
                 .containsExactly("The active master does not hold 10.0.0.50. It is taken.");
     }
 }

@@ -33,35 +33,31 @@ class VirtualIpHolderTest {
     }
 
     /** A machine that says what is done to it. */
-    private final HostAddresses host =
-            new HostAddresses() {
-                @Override
-                public void check(VirtualIp ip) {
-                    done.add("check");
-                }
+    private final HostAddresses host = new HostAddresses() {
+        @Override
+        public void check(VirtualIp ip) {
+            done.add("check");
+        }
 
-                @Override
-                public void hold(VirtualIp ip, Duration lifetime) {
-                    done.add("hold " + lifetime);
-                }
+        @Override
+        public void hold(VirtualIp ip, Duration lifetime) {
+            done.add("hold " + lifetime);
+        }
 
-                @Override
-                public void announce(VirtualIp ip) {
-                    done.add("announce");
-                }
+        @Override
+        public void announce(VirtualIp ip) {
+            done.add("announce");
+        }
 
-                @Override
-                public void release(VirtualIp ip) {
-                    done.add("release");
-                }
-            };
+        @Override
+        public void release(VirtualIp ip) {
+            done.add("release");
+        }
+    };
 
     private CompletionStage<String> held() {
         bench.seed.cluster("c");
-        bench.seed.change(
-                Type.OWN_CLUSTER,
-                "c",
-                spec -> spec.with(StableAddress.NONE.withVirtualIp(Optional.of(IP))));
+        bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.with(StableAddress.NONE.withVirtualIp(Optional.of(IP))));
         bench.settle();
         EngineFixture.Started started = bench.started.getLast();
         return new VirtualIpHolder(host, bench.store, Clock.system())
@@ -71,10 +67,7 @@ class VirtualIpHolderTest {
 
     @Test
     void theKernelEndsATenureBeforeTheNextOneBegins() {
-        Duration longest =
-                VirtualIpHolder.STEP
-                        .plus(VirtualIpHolder.LIFETIME)
-                        .plus(VirtualIpHolder.KERNEL_DELAY);
+        Duration longest = VirtualIpHolder.STEP.plus(VirtualIpHolder.LIFETIME).plus(VirtualIpHolder.KERNEL_DELAY);
         assertThat(longest).isLessThan(VirtualIpHolder.TAKEOVER);
     }
 
@@ -96,10 +89,9 @@ class VirtualIpHolderTest {
         assertThat(done.take()).startsWith("hold");
         ControllerEngine old = bench.engine();
         bench.cluster.elect("m2");
-        assertThat(
-                        end.toCompletableFuture()
-                                .handle((text, failure) -> failure instanceof CompletionException)
-                                .join())
+        assertThat(end.toCompletableFuture()
+                        .handle((text, failure) -> failure instanceof CompletionException)
+                        .join())
                 .isNotNull();
         assertThat(done).endsWith("release");
         assertThat(old.isOver()).isFalse();

@@ -112,10 +112,8 @@ class ZoneServerTest {
     void theZoneLeadsToTheMastersAndToEachNode() throws IOException {
         assertThat(found(ZONE, org.xbill.DNS.Type.A)).containsExactly("127.0.0.1");
         assertThat(found("active." + ZONE, org.xbill.DNS.Type.A)).containsExactly("127.0.0.1");
-        assertThat(found("masters." + ZONE, org.xbill.DNS.Type.A))
-                .containsExactlyInAnyOrder("127.0.0.1", "10.0.0.2");
-        assertThat(found("W1." + ZONE, org.xbill.DNS.Type.AAAA))
-                .containsExactly("2001:db8:0:0:0:0:0:7");
+        assertThat(found("masters." + ZONE, org.xbill.DNS.Type.A)).containsExactlyInAnyOrder("127.0.0.1", "10.0.0.2");
+        assertThat(found("W1." + ZONE, org.xbill.DNS.Type.AAAA)).containsExactly("2001:db8:0:0:0:0:0:7");
         assertThat(found("w1." + ZONE, org.xbill.DNS.Type.A)).isEmpty();
         assertThat(found(ZONE, org.xbill.DNS.Type.NS)).containsExactly("masters." + ZONE + ".");
         Message none = ask("nobody." + ZONE, org.xbill.DNS.Type.A, true);
@@ -127,41 +125,34 @@ class ZoneServerTest {
     @Test
     void anElasticClusterHasTheAddressesOfItsLoadBalancersThatServe() throws IOException {
         node("w2", "10.0.0.5", NodeStatus.State.READY, NodeRole.WORKER);
-        ElasticSpec shop =
-                new ElasticSpec(
-                        new WorkerInstanceSpec(
-                                "i",
-                                "f",
-                                true,
-                                List.of(),
-                                Map.of(),
-                                List.of(),
-                                InstanceSpec.Placement.NONE,
-                                InstanceClass.REPLICA,
-                                LaunchSettings.NONE),
-                        1,
-                        new ScalingPolicy(1, 1, 0.7, 0.2),
-                        new ElasticSpec.ListenerSpec(
-                                OptionalInt.of(80),
-                                OptionalInt.of(80),
-                                ElasticSpec.ListenerSpec.Protocol.HTTP,
-                                "",
-                                443,
-                                false,
-                                0,
-                                ClientPolicy.DEFAULT),
-                        ElasticSpec.Rollout.LAZY);
+        ElasticSpec shop = new ElasticSpec(
+                new WorkerInstanceSpec(
+                        "i",
+                        "f",
+                        true,
+                        List.of(),
+                        Map.of(),
+                        List.of(),
+                        InstanceSpec.Placement.NONE,
+                        InstanceClass.REPLICA,
+                        LaunchSettings.NONE),
+                1,
+                new ScalingPolicy(1, 1, 0.7, 0.2),
+                new ElasticSpec.ListenerSpec(
+                        OptionalInt.of(80),
+                        OptionalInt.of(80),
+                        ElasticSpec.ListenerSpec.Protocol.HTTP,
+                        "",
+                        443,
+                        false,
+                        0,
+                        ClientPolicy.DEFAULT),
+                ElasticSpec.Rollout.LAZY);
         seed.create("shop", new ElasticClusterSpec(shop));
-        seed.create(
-                "b1",
-                new LoadBalancerSpec("shop", "w1", shop.entrance(), List.of(), List.of(), ""));
-        seed.create(
-                "b2",
-                new LoadBalancerSpec("shop", "w2", shop.entrance(), List.of(), List.of(), ""));
-        assertThat(ask("shop." + ZONE, org.xbill.DNS.Type.A, false).getRcode())
-                .isEqualTo(Rcode.NXDOMAIN);
-        RowMutation.Put serves =
-                (RowMutation.Put) new ObservedBalancer("w2", "active", "", Map.of()).put("b2");
+        seed.create("b1", new LoadBalancerSpec("shop", "w1", shop.entrance(), List.of(), List.of(), ""));
+        seed.create("b2", new LoadBalancerSpec("shop", "w2", shop.entrance(), List.of(), List.of(), ""));
+        assertThat(ask("shop." + ZONE, org.xbill.DNS.Type.A, false).getRcode()).isEqualTo(Rcode.NXDOMAIN);
+        RowMutation.Put serves = (RowMutation.Put) new ObservedBalancer("w2", "active", "", Map.of()).put("b2");
         seed.commit(new TransactionBuilder(store.view()).put(serves));
         assertThat(found("shop." + ZONE, org.xbill.DNS.Type.A)).containsExactly("10.0.0.5");
         assertThat(found("shop." + ZONE, org.xbill.DNS.Type.AAAA)).isEmpty();
@@ -179,13 +170,8 @@ class ZoneServerTest {
     @Test
     void mutilatedPacketsAreSilentlyIgnoredAndFloodsAreCutShort() throws IOException {
         SeededIdGenerator chance = new SeededIdGenerator(7);
-        byte[] good =
-                Message.newQuery(
-                                Record.newRecord(
-                                        Name.fromString(ZONE + "."),
-                                        org.xbill.DNS.Type.A,
-                                        DClass.IN))
-                        .toWire();
+        byte[] good = Message.newQuery(Record.newRecord(Name.fromString(ZONE + "."), org.xbill.DNS.Type.A, DClass.IN))
+                .toWire();
         int answered = 0;
         int bytes = 0;
         try (DatagramSocket client = new DatagramSocket(0, LOOPBACK)) {
@@ -205,9 +191,7 @@ class ZoneServerTest {
                 bytes += answer.getLength();
             }
         } catch (SocketTimeoutException e) {
-            assertThat(answered)
-                    .as("in one second")
-                    .isLessThanOrEqualTo(2 * ResponseRateLimiter.MOST);
+            assertThat(answered).as("in one second").isLessThanOrEqualTo(2 * ResponseRateLimiter.MOST);
             assertThat(bytes).isLessThan(answered * 200 + 1);
         }
         assertThat(ask(ZONE, org.xbill.DNS.Type.A, true).getRcode()).isEqualTo(Rcode.NOERROR);
@@ -217,8 +201,7 @@ class ZoneServerTest {
     void itFollowsTheSettings() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, LOOPBACK)) {
             ProblemException refused =
-                    catchThrowableOfType(
-                            ProblemException.class, () -> server.check(taken.getLocalPort()));
+                    catchThrowableOfType(ProblemException.class, () -> server.check(taken.getLocalPort()));
             assertThat(refused.problem().code()).isEqualTo("port_in_use");
         }
         server.check(port);

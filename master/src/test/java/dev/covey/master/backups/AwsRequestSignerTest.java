@@ -8,17 +8,14 @@ import java.time.Instant;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * The examples of "Signature Calculations for the Authorization Header" in Amazon S3's reference.
- */
+/** The examples of "Signature Calculations for the Authorization Header" in Amazon S3's reference. */
 class AwsRequestSignerTest {
 
-    private static final S3Credentials EXAMPLE =
-            new S3Credentials(
-                    URI.create("https://examplebucket.s3.amazonaws.com"),
-                    "us-east-1",
-                    "AKIAIOSFODNN7EXAMPLE",
-                    "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY");
+    private static final S3Credentials EXAMPLE = new S3Credentials(
+            URI.create("https://examplebucket.s3.amazonaws.com"),
+            "us-east-1",
+            "AKIAIOSFODNN7EXAMPLE",
+            "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY");
 
     @ParameterizedTest
     @CsvSource({
@@ -27,9 +24,8 @@ class AwsRequestSignerTest {
     })
     void requestsAreSignedAsTheReferenceSays(String query, String signature) {
         URI uri = URI.create(EXAMPLE.endpoint() + "/?" + query);
-        var headers =
-                new AwsRequestSigner(EXAMPLE, Instant.parse("2013-05-24T00:00:00Z"))
-                        .headers("GET", uri, Sha256Digests.hex(""));
+        var headers = new AwsRequestSigner(EXAMPLE, Instant.parse("2013-05-24T00:00:00Z"))
+                .headers("GET", uri, Sha256Digests.hex(""));
         assertThat(headers.get("Authorization")).endsWith("Signature=" + signature);
         assertThat(EXAMPLE.toString()).doesNotContain("wJalr");
     }

@@ -41,7 +41,9 @@ class BackupsTest {
     private static final IdGenerator IDS = IdGenerator.secure();
     private static final Duration DAY = Duration.ofDays(1);
 
-    @TempDir Path disk;
+    @TempDir
+    Path disk;
+
     private Path place = Path.of("");
     private JobRegistry jobs = new JobRegistry(List.of());
     private EngineFixture bench = new EngineFixture();
@@ -50,16 +52,8 @@ class BackupsTest {
     void begin() {
         place = disk.resolve("backups");
         MasterKeys keys = MasterKeys.generate(CLUSTER, bench.clock.instant(), IDS::secret);
-        jobs =
-                new JobRegistry(
-                        List.of(
-                                new BackupJob(
-                                        new BackupJob.Dependencies(
-                                                () -> contents(keys),
-                                                disk,
-                                                new BackupTargetResolver(bench.clock),
-                                                new OpenSeals(),
-                                                IDS::secret))));
+        jobs = new JobRegistry(List.of(new BackupJob(new BackupJob.Dependencies(
+                () -> contents(keys), disk, new BackupTargetResolver(bench.clock), new OpenSeals(), IDS::secret))));
         bench = new EngineFixture(new BackupsController(), new OperationsController(jobs));
         bench.seed.cluster(CLUSTER).node("m1", NodeRole.MASTER).user("anna", 1);
         bench.settle();
@@ -87,14 +81,13 @@ class BackupsTest {
     }
 
     private void schedule(int everyHours, int keep) {
-        BackupSchedule schedule =
-                new BackupSchedule(
-                        bench.clock.instant(),
-                        place.toString(),
-                        everyHours,
-                        keep,
-                        ResourceSeeder.sealed(PASSPHRASE),
-                        Optional.empty());
+        BackupSchedule schedule = new BackupSchedule(
+                bench.clock.instant(),
+                place.toString(),
+                everyHours,
+                keep,
+                ResourceSeeder.sealed(PASSPHRASE),
+                Optional.empty());
         bench.seed.change(Type.OWN_CLUSTER, CLUSTER, spec -> spec.with(schedule));
         bench.settle();
     }
@@ -104,14 +97,13 @@ class BackupsTest {
         EngineFixture.Started begun = bench.started.getLast();
         jobs.effector(Runnable::run, bench.store)
                 .start(begun.effect(), begun.scope())
-                .whenComplete(
-                        (result, failure) -> {
-                            if (failure == null) {
-                                begun.end().complete(result);
-                            } else {
-                                begun.end().completeExceptionally(failure);
-                            }
-                        });
+                .whenComplete((result, failure) -> {
+                    if (failure == null) {
+                        begun.end().complete(result);
+                    } else {
+                        begun.end().completeExceptionally(failure);
+                    }
+                });
         bench.settle();
     }
 
@@ -132,15 +124,13 @@ class BackupsTest {
         assertThat(record().lastGood()).isPresent();
         assertThat(record().next()).hasValue(record().lastGood().orElseThrow().plus(DAY));
         Path file = files().getFirst();
-        assertThat(Files.getPosixFilePermissions(file))
-                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
         BackupArchive archive = BackupArchive.read(file, PASSPHRASE);
         Resources saved = new Resources(new KeySpaceView(archive.state()));
         assertThat(saved.list(Type.USER)).extracting(user -> user.name()).containsExactly("anna");
         assertThat(archive.keys().authority().clusterId()).isEqualTo(CLUSTER);
         assertThat(archive.toString()).doesNotContain("PRIVATE");
-        assertThatThrownBy(() -> BackupArchive.read(file, "another iron"))
-                .isInstanceOf(ProblemException.class);
+        assertThatThrownBy(() -> BackupArchive.read(file, "another iron")).isInstanceOf(ProblemException.class);
         assertThat(disk.resolve("backup.new")).doesNotExist();
     }
 
@@ -164,8 +154,7 @@ class BackupsTest {
         Files.writeString(place, "a file where the directory should be");
         schedule(24, 7);
         carryOut();
-        assertThat(record().failure().orElseThrow())
-                .contains("but: FileAlreadyExistsException " + place);
+        assertThat(record().failure().orElseThrow()).contains("but: FileAlreadyExistsException " + place);
         assertThat(disk.resolve("backup.new")).doesNotExist();
         Files.delete(place);
         bench.clock.advance(Duration.ofHours(1));
@@ -178,8 +167,10 @@ class BackupsTest {
     @Test
     void itIsOverdueWhenNoneWasGoodForTwicePeriod() {
         schedule(24, 7);
-        assertThat(record().overdue(bench.clock.instant().plus(DAY.multipliedBy(2)))).isEmpty();
-        assertThat(record().overdue(bench.clock.instant().plus(Duration.ofHours(49)))).isPresent();
+        assertThat(record().overdue(bench.clock.instant().plus(DAY.multipliedBy(2))))
+                .isEmpty();
+        assertThat(record().overdue(bench.clock.instant().plus(Duration.ofHours(49))))
+                .isPresent();
     }
 
     @Test
@@ -202,12 +193,11 @@ class BackupsTest {
             bench.settle();
             carryOut();
             bench.clock.advance(DAY);
-            assertThat(
-                            bench.resources()
-                                    .require(Type.OPERATION, "o" + i)
-                                    .status()
-                                    .orElseThrow()
-                                    .state())
+            assertThat(bench.resources()
+                            .require(Type.OPERATION, "o" + i)
+                            .status()
+                            .orElseThrow()
+                            .state())
                     .isEqualTo(State.SUCCEEDED);
         }
         try (Stream<Path> files = Files.list(elsewhere)) {
@@ -221,12 +211,10 @@ class BackupsTest {
         bench.seed.create("o", OperationSpec.of(BackupSchedule.OPERATION, "", "anna", Map.of()));
         bench.settle();
         EngineFixture.Started begun = bench.started.getLast();
-        assertThatThrownBy(
-                        () ->
-                                jobs.effector(Runnable::run, bench.store)
-                                        .start(begun.effect(), begun.scope())
-                                        .toCompletableFuture()
-                                        .join())
+        assertThatThrownBy(() -> jobs.effector(Runnable::run, bench.store)
+                        .start(begun.effect(), begun.scope())
+                        .toCompletableFuture()
+                        .join())
                 .isInstanceOf(CompletionException.class)
                 .hasMessageContaining("covey backup schedule");
     }

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DirectoryTargetTest {
 
-    @TempDir Path disk;
+    @TempDir
+    Path disk;
 
     private static boolean run(String... command) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -51,17 +52,15 @@ class DirectoryTargetTest {
         assertThat(target.list()).doesNotContain(new BackupTarget.Stored("second", 3));
         target.put("second", file);
         assertThat(target.list())
-                .containsExactlyInAnyOrder(
-                        new BackupTarget.Stored("first", 5), new BackupTarget.Stored("second", 5));
+                .containsExactlyInAnyOrder(new BackupTarget.Stored("first", 5), new BackupTarget.Stored("second", 5));
     }
 
     @Test
     void aDirectoryThatEndsWithCoveyIsRefused() throws IOException {
-        List<String> mounts =
-                List.of(
-                        "1 0 8:1 / / rw - ext4 /dev/sda1 rw",
-                        "2 1 8:1 /tmp/systemd-private-0-covey/tmp /tmp rw - ext4 /dev/sda1 rw",
-                        "3 1 0:9 / /etc/covey/cluster rw master:1 - fuse.covey covey rw");
+        List<String> mounts = List.of(
+                "1 0 8:1 / / rw - ext4 /dev/sda1 rw",
+                "2 1 8:1 /tmp/systemd-private-0-covey/tmp /tmp rw - ext4 /dev/sda1 rw",
+                "3 1 0:9 / /etc/covey/cluster rw master:1 - fuse.covey covey rw");
         DirectoryTarget.requireLasting(Path.of("/var/backups"), mounts);
         for (String directory : List.of("/tmp", "/etc/covey/cluster/private")) {
             assertThatThrownBy(() -> DirectoryTarget.requireLasting(Path.of(directory), mounts))

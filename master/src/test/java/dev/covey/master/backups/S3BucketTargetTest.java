@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Against a server that speaks S3 and shares no code with the client. */
 class S3BucketTargetTest {
 
-    @TempDir Path disk;
+    @TempDir
+    Path disk;
 
     /** A server with a bucket {@code lab}, until it is closed. */
     private static final class Server implements AutoCloseable {
@@ -39,15 +40,11 @@ class S3BucketTargetTest {
                 port = free.getLocalPort();
             }
             endpoint = URI.create("http://127.0.0.1:" + port);
-            process =
-                    new ProcessBuilder(
-                                    program.toString(),
-                                    "-host=127.0.0.1:" + port,
-                                    "-backend=memory",
-                                    "-initialbucket=lab")
-                            .redirectErrorStream(true)
-                            .redirectOutput(disk.resolve("server.log").toFile())
-                            .start();
+            process = new ProcessBuilder(
+                            program.toString(), "-host=127.0.0.1:" + port, "-backend=memory", "-initialbucket=lab")
+                    .redirectErrorStream(true)
+                    .redirectOutput(disk.resolve("server.log").toFile())
+                    .start();
         }
 
         S3BucketTarget bucket(String name, String prefix) {
@@ -81,8 +78,7 @@ class S3BucketTargetTest {
             bucket.put("one.backup", file);
             bucket.put("two+two.backup", Files.writeString(disk.resolve("small"), "small"));
             assertThat(bucket.list())
-                    .containsExactlyInAnyOrder(
-                            new Stored("one.backup", 3_000_000), new Stored("two+two.backup", 5));
+                    .containsExactlyInAnyOrder(new Stored("one.backup", 3_000_000), new Stored("two+two.backup", 5));
             assertThat(server.bucket("lab", "covey/").list()).isEmpty();
             Path back = Files.createFile(disk.resolve("back"));
             bucket.get("one.backup", back);

@@ -69,20 +69,18 @@ final class CertificateOrderControllerTest {
     private void issued(String... names) {
         Instant now = bench.clock.instant();
         CertificateAuthority service = CertificateAuthority.create(ISSUER, now, chance);
-        CertificateTemplate order =
-                new CertificateTemplate(
-                        PeerName.server(ISSUER, "masters"),
-                        P256Key.generate().publicKey(),
-                        Set.of(names),
-                        Set.of(),
-                        Duration.ofDays(10));
-        PublicCertificate certificate =
-                new PublicCertificate(
-                        SERVICE,
-                        List.of(names),
-                        PemCodec.text(service.issue(order, now, chance)),
-                        ResourceSeeder.sealed("key"),
-                        ResourceSeeder.sealed("account"));
+        CertificateTemplate order = new CertificateTemplate(
+                PeerName.server(ISSUER, "masters"),
+                P256Key.generate().publicKey(),
+                Set.of(names),
+                Set.of(),
+                Duration.ofDays(10));
+        PublicCertificate certificate = new PublicCertificate(
+                SERVICE,
+                List.of(names),
+                PemCodec.text(service.issue(order, now, chance)),
+                ResourceSeeder.sealed("key"),
+                ResourceSeeder.sealed("account"));
         bench.seed.commit(new TransactionBuilder(bench.store.view()).put(certificate.put()));
         end(State.SUCCEEDED);
     }

@@ -31,8 +31,7 @@ final class CertificatesControllerTest {
     }
 
     private void is(NodeStatus.State state) {
-        bench.seed.status(
-                Kind.NODE, "w1", new NodeStatus(state, Instant.EPOCH, "", "0.1.0", List.of()));
+        bench.seed.status(Kind.NODE, "w1", new NodeStatus(state, Instant.EPOCH, "", "0.1.0", List.of()));
         bench.settle();
     }
 

@@ -55,8 +55,7 @@ final class FakeNodes {
     }
 
     void is(String node, NodeStatus.State state) {
-        bench.seed.status(
-                Kind.NODE, node, new NodeStatus(state, Instant.EPOCH, "", "0.1.0", List.of()));
+        bench.seed.status(Kind.NODE, node, new NodeStatus(state, Instant.EPOCH, "", "0.1.0", List.of()));
     }
 
     CommandRunner commands() {
@@ -67,31 +66,27 @@ final class FakeNodes {
     CertificateAuthority issuing() {
         return ClusterTrust.of(bench.store.view())
                 .filter(trust -> trust.issuing().key().isPresent())
-                .map(
-                        trust ->
-                                CertificateAuthority.restore(
-                                        ResourceSeeder.open(trust.issuing().key().orElseThrow()),
-                                        TrustBundle.of(trust.issuing().read()).pem()))
+                .map(trust -> CertificateAuthority.restore(
+                        ResourceSeeder.open(trust.issuing().key().orElseThrow()),
+                        TrustBundle.of(trust.issuing().read()).pem()))
                 .orElse(founding);
     }
 
     /** Each node does what it is told. */
     void act() {
-        TrustBundle believed =
-                ClusterTrust.of(bench.store.view())
-                        .map(ClusterTrust::authorities)
-                        .orElseGet(() -> TrustBundle.of(founding.certificate()));
+        TrustBundle believed = ClusterTrust.of(bench.store.view())
+                .map(ClusterTrust::authorities)
+                .orElseGet(() -> TrustBundle.of(founding.certificate()));
         String step = believed.certificates().size() + " " + X509Fingerprint.of(believed.current());
         if (history.isEmpty() || !history.getLast().equals(step)) {
             history.add(step);
         }
         for (String node : keys.keySet()) {
-            boolean ready =
-                    bench.resources()
-                            .require(Type.NODE, node)
-                            .status()
-                            .filter(s -> s.state() == NodeStatus.State.READY)
-                            .isPresent();
+            boolean ready = bench.resources()
+                    .require(Type.NODE, node)
+                    .status()
+                    .filter(s -> s.state() == NodeStatus.State.READY)
+                    .isPresent();
             if (ready) {
                 replaceKey(node);
                 show(node, believed);
@@ -100,7 +95,9 @@ final class FakeNodes {
     }
 
     private void replaceKey(String node) {
-        if (KeyChange.of(bench.store.view(), node).filter(c -> c.next().isEmpty()).isPresent()) {
+        if (KeyChange.of(bench.store.view(), node)
+                .filter(c -> c.next().isEmpty())
+                .isPresent()) {
             keys.put(node, P256Key.generate());
             run(new AcceptKey(node, key(node).pin()));
         }
@@ -115,11 +112,10 @@ final class FakeNodes {
         CertificateTemplate order =
                 CertificateTemplate.node("c1", node, key(node).publicKey(), Set.of(), Set.of());
         Item own = Item.of(issuing().issue(order, NOW, ids::secret).getFirst());
-        List<String> digests = believed.certificates().stream().map(X509Fingerprint::of).toList();
+        List<String> digests =
+                believed.certificates().stream().map(X509Fingerprint::of).toList();
         TransactionBuilder builder = new TransactionBuilder(bench.store.view());
-        builder.put(
-                ObservedCertificates.row(node),
-                Json.bytes(new ObservedCertificates(node, List.of(own), digests)));
+        builder.put(ObservedCertificates.row(node), Json.bytes(new ObservedCertificates(node, List.of(own), digests)));
         bench.seed.commit(builder);
         if (KeyChange.of(bench.store.view(), node).isPresent()) {
             run(new CompleteKeyRotation(node));

@@ -28,27 +28,18 @@ import org.junit.jupiter.api.Test;
 final class RotationTest {
 
     private final OperationJob[] jobs = new OperationJob[2];
-    private final EngineFixture bench =
-            new EngineFixture(
-                    new OperationsController(
-                            new JobRegistry(
-                                    List.of(
-                                            new JobDescriptor(StartRotation.KEYS),
-                                            new JobDescriptor(StartRotation.AUTHORITY)))));
+    private final EngineFixture bench = new EngineFixture(new OperationsController(new JobRegistry(
+            List.of(new JobDescriptor(StartRotation.KEYS), new JobDescriptor(StartRotation.AUTHORITY)))));
     private final FakeNodes nodes = new FakeNodes(bench, "w1", "w2", "w3");
     private Consumer<Integer> meanwhile = _ -> nodes.act();
     private int pauses;
 
     private void begin(String type, Map<String, String> more) {
         RotationDependencies dependencies =
-                new RotationDependencies(
-                        nodes.commands(), new StubQuorum("m1"), bench.clock, this::pause);
+                new RotationDependencies(nodes.commands(), new StubQuorum("m1"), bench.clock, this::pause);
         jobs[0] = new KeyRotation(dependencies);
-        jobs[1] =
-                new AuthorityRotation(
-                        dependencies,
-                        new SuccessorCaFactory(
-                                nodes::issuing, seals(), bench.clock, nodes.ids::secret));
+        jobs[1] = new AuthorityRotation(
+                dependencies, new SuccessorCaFactory(nodes::issuing, seals(), bench.clock, nodes.ids::secret));
         Map<String, String> parameters = new TreeMap<>(more);
         parameters.put(StartRotation.FROM, X509Fingerprint.of(nodes.issuing().certificate()));
         bench.seed.create("o", OperationSpec.of(type, "all", "admin:anna", parameters));
@@ -125,13 +116,12 @@ final class RotationTest {
     @Test
     void the_next_active_master_goes_on_with_the_same_heir() {
         begin(StartRotation.AUTHORITY, Map.of());
-        meanwhile =
-                pause -> {
-                    if (pause == 0) {
-                        throw new IllegalStateException("this master ends");
-                    }
-                    nodes.act();
-                };
+        meanwhile = pause -> {
+            if (pause == 0) {
+                throw new IllegalStateException("this master ends");
+            }
+            nodes.act();
+        };
         assertThatThrownBy(this::run).hasStackTraceContaining("this master ends");
         String heir = trust().heir().orElseThrow().certificate();
 

@@ -41,43 +41,33 @@ class ClusterControllerTest {
     private List<String> unreachable = List.of();
     private List<NodeMetrics> metrics = List.of();
     private Optional<ClockJump> jump = Optional.empty();
-    private final EngineFixture bench =
-            new EngineFixture(
-                    new ClusterController(
-                            new LeaderHealth() {
-                                @Override
-                                public List<NodeMetrics> metrics() {
-                                    return metrics;
-                                }
+    private final EngineFixture bench = new EngineFixture(new ClusterController(new LeaderHealth() {
+        @Override
+        public List<NodeMetrics> metrics() {
+            return metrics;
+        }
 
-                                @Override
-                                public QuorumView quorum() {
-                                    return group();
-                                }
+        @Override
+        public QuorumView quorum() {
+            return group();
+        }
 
-                                @Override
-                                public Optional<ClockJump> jump() {
-                                    return jump;
-                                }
-                            }));
+        @Override
+        public Optional<ClockJump> jump() {
+            return jump;
+        }
+    }));
 
     private QuorumView group() {
-        List<QuorumMember> members =
-                Stream.of("m1", "m2", "m3")
-                        .map(
-                                id ->
-                                        new QuorumMember(
-                                                PeerSpec.of(id, new HostPort("h", 1)),
-                                                voters.contains(id)
-                                                        ? VotingRole.VOTER
-                                                        : VotingRole.LEARNER,
-                                                false,
-                                                OptionalLong.empty(),
-                                                Optional.empty(),
-                                                unreachable.contains(id)
-                                                        ? MemberHealth.UNREACHABLE
-                                                        : MemberHealth.REACHABLE))
-                        .toList();
+        List<QuorumMember> members = Stream.of("m1", "m2", "m3")
+                .map(id -> new QuorumMember(
+                        PeerSpec.of(id, new HostPort("h", 1)),
+                        voters.contains(id) ? VotingRole.VOTER : VotingRole.LEARNER,
+                        false,
+                        OptionalLong.empty(),
+                        Optional.empty(),
+                        unreachable.contains(id) ? MemberHealth.UNREACHABLE : MemberHealth.REACHABLE))
+                .toList();
         return new QuorumView("m1", Optional.of("m1"), 1, 1, 1, members, false);
     }
 
@@ -97,8 +87,7 @@ class ClusterControllerTest {
     }
 
     private void inbound(InboundStatus.State state, InboundStatus.Reason reason) {
-        bench.seed.status(
-                Kind.INBOUND, "i1", new InboundStatus(state, "Cause.", 1, Optional.of(reason)));
+        bench.seed.status(Kind.INBOUND, "i1", new InboundStatus(state, "Cause.", 1, Optional.of(reason)));
         bench.settle();
     }
 
@@ -111,8 +100,7 @@ class ClusterControllerTest {
         assertThat(status().why()).isEqualTo("Inbound 'i1' is not offered to users. Cause.");
         inbound(InboundStatus.State.ACTIVE, InboundStatus.Reason.SUSPECT);
         assertThat(status().state()).isEqualTo(State.ACTIVE);
-        assertThat(status().warnings())
-                .containsExactly("Inbound 'i1' is possibly unreachable. Cause.");
+        assertThat(status().warnings()).containsExactly("Inbound 'i1' is possibly unreachable. Cause.");
     }
 
     @Test
@@ -162,8 +150,7 @@ class ClusterControllerTest {
             node(master, NodeStatus.State.READY);
         }
         bench.pass(Duration.ofSeconds(6));
-        assertThat(status().warnings())
-                .containsExactly("2 of 3 votes are in zone 'a': losing that zone loses quorum.");
+        assertThat(status().warnings()).containsExactly("2 of 3 votes are in zone 'a': losing that zone loses quorum.");
 
         zone("m2", "c");
         bench.settle();
@@ -176,24 +163,22 @@ class ClusterControllerTest {
         unreachable = List.of("m2");
         bench.pass(Duration.ofSeconds(6));
         assertThat(status().warnings())
-                .containsExactly(
-                        "2 of 3 votes are available: the cluster survives no further loss.");
+                .containsExactly("2 of 3 votes are available: the cluster survives no further loss.");
     }
 
     private void zone(String node, String zone) {
         bench.seed.change(
                 Type.NODE,
                 node,
-                was ->
-                        new NodeSpec(
-                                was.roles(),
-                                zone,
-                                was.links(),
-                                was.publicAddress(),
-                                was.ports(),
-                                was.keyPin(),
-                                was.availability(),
-                                was.coefficientMilli()));
+                was -> new NodeSpec(
+                        was.roles(),
+                        zone,
+                        was.links(),
+                        was.publicAddress(),
+                        was.ports(),
+                        was.keyPin(),
+                        was.availability(),
+                        was.coefficientMilli()));
     }
 
     @Test
@@ -218,16 +203,13 @@ class ClusterControllerTest {
     @Test
     void a_backup_that_failed_and_one_that_is_missing_for_long_are_warned_of() {
         Instant since = bench.clock.instant();
-        BackupSchedule daily =
-                new BackupSchedule(
-                        since, "/b", 24, 7, ResourceSeeder.sealed("iron"), Optional.empty());
+        BackupSchedule daily = new BackupSchedule(since, "/b", 24, 7, ResourceSeeder.sealed("iron"), Optional.empty());
         bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.with(daily));
         bench.seed.create("o", OperationSpec.of(BackupSchedule.OPERATION, "/b", "x", Map.of()));
         bench.seed.status(
                 Kind.OPERATION,
                 "o",
-                new OperationStatus(
-                        OperationStatus.State.FAILED, 1, List.of(), List.of(), "No room."));
+                new OperationStatus(OperationStatus.State.FAILED, 1, List.of(), List.of(), "No room."));
         bench.pass(Duration.ofSeconds(10));
         assertThat(status().warnings()).contains("The last backup failed. No room.");
         assertThat(bench.resources().list(Type.EVENT))
@@ -235,22 +217,18 @@ class ClusterControllerTest {
         bench.clock.advance(Duration.ofHours(49));
         bench.pass(Duration.ofSeconds(10));
         assertThat(status().warnings())
-                .contains(
-                        "No backup has succeeded since %s."
-                                .formatted(since.truncatedTo(ChronoUnit.SECONDS)));
+                .contains("No backup has succeeded since %s.".formatted(since.truncatedTo(ChronoUnit.SECONDS)));
     }
 
     @Test
     void an_order_of_a_certificate_that_failed_is_warned_of_until_nobody_wants_one() {
-        AcmeSettings settings =
-                new AcmeSettings("https://ca.example/dir", "", bench.clock.instant());
+        AcmeSettings settings = new AcmeSettings("https://ca.example/dir", "", bench.clock.instant());
         bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.withAcme(Optional.of(settings)));
         bench.seed.create("o", OperationSpec.of(AcmeSettings.OPERATION, "m1", "x", Map.of()));
         bench.seed.status(
                 Kind.OPERATION,
                 "o",
-                new OperationStatus(
-                        OperationStatus.State.FAILED, 1, List.of(), List.of(), "Port 80 is shut."));
+                new OperationStatus(OperationStatus.State.FAILED, 1, List.of(), List.of(), "Port 80 is shut."));
         bench.pass(Duration.ofSeconds(10));
         String warning = "The last order of a public certificate failed. Port 80 is shut.";
         assertThat(status().warnings()).contains(warning);
@@ -263,21 +241,19 @@ class ClusterControllerTest {
     void a_dead_link_is_one_alarm_across_failovers_and_one_notice_when_it_is_back() {
         bench.seed.node("m2", NodeRole.MASTER);
         for (String id : List.of("m1", "m2")) {
-            List<NodeLink> links =
-                    List.of(new NodeLink(0, id + ".a", 9), new NodeLink(1, id + ".b", 0));
+            List<NodeLink> links = List.of(new NodeLink(0, id + ".a", 9), new NodeLink(1, id + ".b", 0));
             bench.seed.change(
                     Type.NODE,
                     id,
-                    was ->
-                            new NodeSpec(
-                                    was.roles(),
-                                    "",
-                                    links,
-                                    was.publicAddress(),
-                                    was.ports(),
-                                    was.keyPin(),
-                                    was.availability(),
-                                    was.coefficientMilli()));
+                    was -> new NodeSpec(
+                            was.roles(),
+                            "",
+                            links,
+                            was.publicAddress(),
+                            was.ports(),
+                            was.keyPin(),
+                            was.availability(),
+                            was.coefficientMilli()));
         }
         metrics = List.of(sees("m1", "m2", false, false));
         bench.pass(Duration.ofSeconds(20));
@@ -291,10 +267,7 @@ class ClusterControllerTest {
         metrics = List.of(sees("m1", "m2", false, true), sees("m2", "m1", false, true));
         bench.pass(Duration.ofSeconds(30));
         assertThat(status().warnings())
-                .anyMatch(
-                        text ->
-                                text.startsWith(
-                                        "link0 is down, link1 is in use to reach 'm1', 'm2'."));
+                .anyMatch(text -> text.startsWith("link0 is down, link1 is in use to reach 'm1', 'm2'."));
 
         metrics = List.of(sees("m1", "m2", true, true), sees("m2", "m1", true, true));
         bench.pass(Duration.ofSeconds(6));
@@ -311,25 +284,10 @@ class ClusterControllerTest {
     }
 
     private static NodeMetrics sees(String node, String master, boolean link0, boolean link1) {
-        var links =
-                List.of(
-                        new NodeMetrics.LinkMetrics(master, master + ".a", link0, link0, 0, 0),
-                        new NodeMetrics.LinkMetrics(master, master + ".b", link1, !link0, 0, 0));
+        var links = List.of(
+                new NodeMetrics.LinkMetrics(master, master + ".a", link0, link0, 0, 0),
+                new NodeMetrics.LinkMetrics(master, master + ".b", link1, !link0, 0, 0));
         return new NodeMetrics(
-                node,
-                0,
-                0,
-                0,
-                0,
-                0,
-                0,
-                0,
-                0,
-                Instant.EPOCH,
-                Optional.empty(),
-                List.of(),
-                links,
-                List.of(),
-                List.of());
+                node, 0, 0, 0, 0, 0, 0, 0, 0, Instant.EPOCH, Optional.empty(), List.of(), links, List.of(), List.of());
     }
 }

@@ -33,9 +33,7 @@ class PruningControllerTest {
 
     private void event(Instant at) {
         EventSpec event = new EventSpec(EventSpec.Severity.NOTICE, "test", "", "a test");
-        bench.seed.commit(
-                new TransactionBuilder(bench.store.view())
-                        .event(TimeOrderedIds.id(at, ids), at, event));
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).event(TimeOrderedIds.id(at, ids), at, event));
     }
 
     @Test
@@ -61,10 +59,7 @@ class PruningControllerTest {
         for (int i = 0; i < 5; i++) {
             bench.cluster.hold();
             TransactionBuilder line = audit(bench.clock.instant());
-            var written =
-                    bench.store.commit(
-                            StoreTransaction.of(
-                                    line.conditions(), line.changes(), "ada", "a test"));
+            var written = bench.store.commit(StoreTransaction.of(line.conditions(), line.changes(), "ada", "a test"));
             bench.pass(Duration.ofMinutes(1));
             bench.cluster.release();
             assertThat(written).isDone();
@@ -92,8 +87,7 @@ class PruningControllerTest {
 
     private TransactionBuilder audit(Instant at) {
         AuditSpec line = new AuditSpec("ada", "user.create", "user/1", "");
-        return new TransactionBuilder(bench.store.view())
-                .audit(TimeOrderedIds.id(at, ids), at, line);
+        return new TransactionBuilder(bench.store.view()).audit(TimeOrderedIds.id(at, ids), at, line);
     }
 
     @Test
@@ -101,11 +95,9 @@ class PruningControllerTest {
         Instant soon = bench.clock.instant().plusSeconds(60);
         bench.seed.create("s", new SessionSpec("a", "hash", soon));
         bench.seed.create("t", new TokenSpec(AccessRole.ADMIN, "hash", "a", Optional.of(soon)));
-        bench.seed.commit(
-                new TransactionBuilder(bench.store.view()).put(SecretIndex.TOKEN.put("hash", "t")));
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).put(SecretIndex.TOKEN.put("hash", "t")));
         bench.seed.create("ever", new TokenSpec(AccessRole.ADMIN, "hash2", "a", Optional.empty()));
-        bench.seed.create(
-                "j", JoinStringSpec.withoutApproval(Set.of(NodeRole.WORKER), "hash", soon, 1, ""));
+        bench.seed.create("j", JoinStringSpec.withoutApproval(Set.of(NodeRole.WORKER), "hash", soon, 1, ""));
         bench.pass(Duration.ofMinutes(3));
         assertThat(bench.resources().get(Type.SESSION, "s")).isEmpty();
         assertThat(bench.resources().get(Type.TOKEN, "t")).isPresent();
@@ -113,9 +105,7 @@ class PruningControllerTest {
         bench.clock.advance(Duration.ofDays(1));
         bench.pass(Duration.ofMinutes(7));
 
-        assertThat(bench.resources().list(Type.TOKEN))
-                .extracting(t -> t.id())
-                .containsExactly("ever");
+        assertThat(bench.resources().list(Type.TOKEN)).extracting(t -> t.id()).containsExactly("ever");
         assertThat(bench.store.view().list("x/token/")).isEmpty();
         assertThat(bench.resources().list(Type.JOIN_STRING)).isEmpty();
     }
@@ -136,8 +126,7 @@ class PruningControllerTest {
 
     private void operation(String id, OperationStatus.State state) {
         bench.seed.create(id, OperationSpec.of("t", "", "a", Map.of()));
-        bench.seed.status(
-                Kind.OPERATION, id, new OperationStatus(state, 1, List.of(), List.of(), ""));
+        bench.seed.status(Kind.OPERATION, id, new OperationStatus(state, 1, List.of(), List.of(), ""));
     }
 
     @Test

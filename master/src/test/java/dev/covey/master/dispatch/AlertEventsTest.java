@@ -23,12 +23,9 @@ final class AlertEventsTest {
     }
 
     private void report(FakeAgent agent, String kind, String text) {
-        agent.say(
-                FromAgent.newBuilder()
-                        .setReport(
-                                StatusReport.newBuilder()
-                                        .addAlerts(
-                                                Alert.newBuilder().setKind(kind).setText(text))));
+        agent.say(FromAgent.newBuilder()
+                .setReport(StatusReport.newBuilder()
+                        .addAlerts(Alert.newBuilder().setKind(kind).setText(text))));
         bench.pass(Duration.ofSeconds(1));
     }
 

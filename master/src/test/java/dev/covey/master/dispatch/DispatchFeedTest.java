@@ -66,18 +66,17 @@ class DispatchFeedTest {
         bench.seed.change(
                 Type.USER,
                 "u",
-                s ->
-                        new UserSpec(
-                                s.number(),
-                                false,
-                                0,
-                                0,
-                                s.expiresAt(),
-                                s.routes(),
-                                "",
-                                s.credential(),
-                                s.subscription(),
-                                s.subscriptionHash()));
+                s -> new UserSpec(
+                        s.number(),
+                        false,
+                        0,
+                        0,
+                        s.expiresAt(),
+                        s.routes(),
+                        "",
+                        s.credential(),
+                        s.subscription(),
+                        s.subscriptionHash()));
         bench.settle();
 
         assertThat(agent.items).doesNotContainKey("user/1");
@@ -86,9 +85,7 @@ class DispatchFeedTest {
     @Test
     void moving_an_inbound_to_another_route_brings_and_takes_whole_groups() {
         bench.seed.route("a").route("b").inbound("i1", "w1", "a");
-        bench.activeUser("only-a", 1, "a")
-                .activeUser("only-b", 2, "b")
-                .activeUser("both", 3, "a", "b");
+        bench.activeUser("only-a", 1, "a").activeUser("only-b", 2, "b").activeUser("both", 3, "a", "b");
         FakeAgent agent = registered("w1");
         assertThat(agent.items.keySet()).containsExactly("inbound/i1", "user/1", "user/3");
 
@@ -207,10 +204,7 @@ class DispatchFeedTest {
         bench.seed.inbound("i1", "w1", "");
         FakeAgent agent = registered("w1");
         Register.Builder register =
-                Register.newBuilder()
-                        .setBootId("boot")
-                        .addAddresses("2a00::2")
-                        .addAddresses("} flush ruleset");
+                Register.newBuilder().setBootId("boot").addAddresses("2a00::2").addAddresses("} flush ruleset");
         bench.agent("w2").say(FromAgent.newBuilder().setRegister(register));
         bench.settle();
         NodeAddress.Builder other =
@@ -222,10 +216,7 @@ class DispatchFeedTest {
         bench.seed.inbound("i2", "w2", "");
         bench.settle();
         assertThat(agent.inbound("i1").getEgress().getNodesList())
-                .anyMatch(
-                        node ->
-                                node.getHost().equals(other.getHost())
-                                        && node.getPublicPortsCount() == 2);
+                .anyMatch(node -> node.getHost().equals(other.getHost()) && node.getPublicPortsCount() == 2);
         assertThat(agent.gaps).isZero();
     }
 }

@@ -74,20 +74,17 @@ final class DispatchFixture {
         ClusterTime time = new ClusterTime(clock);
         time.begin(store.view(), false);
         Epoch epoch = store.leadershipState().epoch().orElseThrow();
-        AgentDispatcher.Dependencies dependencies =
-                new AgentDispatcher.Dependencies(
-                        store,
-                        new ResourceCache(),
-                        group::contains,
-                        time,
-                        telemetry,
-                        this::open,
-                        (node, _, _) ->
-                                CompletableFuture.completedStage(
-                                        Renewed.newBuilder()
-                                                .addChain(ByteString.copyFromUtf8(node))
-                                                .build()),
-                        content -> new byte[] {1});
+        AgentDispatcher.Dependencies dependencies = new AgentDispatcher.Dependencies(
+                store,
+                new ResourceCache(),
+                group::contains,
+                time,
+                telemetry,
+                this::open,
+                (node, _, _) -> CompletableFuture.completedStage(Renewed.newBuilder()
+                        .addChain(ByteString.copyFromUtf8(node))
+                        .build()),
+                content -> new byte[] {1});
         return new AgentDispatcher(
                 new AgentDispatcher.TermInfo(epoch, "m1"),
                 dependencies,
@@ -140,8 +137,7 @@ final class DispatchFixture {
 
     /** The hash of an inbound as its node is told of it. */
     SetHash hashOf(String inbound, String node) {
-        AssignmentCatalog catalog =
-                new AssignmentCatalog((row, secret) -> ResourceSeeder.open(secret));
+        AssignmentCatalog catalog = new AssignmentCatalog((row, secret) -> ResourceSeeder.open(secret));
         Key key = new Key(Kind.INBOUND, inbound);
         catalog.loadItems(new Resources(store.view()));
         return catalog.node(node).hash(key.toString());

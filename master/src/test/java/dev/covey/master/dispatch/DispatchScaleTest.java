@@ -22,9 +22,7 @@ class DispatchScaleTest {
     private void seed() {
         bench.seed.route("a").route("b");
         for (int n = 0; n < NODES; n++) {
-            bench.seed
-                    .node("n" + n, NodeRole.WORKER)
-                    .inbound("i" + n, "n" + n, n % 2 == 0 ? "a" : "b");
+            bench.seed.node("n" + n, NodeRole.WORKER).inbound("i" + n, "n" + n, n % 2 == 0 ? "a" : "b");
         }
         bench.activeUsers(1, USERS, n -> n % 3 == 0 ? new String[] {"a"} : new String[0]);
     }
@@ -53,10 +51,7 @@ class DispatchScaleTest {
         start = System.nanoTime();
         List<FakeAgent> agents = new ArrayList<>();
         for (int n = 2; n < NODES; n++) {
-            SetHash users =
-                    n % 2 == 0
-                            ? even.xor(bench.hashOf("i0", "n0"))
-                            : odd.xor(bench.hashOf("i1", "n1"));
+            SetHash users = n % 2 == 0 ? even.xor(bench.hashOf("i0", "n0")) : odd.xor(bench.hashOf("i1", "n1"));
             FakeAgent agent = bench.agent("n" + n);
             agent.register(users.xor(bench.hashOf("i" + n, "n" + n)).bytes(), 0);
             agents.add(agent);

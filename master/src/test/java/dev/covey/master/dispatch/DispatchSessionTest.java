@@ -88,14 +88,9 @@ class DispatchSessionTest {
     @Test
     void a_node_of_another_incarnation_is_left_outside_and_not_told_to_erase_its_instances() {
         EpochMark seen = EpochMark.newBuilder().setIncarnation(0).setTerm(1).build();
-        FakeAgent late =
-                bench.agent("late")
-                        .say(
-                                FromAgent.newBuilder()
-                                        .setRegister(
-                                                Register.newBuilder()
-                                                        .setVersion("0.1.0")
-                                                        .setEpoch(seen)));
+        FakeAgent late = bench.agent("late")
+                .say(FromAgent.newBuilder()
+                        .setRegister(Register.newBuilder().setVersion("0.1.0").setEpoch(seen)));
         FakeAgent removed = bench.agent("removed").register(ByteString.EMPTY, 1);
         bench.settle();
 
@@ -106,14 +101,9 @@ class DispatchSessionTest {
     @Test
     void an_unknown_node_of_a_later_incarnation_is_not_told_to_stop() {
         EpochMark seen = EpochMark.newBuilder().setIncarnation(7).setTerm(1).build();
-        FakeAgent late =
-                bench.agent("late")
-                        .say(
-                                FromAgent.newBuilder()
-                                        .setRegister(
-                                                Register.newBuilder()
-                                                        .setVersion("0.1.0")
-                                                        .setEpoch(seen)));
+        FakeAgent late = bench.agent("late")
+                .say(FromAgent.newBuilder()
+                        .setRegister(Register.newBuilder().setVersion("0.1.0").setEpoch(seen)));
         FakeAgent removed = bench.agent("removed").register(ByteString.EMPTY, 1);
         bench.settle();
 
@@ -193,8 +183,7 @@ class DispatchSessionTest {
         bench.settle();
 
         assertThat(agent.told.getLast().getReport().getSeq()).isEqualTo(6);
-        assertThat(ObservedInbound.of(bench.store.view(), "i1"))
-                .contains(new ObservedInbound("w1", 1, true, ""));
+        assertThat(ObservedInbound.of(bench.store.view(), "i1")).contains(new ObservedInbound("w1", 1, true, ""));
         assertThat(ObservedInbound.of(bench.store.view(), "i2")).isEmpty();
         assertThat(ObservedNode.of(bench.store.view(), "w1").version()).isEqualTo("0.1.0");
     }
@@ -273,13 +262,9 @@ class DispatchSessionTest {
         return agent.told.stream()
                 .filter(FromMaster::hasOffice)
                 .map(FromMaster::getOffice)
-                .map(
-                        office ->
-                                Stream.of(
-                                                office.getMaster() ? "master" : "",
-                                                office.getMember() ? "member" : "")
-                                        .filter(word -> !word.isEmpty())
-                                        .collect(Collectors.joining(", ")))
+                .map(office -> Stream.of(office.getMaster() ? "master" : "", office.getMember() ? "member" : "")
+                        .filter(word -> !word.isEmpty())
+                        .collect(Collectors.joining(", ")))
                 .toList();
     }
 

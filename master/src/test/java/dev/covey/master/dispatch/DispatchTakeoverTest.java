@@ -124,7 +124,8 @@ class DispatchTakeoverTest {
         bench.pass(Duration.ofSeconds(11));
 
         for (int seq = 1; seq <= 16; seq++) {
-            assertThat(UsageCounter.of(bench.store.view(), USERS - seq).weighted()).isEqualTo(100);
+            assertThat(UsageCounter.of(bench.store.view(), USERS - seq).weighted())
+                    .isEqualTo(100);
         }
         assertThat(agent.told.getLast().getUsage().getCommitted().getSeq()).isEqualTo(16);
     }
@@ -152,15 +153,11 @@ class DispatchTakeoverTest {
         bench.seed.route("a").inbound("i1", "w1", "a");
         bench.activeUser("broken", 1).activeUser("sound", 2);
         bench.store
-                .commit(
-                        StoreTransaction.of(
-                                List.of(),
-                                List.of(
-                                        new RowMutation.Put(
-                                                UsageCounter.row(1),
-                                                Json.bytes(new UsageCounter(1, 2, 3)))),
-                                "test",
-                                "a counter"))
+                .commit(StoreTransaction.of(
+                        List.of(),
+                        List.of(new RowMutation.Put(UsageCounter.row(1), Json.bytes(new UsageCounter(1, 2, 3)))),
+                        "test",
+                        "a counter"))
                 .toCompletableFuture()
                 .join();
         bench.unopened.add("broken");

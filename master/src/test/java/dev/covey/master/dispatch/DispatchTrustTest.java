@@ -29,13 +29,15 @@ final class DispatchTrustTest {
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
     private final SeededIdGenerator ids = new SeededIdGenerator(5);
-    private final CertificateAuthority authority =
-            CertificateAuthority.create("c1", NOW, ids::secret);
+    private final CertificateAuthority authority = CertificateAuthority.create("c1", NOW, ids::secret);
     private final DispatchFixture bench = new DispatchFixture();
     private final FakeAgent agent = bench.agent("w1").register();
 
     private List<Trust> told() {
-        return agent.told.stream().filter(FromMaster::hasTrust).map(FromMaster::getTrust).toList();
+        return agent.told.stream()
+                .filter(FromMaster::hasTrust)
+                .map(FromMaster::getTrust)
+                .toList();
     }
 
     private void put(String row, byte[] value) {
@@ -49,13 +51,10 @@ final class DispatchTrustTest {
 
     private HeldCertificates held(String node) {
         CertificateTemplate order =
-                CertificateTemplate.node(
-                        "c1", node, P256Key.generate().publicKey(), Set.of(), Set.of());
+                CertificateTemplate.node("c1", node, P256Key.generate().publicKey(), Set.of(), Set.of());
         return HeldCertificates.newBuilder()
-                .addCertificates(
-                        ByteString.copyFrom(
-                                X509Fingerprint.der(
-                                        authority.issue(order, NOW, ids::secret).getFirst())))
+                .addCertificates(ByteString.copyFrom(X509Fingerprint.der(
+                        authority.issue(order, NOW, ids::secret).getFirst())))
                 .addBelieved(X509Fingerprint.of(authority.certificate()))
                 .build();
     }
@@ -81,9 +80,7 @@ final class DispatchTrustTest {
         aSecondLater();
         bench.seed.commit(new TransactionBuilder(bench.store.view()).delete(change.key()));
         aSecondLater();
-        assertThat(told())
-                .extracting(Trust::getReplaceKey)
-                .containsExactly(ResourceSeeder.pin("w1"), "");
+        assertThat(told()).extracting(Trust::getReplaceKey).containsExactly(ResourceSeeder.pin("w1"), "");
     }
 
     @Test

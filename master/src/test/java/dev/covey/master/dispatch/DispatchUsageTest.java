@@ -170,21 +170,19 @@ class DispatchUsageTest {
         bench.seed.change(
                 Type.NODE,
                 "w1",
-                n ->
-                        new NodeSpec(
-                                n.roles(),
-                                n.zone(),
-                                n.links(),
-                                n.publicAddress(),
-                                n.ports(),
-                                n.keyPin(),
-                                n.availability(),
-                                1500));
+                n -> new NodeSpec(
+                        n.roles(),
+                        n.zone(),
+                        n.links(),
+                        n.publicAddress(),
+                        n.ports(),
+                        n.keyPin(),
+                        n.availability(),
+                        1500));
         registered("w1").usage("e1", 1, 1, 1001);
         bench.pass(FLUSH);
 
-        assertThat(UsageCounter.of(bench.store.view(), 1))
-                .isEqualTo(new UsageCounter(0, 1001, 1501));
+        assertThat(UsageCounter.of(bench.store.view(), 1)).isEqualTo(new UsageCounter(0, 1001, 1501));
     }
 
     @Test

@@ -22,14 +22,9 @@ final class DuplicateDetectorTest {
     private final DispatchFixture bench = new DispatchFixture();
 
     private FakeAgent register(String bootId, String address) {
-        FakeAgent agent =
-                bench.agent("w1")
-                        .say(
-                                FromAgent.newBuilder()
-                                        .setRegister(
-                                                Register.newBuilder()
-                                                        .setBootId(bootId)
-                                                        .addAddresses(address)));
+        FakeAgent agent = bench.agent("w1")
+                .say(FromAgent.newBuilder()
+                        .setRegister(Register.newBuilder().setBootId(bootId).addAddresses(address)));
         bench.settle();
         return agent;
     }

@@ -119,17 +119,14 @@ final class FakeAgent implements AgentStream {
     }
 
     FakeAgent register(ByteString applied, long term) {
-        return say(
-                FromAgent.newBuilder()
-                        .setRegister(
-                                Register.newBuilder()
-                                        .setVersion("0.1.0")
-                                        .setAppliedHash(applied)
-                                        .setEpoch(
-                                                EpochMark.newBuilder()
-                                                        .setIncarnation(term == 0 ? 0 : 1)
-                                                        .setTerm(term))
-                                        .setBootId("boot")));
+        return say(FromAgent.newBuilder()
+                .setRegister(Register.newBuilder()
+                        .setVersion("0.1.0")
+                        .setAppliedHash(applied)
+                        .setEpoch(EpochMark.newBuilder()
+                                .setIncarnation(term == 0 ? 0 : 1)
+                                .setTerm(term))
+                        .setBootId("boot")));
     }
 
     FakeAgent beat(long seq) {
@@ -137,29 +134,21 @@ final class FakeAgent implements AgentStream {
     }
 
     FakeAgent report(long seq, String inbound, long generation, String state) {
-        return say(
-                FromAgent.newBuilder()
-                        .setReport(
-                                StatusReport.newBuilder()
-                                        .setSeq(seq)
-                                        .addItems(
-                                                ItemStatus.newBuilder()
-                                                        .setKey("inbound/" + inbound)
-                                                        .setGeneration(generation)
-                                                        .setState(state))));
+        return say(FromAgent.newBuilder()
+                .setReport(StatusReport.newBuilder()
+                        .setSeq(seq)
+                        .addItems(ItemStatus.newBuilder()
+                                .setKey("inbound/" + inbound)
+                                .setGeneration(generation)
+                                .setState(state))));
     }
 
     FakeAgent usage(String coreEpoch, long seq, long user, long bytes) {
-        return say(
-                FromAgent.newBuilder()
-                        .setUsage(
-                                UsageBatch.newBuilder()
-                                        .setCoreEpoch(coreEpoch)
-                                        .setSeq(seq)
-                                        .addBytes(
-                                                UserBytes.newBuilder()
-                                                        .setNumber(user)
-                                                        .setDown(bytes))));
+        return say(FromAgent.newBuilder()
+                .setUsage(UsageBatch.newBuilder()
+                        .setCoreEpoch(coreEpoch)
+                        .setSeq(seq)
+                        .addBytes(UserBytes.newBuilder().setNumber(user).setDown(bytes))));
     }
 
     /** An inbound that it has. */

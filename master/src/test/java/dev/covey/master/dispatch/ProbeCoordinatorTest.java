@@ -78,7 +78,8 @@ final class ProbeCoordinatorTest {
     @Test
     void workersWithOneAddressAreOneWitness() {
         workers(3);
-        NodeSpec second = new Resources(bench.store.view()).require(Type.NODE, "w2").spec();
+        NodeSpec second =
+                new Resources(bench.store.view()).require(Type.NODE, "w2").spec();
         bench.seed.change(Type.NODE, "w3", _ -> second);
         block("i1");
         assertThat(after(9)).isEqualTo(Map.of("i1", SUSPECT));
@@ -169,12 +170,11 @@ final class ProbeCoordinatorTest {
         block("i1");
         after(3);
         var inbound = new Resources(bench.store.view()).require(Type.INBOUND, "i1");
-        bench.seed.commit(
-                new TransactionBuilder(bench.store.view())
-                        .update(
-                                inbound,
-                                inbound.meta().labelled(Map.of("probes", "off")).next(),
-                                inbound.spec()));
+        bench.seed.commit(new TransactionBuilder(bench.store.view())
+                .update(
+                        inbound,
+                        inbound.meta().labelled(Map.of("probes", "off")).next(),
+                        inbound.spec()));
         assertThat(after(1)).isEmpty();
         assertThat(after(5)).isEmpty();
     }
@@ -201,14 +201,9 @@ final class ProbeCoordinatorTest {
     }
 
     private FakeAgent connect(String node, boolean probes) {
-        FakeAgent agent =
-                bench.agent(node)
-                        .say(
-                                FromAgent.newBuilder()
-                                        .setRegister(
-                                                Register.newBuilder()
-                                                        .setBootId("boot")
-                                                        .setProbes(probes)));
+        FakeAgent agent = bench.agent(node)
+                .say(FromAgent.newBuilder()
+                        .setRegister(Register.newBuilder().setBootId("boot").setProbes(probes)));
         agents.put(node, agent);
         bench.settle();
         return agent;
@@ -237,14 +232,13 @@ final class ProbeCoordinatorTest {
     }
 
     private void answer(String node, FakeAgent agent) {
-        for (FromMaster message : agent.told.stream().filter(FromMaster::hasProbes).toList()) {
+        for (FromMaster message :
+                agent.told.stream().filter(FromMaster::hasProbes).toList()) {
             ProbeReport.Builder report =
                     ProbeReport.newBuilder().setRound(message.getProbes().getRound());
             for (ProbeTarget target : message.getProbes().getTargetsList()) {
                 ProbeOutcome remote =
-                        blocked.test(node, target.getInbound())
-                                ? ProbeOutcome.FAILED
-                                : ProbeOutcome.PASSED;
+                        blocked.test(node, target.getInbound()) ? ProbeOutcome.FAILED : ProbeOutcome.PASSED;
                 report.putOutcomes(target.getInbound(), target.getOwn() ? own : remote);
                 probesInLastRound++;
             }

@@ -22,7 +22,8 @@ final class ElasticControllerTest {
 
     @Test
     void itHasTheInstancesItNeedsAndTwoWorkersThatLeadToThem() {
-        ElasticFixture web = new ElasticFixture(3).with(3, 5, "one", Rollout.LAZY).pass(5);
+        ElasticFixture web =
+                new ElasticFixture(3).with(3, 5, "one", Rollout.LAZY).pass(5);
         assertThat(web.state().status().state()).isEqualTo(State.ACTIVE);
         assertThat(web.state().answering()).isEqualTo(3);
         assertThat(web.instances()).extracting(Resource::name).contains("web-1", "web-2", "web-3");
@@ -34,7 +35,8 @@ final class ElasticControllerTest {
 
     @Test
     void itGrowsWithItsWorkAndShrinksWithoutARequestLost() {
-        ElasticFixture web = new ElasticFixture(3).with(2, 6, "one", Rollout.LAZY).pass(60);
+        ElasticFixture web =
+                new ElasticFixture(3).with(2, 6, "one", Rollout.LAZY).pass(60);
         web.work = 1.9;
         web.pass(60);
         assertThat(web.state().answering()).isEqualTo(4);
@@ -46,7 +48,8 @@ final class ElasticControllerTest {
 
     @Test
     void theInstancesOfAnAbandonedUpdateAreRecordedAsFailed() {
-        ElasticFixture web = new ElasticFixture(2).with(2, 2, "one", Rollout.LAZY).pass(5);
+        ElasticFixture web =
+                new ElasticFixture(2).with(2, 2, "one", Rollout.LAZY).pass(5);
         web.change("broken", ROLLING);
         web.pass(200);
         assertThat(web.running("broken")).isZero();
@@ -57,7 +60,8 @@ final class ElasticControllerTest {
 
     @Test
     void waitingRequestsCountAsLoadAndPreventShrinking() {
-        ElasticFixture web = new ElasticFixture(3).with(2, 4, "one", Rollout.LAZY).pass(60);
+        ElasticFixture web =
+                new ElasticFixture(3).with(2, 4, "one", Rollout.LAZY).pass(60);
         web.work = 0.18;
         web.instances().forEach(instance -> web.waits.put(instance.id(), 1.0));
         assertThat(web.pass(30).state().size()).isEqualTo(4);
@@ -72,40 +76,40 @@ final class ElasticControllerTest {
 
     @Test
     void lazilyOnlyNewInstancesAreNew() {
-        ElasticFixture web = new ElasticFixture(2).with(2, 2, "one", Rollout.LAZY).pass(5);
+        ElasticFixture web =
+                new ElasticFixture(2).with(2, 2, "one", Rollout.LAZY).pass(5);
         web.change("two", Rollout.LAZY);
         web.pass(60);
         assertThat(web.running("one")).isEqualTo(2);
         assertThat(web.state().status().why()).isEqualTo("0 of 2 instances are updated.");
-        web.bench.seed.commit(
-                new TransactionBuilder(web.bench.store.view()).delete(web.instances().getFirst()));
+        web.bench.seed.commit(new TransactionBuilder(web.bench.store.view())
+                .delete(web.instances().getFirst()));
         web.pass(60);
         assertThat(web.running("two")).isEqualTo(1);
     }
 
     @Test
     void rollingTheyAreReplacedWhileAsManyAnswer() {
-        ElasticFixture web = new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
+        ElasticFixture web =
+                new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
         web.change("two", ROLLING);
-        web.pass(
-                90,
-                () -> {
-                    assertThat(web.state().answering()).isGreaterThanOrEqualTo(3);
-                    assertThat(web.instances()).hasSizeLessThanOrEqualTo(5);
-                });
+        web.pass(90, () -> {
+            assertThat(web.state().answering()).isGreaterThanOrEqualTo(3);
+            assertThat(web.instances()).hasSizeLessThanOrEqualTo(5);
+        });
         assertThat(web.running("two")).isEqualTo(3);
         assertThat(web.instances()).hasSize(3);
     }
 
     @Test
     void aFewAreNewAtFirstWhateverComesMeanwhile() {
-        ElasticFixture web = new ElasticFixture(3).with(4, 4, "one", Rollout.LAZY).pass(5);
+        ElasticFixture web =
+                new ElasticFixture(3).with(4, 4, "one", Rollout.LAZY).pass(5);
         web.change("two", new Rollout(Mode.ROLLING, 3, 10, 1));
         web.pass(90, () -> assertThat(web.state().answering()).isGreaterThanOrEqualTo(4));
         assertThat(web.running("two")).isEqualTo(1);
         assertThat(web.running("one")).isEqualTo(3);
-        assertThat(web.state().status().why())
-                .isEqualTo("1 of 4 instances are updated; the rollout is paused.");
+        assertThat(web.state().status().why()).isEqualTo("1 of 4 instances are updated; the rollout is paused.");
         web.resize(7);
         web.pass(30, () -> assertThat(web.running("two")).isEqualTo(1));
         assertThat(web.running("one")).isEqualTo(6);
@@ -119,7 +123,8 @@ final class ElasticControllerTest {
 
     @Test
     void aFewThatNeverAnswerAreGivenUp() {
-        ElasticFixture web = new ElasticFixture(3).with(4, 4, "one", Rollout.LAZY).pass(5);
+        ElasticFixture web =
+                new ElasticFixture(3).with(4, 4, "one", Rollout.LAZY).pass(5);
         web.change("broken", new Rollout(Mode.ROLLING, 1, 10, 2));
         web.pass(300, () -> assertThat(web.running("one")).isGreaterThanOrEqualTo(4));
         assertThat(web.running("broken")).isZero();
@@ -128,7 +133,8 @@ final class ElasticControllerTest {
 
     @Test
     void whatNeverAnswersIsGivenUpForWhatRanBefore() {
-        ElasticFixture web = new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
+        ElasticFixture web =
+                new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
         web.change("broken", ROLLING);
         web.pass(300, () -> assertThat(web.running("one")).isGreaterThanOrEqualTo(3));
         assertThat(web.running("broken")).isZero();
@@ -147,7 +153,8 @@ final class ElasticControllerTest {
 
     @Test
     void aMasterThatTakesOverGoesOnWithARollout() {
-        ElasticFixture web = new ElasticFixture(3).with(4, 4, "one", Rollout.LAZY).pass(5);
+        ElasticFixture web =
+                new ElasticFixture(3).with(4, 4, "one", Rollout.LAZY).pass(5);
         web.change("two", ROLLING);
         for (int i = 0; i < 15; i++) {
             web.pass(7, () -> assertThat(web.state().answering()).isGreaterThanOrEqualTo(4));
@@ -159,8 +166,10 @@ final class ElasticControllerTest {
 
     @Test
     void aLostWorkersInstancesAndItsLoadBalancerGoElsewhere() {
-        ElasticFixture web = new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
-        String gone = web.bench.resources().list(Type.LOAD_BALANCER).getFirst().spec().node();
+        ElasticFixture web =
+                new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
+        String gone =
+                web.bench.resources().list(Type.LOAD_BALANCER).getFirst().spec().node();
         web.lose(gone);
         web.pass(30);
         assertThat(web.state().answering()).isEqualTo(3);
@@ -174,7 +183,8 @@ final class ElasticControllerTest {
 
     @Test
     void whenAllWorkersAreSilentTheirLoadBalancersStay() {
-        ElasticFixture web = new ElasticFixture(2).with(2, 2, "one", Rollout.LAZY).pass(5);
+        ElasticFixture web =
+                new ElasticFixture(2).with(2, 2, "one", Rollout.LAZY).pass(5);
         var before = web.bench.resources().list(Type.LOAD_BALANCER).stream().map(Resource::id);
         for (String worker : List.of("w1", "w2")) {
             web.lose(worker);
@@ -187,21 +197,24 @@ final class ElasticControllerTest {
 
     @Test
     void manyGoAtOnceAndNoneOfThemComesBack() {
-        ElasticFixture web = new ElasticFixture(20).with(60, 60, "one", Rollout.LAZY).pass(10);
+        ElasticFixture web =
+                new ElasticFixture(20).with(60, 60, "one", Rollout.LAZY).pass(10);
         web.resize(5);
-        web.pass(10, () -> assertThat(web.state().leaving()).hasSize(web.instances().size() - 5));
+        web.pass(
+                10,
+                () -> assertThat(web.state().leaving()).hasSize(web.instances().size() - 5));
         assertThat(web.instances()).hasSize(5);
     }
 
     @Test
     void aDrainedWorkerIsEmptiedWhileAsManyAnswer() {
-        ElasticFixture web = new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
+        ElasticFixture web =
+                new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
         String drained = web.instances().getFirst().status().orElseThrow().node();
         Resources resources = web.bench.resources();
         var node = resources.require(Type.NODE, drained);
-        web.bench.seed.commit(
-                new TransactionBuilder(resources.view())
-                        .update(node, node.spec().withAvailability(NodeSpec.Availability.DRAINED)));
+        web.bench.seed.commit(new TransactionBuilder(resources.view())
+                .update(node, node.spec().withAvailability(NodeSpec.Availability.DRAINED)));
         web.pass(60, () -> assertThat(web.state().answering()).isGreaterThanOrEqualTo(3));
         assertThat(web.instances())
                 .hasSize(3)
@@ -210,7 +223,8 @@ final class ElasticControllerTest {
 
     @Test
     void aDegradedClusterRecoversOnlyWhenItsInstancesAreHealthy() {
-        ElasticFixture web = new ElasticFixture(3).with(1, 1, "one", Rollout.LAZY).pass(5);
+        ElasticFixture web =
+                new ElasticFixture(3).with(1, 1, "one", Rollout.LAZY).pass(5);
         web.firewalled.addAll(List.of("w1", "w2", "w3"));
         web.pass(300);
         assertThat(web.placement()).as("it was replaced").doesNotContainKey("web-1");
@@ -227,10 +241,10 @@ final class ElasticControllerTest {
 
     @Test
     void nothingIsLeftOfOneThatIsDeleted() {
-        ElasticFixture web = new ElasticFixture(2).with(30, 30, "one", Rollout.LAZY).pass(10);
-        web.bench.seed.commit(
-                new TransactionBuilder(web.bench.store.view())
-                        .delete(web.bench.resources().require(Type.CLUSTER, ElasticFixture.WEB)));
+        ElasticFixture web =
+                new ElasticFixture(2).with(30, 30, "one", Rollout.LAZY).pass(10);
+        web.bench.seed.commit(new TransactionBuilder(web.bench.store.view())
+                .delete(web.bench.resources().require(Type.CLUSTER, ElasticFixture.WEB)));
         web.bench.settle();
         assertThat(web.instances()).isEmpty();
         assertThat(web.bench.resources().list(Type.LOAD_BALANCER)).isEmpty();

@@ -43,8 +43,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * An elastic cluster with workers that do in no time what they are told, except for instances of
- * the image "broken", which never answer.
+ * An elastic cluster with workers that do in no time what they are told, except for instances of the image "broken",
+ * which never answer.
  */
 final class ElasticFixture {
 
@@ -72,11 +72,8 @@ final class ElasticFixture {
     final Map<String, Double> waits = new HashMap<>();
 
     private final Map<String, Long> beats = new HashMap<>();
-    final EngineFixture bench =
-            new EngineFixture(
-                    new InstancesController(liveness()),
-                    new FailureHistoryController(),
-                    new ElasticController(loads()));
+    final EngineFixture bench = new EngineFixture(
+            new InstancesController(liveness()), new FailureHistoryController(), new ElasticController(loads()));
 
     ElasticFixture(int workers) {
         this(workers, 1);
@@ -96,29 +93,24 @@ final class ElasticFixture {
     private void worker(String id) {
         bench.seed.node(id, NodeRole.WORKER);
         bench.seed.status(
-                Kind.NODE,
-                id,
-                new NodeStatus(NodeStatus.State.READY, bench.clock.instant(), "", "1", List.of()));
-        put(
-                new ObservedNode(
-                                "1",
-                                List.of(),
-                                Optional.of(
-                                        new ObservedNode.Capacity(
-                                                4000,
-                                                16 * GIBIBYTE,
-                                                GIBIBYTE,
-                                                true,
-                                                true,
-                                                true,
-                                                "A".repeat(43) + "=",
-                                                Optional.empty())))
-                        .put(id));
+                Kind.NODE, id, new NodeStatus(NodeStatus.State.READY, bench.clock.instant(), "", "1", List.of()));
+        put(new ObservedNode(
+                        "1",
+                        List.of(),
+                        Optional.of(new ObservedNode.Capacity(
+                                4000,
+                                16 * GIBIBYTE,
+                                GIBIBYTE,
+                                true,
+                                true,
+                                true,
+                                "A".repeat(43) + "=",
+                                Optional.empty())))
+                .put(id));
     }
 
     private void put(RowMutation mutation) {
-        bench.seed.commit(
-                new TransactionBuilder(bench.store.view()).put((RowMutation.Put) mutation));
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).put((RowMutation.Put) mutation));
     }
 
     /** Makes the cluster. */
@@ -131,18 +123,14 @@ final class ElasticFixture {
     void lose(String worker) {
         lost.add(worker);
         bench.seed.status(
-                Kind.NODE,
-                worker,
-                new NodeStatus(NodeStatus.State.LOST, bench.clock.instant(), "", "1", List.of()));
+                Kind.NODE, worker, new NodeStatus(NodeStatus.State.LOST, bench.clock.instant(), "", "1", List.of()));
     }
 
     /** A lost worker is heard from again. */
     void restore(String worker) {
         lost.remove(worker);
         bench.seed.status(
-                Kind.NODE,
-                worker,
-                new NodeStatus(NodeStatus.State.READY, bench.clock.instant(), "", "1", List.of()));
+                Kind.NODE, worker, new NodeStatus(NodeStatus.State.READY, bench.clock.instant(), "", "1", List.of()));
     }
 
     /** Puts the workers, in order, into these zones. */
@@ -152,16 +140,15 @@ final class ElasticFixture {
             bench.seed.change(
                     Type.NODE,
                     "w" + (i + 1),
-                    n ->
-                            new NodeSpec(
-                                    n.roles(),
-                                    zone,
-                                    n.links(),
-                                    n.publicAddress(),
-                                    n.ports(),
-                                    n.keyPin(),
-                                    n.availability(),
-                                    n.coefficientMilli()));
+                    n -> new NodeSpec(
+                            n.roles(),
+                            zone,
+                            n.links(),
+                            n.publicAddress(),
+                            n.ports(),
+                            n.keyPin(),
+                            n.availability(),
+                            n.coefficientMilli()));
         }
         return this;
     }
@@ -170,10 +157,9 @@ final class ElasticFixture {
     Map<String, String> placement() {
         return instances().stream()
                 .filter(i -> i.spec().owner().isPresent())
-                .collect(
-                        Collectors.toMap(
-                                Resource::name,
-                                i -> i.status().map(InstanceStatus::node).orElse("")));
+                .collect(Collectors.toMap(
+                        Resource::name,
+                        i -> i.status().map(InstanceStatus::node).orElse("")));
     }
 
     ElasticSpec wanted() {
@@ -184,47 +170,35 @@ final class ElasticFixture {
     void resize(int size) {
         var cluster = bench.resources().require(Type.CLUSTER, WEB);
         ElasticSpec was = cluster.spec().elastic().orElseThrow();
-        ElasticSpec now =
-                new ElasticSpec(
-                        was.member(),
-                        was.version(),
-                        new ScalingPolicy(size, size, 0.7, 0.2),
-                        was.entrance(),
-                        was.rollout());
-        bench.seed.commit(
-                new TransactionBuilder(bench.store.view())
-                        .update(cluster, new ElasticClusterSpec(now)));
+        ElasticSpec now = new ElasticSpec(
+                was.member(), was.version(), new ScalingPolicy(size, size, 0.7, 0.2), was.entrance(), was.rollout());
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).update(cluster, new ElasticClusterSpec(now)));
     }
 
     /** Has it made of another image. */
     void change(String image, Rollout rollout) {
         var cluster = bench.resources().require(Type.CLUSTER, WEB);
         ElasticSpec was = cluster.spec().elastic().orElseThrow();
-        ElasticSpec now =
-                spec(
-                        Math.max(was.version(), state().refused()) + 1,
-                        was.scale().least(),
-                        was.scale().most(),
-                        image,
-                        rollout);
-        bench.seed.commit(
-                new TransactionBuilder(bench.store.view())
-                        .update(cluster, new ElasticClusterSpec(now)));
+        ElasticSpec now = spec(
+                Math.max(was.version(), state().refused()) + 1,
+                was.scale().least(),
+                was.scale().most(),
+                image,
+                rollout);
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).update(cluster, new ElasticClusterSpec(now)));
     }
 
-    private static ElasticSpec spec(
-            int version, int least, int most, String image, Rollout rollout) {
-        InstanceSpec member =
-                new WorkerInstanceSpec(
-                        image,
-                        "small",
-                        true,
-                        List.of(),
-                        Map.of(),
-                        List.of(),
-                        InstanceSpec.Placement.NONE,
-                        InstanceClass.REPLICA,
-                        LaunchSettings.NONE);
+    private static ElasticSpec spec(int version, int least, int most, String image, Rollout rollout) {
+        InstanceSpec member = new WorkerInstanceSpec(
+                image,
+                "small",
+                true,
+                List.of(),
+                Map.of(),
+                List.of(),
+                InstanceSpec.Placement.NONE,
+                InstanceClass.REPLICA,
+                LaunchSettings.NONE);
         return new ElasticSpec(
                 member,
                 version,
@@ -267,33 +241,27 @@ final class ElasticFixture {
         for (var balancer : bench.resources().list(Type.LOAD_BALANCER)) {
             if (!lost.contains(balancer.spec().node())) {
                 Map<String, Health> members = new HashMap<>();
-                balancer.spec()
-                        .members()
-                        .forEach(m -> members.put(m.instance(), health(m.instance(), m.leaving())));
-                put(
-                        new ObservedBalancer(
-                                        balancer.spec().node(),
-                                        balancer.spec().isIn(Phase.CLOSING)
-                                                ? closingState
-                                                : "active",
-                                        "",
-                                        members)
-                                .put(balancer.id()));
+                balancer.spec().members().forEach(m -> members.put(m.instance(), health(m.instance(), m.leaving())));
+                put(new ObservedBalancer(
+                                balancer.spec().node(),
+                                balancer.spec().isIn(Phase.CLOSING) ? closingState : "active",
+                                "",
+                                members)
+                        .put(balancer.id()));
             }
         }
         bench.settle();
     }
 
     private Health health(String instance, boolean leaving) {
-        boolean up =
-                bench.resources()
-                        .get(Type.INSTANCE, instance)
-                        .filter(i -> !i.spec().image().equals("broken"))
-                        .flatMap(Resource::status)
-                        .filter(s -> !lost.contains(s.node()) || agentless.contains(s.node()))
-                        .filter(s -> !unstartable.contains(s.node()))
-                        .filter(s -> !firewalled.contains(s.node()))
-                        .isPresent();
+        boolean up = bench.resources()
+                .get(Type.INSTANCE, instance)
+                .filter(i -> !i.spec().image().equals("broken"))
+                .flatMap(Resource::status)
+                .filter(s -> !lost.contains(s.node()) || agentless.contains(s.node()))
+                .filter(s -> !unstartable.contains(s.node()))
+                .filter(s -> !firewalled.contains(s.node()))
+                .isPresent();
         if (!up) {
             return Health.DOWN;
         }
@@ -324,11 +292,7 @@ final class ElasticFixture {
             public List<Point> waiting(String node, String instance) {
                 return waits.containsKey(instance)
                         ? load(node).stream()
-                                .map(
-                                        point ->
-                                                new Point(
-                                                        point.at(),
-                                                        waits.getOrDefault(instance, 0.0)))
+                                .map(point -> new Point(point.at(), waits.getOrDefault(instance, 0.0)))
                                 .toList()
                         : List.of();
             }

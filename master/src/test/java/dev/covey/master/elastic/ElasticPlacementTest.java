@@ -30,7 +30,8 @@ final class ElasticPlacementTest {
 
     /** A cluster that is all on w1 at the moment when w2 returns. */
     private static ElasticFixture crowded(int size, Rollout rollout) {
-        ElasticFixture web = new ElasticFixture(2).with(size, size, "one", rollout).pass(5);
+        ElasticFixture web =
+                new ElasticFixture(2).with(size, size, "one", rollout).pass(5);
         web.lose("w2");
         web.pass(20);
         assertThat(web.state().status().warnings().toString()).contains("All instances run on");
@@ -45,7 +46,9 @@ final class ElasticPlacementTest {
                     .add(Collections.frequency(web.placement().values(), "w" + (i + 1)));
         }
         List<List<Integer>> levels = new ArrayList<>(counts.values());
-        levels.add(counts.values().stream().map(c -> c.stream().reduce(0, Integer::sum)).toList());
+        levels.add(counts.values().stream()
+                .map(c -> c.stream().reduce(0, Integer::sum))
+                .toList());
         assertThat(levels)
                 .as("seed %d: %s", seed, counts)
                 .allMatch(level -> Collections.max(level) - Collections.min(level) <= 1);
@@ -56,14 +59,13 @@ final class ElasticPlacementTest {
     void growingShrinkingAndUpdatingKeepTheSpreadWithoutRebalancing() {
         for (int seed = 0; seed < 8; seed++) {
             Random random = new Random(seed);
-            List<String> zones = random.ints(2 + seed % 5, 0, 3).mapToObj(z -> "z" + z).toList();
-            Rollout rollout =
-                    new Rollout(Mode.ROLLING, seed % 3, 0, 0, seed % 3 == 1 ? 0 : 1, false);
-            ElasticFixture web =
-                    new ElasticFixture(zones.size())
-                            .zones(zones)
-                            .with(2, 2, "one", rollout)
-                            .pass(3);
+            List<String> zones =
+                    random.ints(2 + seed % 5, 0, 3).mapToObj(z -> "z" + z).toList();
+            Rollout rollout = new Rollout(Mode.ROLLING, seed % 3, 0, 0, seed % 3 == 1 ? 0 : 1, false);
+            ElasticFixture web = new ElasticFixture(zones.size())
+                    .zones(zones)
+                    .with(2, 2, "one", rollout)
+                    .pass(3);
             assertSpread(web, zones, seed);
             web.resize(9);
             assertSpread(web.pass(3), zones, seed);
@@ -89,7 +91,8 @@ final class ElasticPlacementTest {
 
     @Test
     void aReturningWorkerGetsItsShareOneInstanceAtATimeWhileMastersChange() {
-        ElasticFixture web = crowded(5, new Rollout(Mode.ROLLING, 3, 10, 0, 2, true)).pass(50);
+        ElasticFixture web =
+                crowded(5, new Rollout(Mode.ROLLING, 3, 10, 0, 2, true)).pass(50);
         assertThat(web.placement().values()).containsOnly("w1");
         assertThat(web.state().status().warnings().toString()).contains("not spread");
         for (int i = 0; i < 20; i++) {
@@ -101,7 +104,8 @@ final class ElasticPlacementTest {
 
     @Test
     void withRebalancingOffThereIsOnlyAWarning() {
-        ElasticFixture web = crowded(2, new Rollout(Mode.LAZY, 1, 10, 0, 0, false)).pass(90);
+        ElasticFixture web =
+                crowded(2, new Rollout(Mode.LAZY, 1, 10, 0, 0, false)).pass(90);
         assertThat(web.placement().values()).containsOnly("w1");
         assertThat(web.state().status().warnings().toString()).contains("turned off");
     }
@@ -127,7 +131,8 @@ final class ElasticPlacementTest {
 
     @Test
     void fullWorkersAreUpdatedInPlaceAsSuggested() {
-        ElasticFixture web = new ElasticFixture(3, 10).with(3, 3, "one", ROLLING).pass(5);
+        ElasticFixture web =
+                new ElasticFixture(3, 10).with(3, 3, "one", ROLLING).pass(5);
         web.change("two", ROLLING);
         web.pass(20, serving(web, 3, 4));
         assertThat(web.state().status().why()).contains("--surge 0 --max-unavailable 1");
@@ -142,10 +147,10 @@ final class ElasticPlacementTest {
 
     @Test
     void aDrainReplacesFirstEvenWithoutSurgeOrRoom() {
-        ElasticFixture web = new ElasticFixture(3, 10).with(2, 2, "one", IN_PLACE).pass(5);
+        ElasticFixture web =
+                new ElasticFixture(3, 10).with(2, 2, "one", IN_PLACE).pass(5);
         for (String worker : List.of("w1", "w2")) {
-            web.bench.seed.change(
-                    Type.NODE, worker, n -> n.withAvailability(NodeSpec.Availability.DRAINED));
+            web.bench.seed.change(Type.NODE, worker, n -> n.withAvailability(NodeSpec.Availability.DRAINED));
             web.pass(30, serving(web, 2, 3));
         }
         assertThat(web.placement().values()).containsExactlyInAnyOrder("w2", "w3", "");
@@ -165,11 +170,10 @@ final class ElasticPlacementTest {
     @Test
     void theFirstWorkerBackFromAnOutageDoesNotGetEverything() {
         for (String zone : List.of("north", "")) {
-            ElasticFixture web =
-                    new ElasticFixture(3)
-                            .zones(List.of(zone, zone, zone))
-                            .with(3, 3, "one", ROLLING)
-                            .pass(5);
+            ElasticFixture web = new ElasticFixture(3)
+                    .zones(List.of(zone, zone, zone))
+                    .with(3, 3, "one", ROLLING)
+                    .pass(5);
             Map<String, String> before = web.placement();
             List.of("w1", "w2", "w3").forEach(web::lose);
             web.pass(70).restore("w3");

@@ -78,10 +78,7 @@ final class WorkerDrainTest {
         assertThat(on("w1").isIn(Phase.WITHDRAWN)).isTrue();
         web.lost.clear();
         web.bench.seed.status(
-                Kind.NODE,
-                "w1",
-                new NodeStatus(
-                        NodeStatus.State.READY, web.bench.clock.instant(), "", "1", List.of()));
+                Kind.NODE, "w1", new NodeStatus(NodeStatus.State.READY, web.bench.clock.instant(), "", "1", List.of()));
         web.pass(5);
         assertThat(advertised()).containsExactlyInAnyOrder("w1", "w2");
     }
@@ -115,7 +112,8 @@ final class WorkerDrainTest {
 
     private String bastionNode() {
         return web.instances().stream()
-                .filter(i -> i.spec().owner().filter(InstanceSpec.Owner::isBastion).isPresent())
+                .filter(i ->
+                        i.spec().owner().filter(InstanceSpec.Owner::isBastion).isPresent())
                 .findFirst()
                 .flatMap(Resource::status)
                 .orElseThrow()
@@ -123,8 +121,7 @@ final class WorkerDrainTest {
     }
 
     private void checkRemovable(String node) {
-        DeleteNode.checkEmpty(
-                web.bench.resources(), web.bench.resources().require(Type.NODE, node));
+        DeleteNode.checkEmpty(web.bench.resources(), web.bench.resources().require(Type.NODE, node));
     }
 
     private void set(String node, Availability availability) {
@@ -136,10 +133,15 @@ final class WorkerDrainTest {
     }
 
     private List<LoadBalancerSpec> balancers() {
-        return web.bench.resources().list(Type.LOAD_BALANCER).stream().map(Resource::spec).toList();
+        return web.bench.resources().list(Type.LOAD_BALANCER).stream()
+                .map(Resource::spec)
+                .toList();
     }
 
     private LoadBalancerSpec on(String node) {
-        return balancers().stream().filter(b -> b.node().equals(node)).findFirst().orElseThrow();
+        return balancers().stream()
+                .filter(b -> b.node().equals(node))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -54,9 +54,7 @@ final class ConfigEndpointsTest {
         assertThat(read("a/b")).isEqualTo("two");
         write(change("revert", "a/b").put("version", 1));
         assertThat(read("a/b")).isEqualTo("one");
-        assertThat(tree().history("a/b"))
-                .extracting(ConfigEntry::version)
-                .containsExactly(6L, 5L, 3L, 2L, 1L);
+        assertThat(tree().history("a/b")).extracting(ConfigEntry::version).containsExactly(6L, 5L, 3L, 2L, 1L);
         assertThat(tree().require("a/b").author().source()).isEqualTo(ApiFixture.NODE);
     }
 
@@ -65,10 +63,9 @@ final class ConfigEndpointsTest {
         put("a", "one");
         ObjectNode change = content("a", "two").put("expectedDigest", Sha256Digests.hex("one"));
         for (int i = 0; i < 2; i++) {
-            assertThat(
-                            root.with("Request-Id", "same")
-                                    .post(FILES + ":write", change.toString())
-                                    .status())
+            assertThat(root.with("Request-Id", "same")
+                            .post(FILES + ":write", change.toString())
+                            .status())
                     .isEqualTo(204);
         }
         assertThat(write(change)).isEqualTo("file_changed");
@@ -80,12 +77,7 @@ final class ConfigEndpointsTest {
         long before = fixture.store.view().revision();
         put("a", "one");
         write(change("delete", "a"));
-        assertThat(
-                        LostChange.of(
-                                fixture.store
-                                        .view()
-                                        .keys()
-                                        .commitsAfter(before, KeyRange.all(), Integer.MAX_VALUE)))
+        assertThat(LostChange.of(fixture.store.view().keys().commitsAfter(before, KeyRange.all(), Integer.MAX_VALUE)))
                 .map(lost -> lost.what() + " " + lost.name())
                 .containsExactly("created a", "deleted a");
     }
@@ -95,10 +87,7 @@ final class ConfigEndpointsTest {
         put("private/key", "a well-known secret");
         assertThat(fixture.store.view().list(""))
                 .isNotEmpty()
-                .noneMatch(
-                        row ->
-                                new String(row.value(), StandardCharsets.ISO_8859_1)
-                                        .contains("well-known"));
+                .noneMatch(row -> new String(row.value(), StandardCharsets.ISO_8859_1).contains("well-known"));
         assertThat(tree().require("private/key").attributes().mode()).isEqualTo(0600);
     }
 
@@ -108,8 +97,7 @@ final class ConfigEndpointsTest {
             put("small", "v" + i);
         }
         assertThat(tree().history("small")).hasSize(ConfigTransaction.MAX_VERSIONS + 1);
-        assertThat(fixture.store.view().list(ConfigTree.CONTENTS))
-                .hasSize(ConfigTransaction.MAX_VERSIONS + 1);
+        assertThat(fixture.store.view().list(ConfigTree.CONTENTS)).hasSize(ConfigTransaction.MAX_VERSIONS + 1);
         for (char c = 'a'; c < 's'; c++) {
             put("large", String.valueOf(c).repeat(1 << 20));
         }
@@ -125,24 +113,20 @@ final class ConfigEndpointsTest {
         List<String> paths = List.of("a", "b", "d", "e", "d/a", "e/a");
         for (int i = 0; i < 600; i++) {
             String path = paths.get(random.nextInt(paths.size()));
-            ObjectNode change =
-                    switch (random.nextInt(5)) {
-                        case 0 -> change("delete", path);
-                        case 1 -> change("revert", path);
-                        case 2 ->
-                                change("rename", path)
-                                        .put("target", paths.get(random.nextInt(paths.size())));
-                        default -> content(path, "v" + random.nextInt(100));
-                    };
+            ObjectNode change = switch (random.nextInt(5)) {
+                case 0 -> change("delete", path);
+                case 1 -> change("revert", path);
+                case 2 -> change("rename", path).put("target", paths.get(random.nextInt(paths.size())));
+                default -> content(path, "v" + random.nextInt(100));
+            };
             assertThat(root.post(FILES + ":write", change.toString()).status()).isLessThan(500);
         }
         ConfigTree tree = tree();
-        Set<String> referenced =
-                tree.pathsChangedAfter(0)
-                        .flatMap(path -> tree.history(path).stream())
-                        .filter(ConfigEntry::hasContent)
-                        .map(ConfigEntry::digest)
-                        .collect(Collectors.toSet());
+        Set<String> referenced = tree.pathsChangedAfter(0)
+                .flatMap(path -> tree.history(path).stream())
+                .filter(ConfigEntry::hasContent)
+                .map(ConfigEntry::digest)
+                .collect(Collectors.toSet());
         assertThat(tree.view().list(ConfigTree.CONTENTS))
                 .extracting(StoreRow::id)
                 .isNotEmpty()
@@ -157,12 +141,11 @@ final class ConfigEndpointsTest {
         put("app/a.cfg", "bad");
         write(change("rename", "app").put("target", "old"));
         root.post(RULES, "{\"path\":\"app\",\"suffix\":\".cfg\",\"check\":\"grep good $FILE\"}");
-        assertThat(
-                        List.of(
-                                change("rename", "old").put("target", "app"),
-                                change("rename", "old/a.cfg").put("target", "app/b.cfg"),
-                                change("revert", "app/a.cfg"),
-                                content("app/a.cfg", "bad")))
+        assertThat(List.of(
+                        change("rename", "old").put("target", "app"),
+                        change("rename", "old/a.cfg").put("target", "app/b.cfg"),
+                        change("revert", "app/a.cfg"),
+                        content("app/a.cfg", "bad")))
                 .map(this::write)
                 .containsOnly("check_failed");
         put("app/notes", "bad");
@@ -179,7 +162,8 @@ final class ConfigEndpointsTest {
         assertThat(write(content("a", "").put("mode", 04755))).isEqualTo("invalid");
         assertThat(write(content("a", "").put("owner", "daemon"))).isEqualTo("invalid");
         assertThat(write(change("put", "a").put("content", "?"))).isEqualTo("malformed_content");
-        assertThat(root.post(RULES, "{\"path\":\"private\",\"readers\":\"all\"}").code())
+        assertThat(root.post(RULES, "{\"path\":\"private\",\"readers\":\"all\"}")
+                        .code())
                 .isEqualTo("invalid");
         assertThat(root.post(RULES, unknownNode).code()).isEqualTo("not_found");
         assertThat(fixture.store.view().list("files/")).isEmpty();
@@ -187,18 +171,16 @@ final class ConfigEndpointsTest {
 
     @Test
     void onlyAdministratorsHaveAccess() {
-        String token =
-                root.post("/v1/tokens", "{\"name\":\"v\",\"role\":\"viewer\"}")
-                        .json()
-                        .path("token")
-                        .asString();
+        String token = root.post("/v1/tokens", "{\"name\":\"v\",\"role\":\"viewer\"}")
+                .json()
+                .path("token")
+                .asString();
         TestApiClient viewer = nobody.with("Authorization", "Bearer " + token);
-        assertThat(
-                        List.of(
-                                viewer.get(FILES + "/content?path=a"),
-                                viewer.get(RULES),
-                                viewer.post(RULES, "{}"),
-                                viewer.post(FILES + ":write", "{}")))
+        assertThat(List.of(
+                        viewer.get(FILES + "/content?path=a"),
+                        viewer.get(RULES),
+                        viewer.post(RULES, "{}"),
+                        viewer.post(FILES + ":write", "{}")))
                 .map(TestApiClient.Answer::code)
                 .containsOnly("viewer");
         assertThat(viewer.post(ConfigProtocol.SYNC, "{}").code()).isEqualTo("not_a_member");
@@ -213,8 +195,7 @@ final class ConfigEndpointsTest {
     }
 
     private static ObjectNode content(String path, String text) {
-        return change("put", path)
-                .put("content", Base64.getEncoder().encodeToString(Json.utf8(text)));
+        return change("put", path).put("content", Base64.getEncoder().encodeToString(Json.utf8(text)));
     }
 
     /** Returns the problem code, or an empty string on success. */
@@ -230,11 +211,10 @@ final class ConfigEndpointsTest {
     private String read(String path) {
         return new String(
                 Base64.getDecoder()
-                        .decode(
-                                root.get(FILES + "/content?path=" + path)
-                                        .json()
-                                        .path("content")
-                                        .asString()),
+                        .decode(root.get(FILES + "/content?path=" + path)
+                                .json()
+                                .path("content")
+                                .asString()),
                 StandardCharsets.UTF_8);
     }
 }

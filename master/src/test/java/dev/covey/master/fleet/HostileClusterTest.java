@@ -24,19 +24,15 @@ import org.junit.jupiter.api.Timeout;
 final class HostileClusterTest {
 
     private static final String TOKEN = "covey_secret-of-the-test";
-    private static final byte[] BLOCK =
-            "x".repeat(64 * 1024).getBytes(java.nio.charset.StandardCharsets.US_ASCII);
+    private static final byte[] BLOCK = "x".repeat(64 * 1024).getBytes(java.nio.charset.StandardCharsets.US_ASCII);
 
     private final Clock clock = Clock.system();
     private final ServerCertificates papers = ServerCertificates.make("theirs", clock);
-    private final RemoteClient client =
-            new RemoteClient(clock, Thread::startVirtualThread, Duration.ofSeconds(2));
+    private final RemoteClient client = new RemoteClient(clock, Thread::startVirtualThread, Duration.ofSeconds(2));
 
     private Problem refusal(HostileServer server, String digest) {
-        RemoteClusterAccess access =
-                new RemoteClusterAccess(List.of(server.address()), digest, TOKEN);
-        ProblemException refused =
-                catchThrowableOfType(ProblemException.class, () -> client.fetchStatus(access));
+        RemoteClusterAccess access = new RemoteClusterAccess(List.of(server.address()), digest, TOKEN);
+        ProblemException refused = catchThrowableOfType(ProblemException.class, () -> client.fetchStatus(access));
         assertThat(refused.problem().message()).doesNotContain(TOKEN);
         return refused.problem();
     }
@@ -49,45 +45,37 @@ final class HostileClusterTest {
 
     @Test
     void anEndlessBodyIsCutOff() {
-        Problem refusal =
-                refusal(
-                        out -> {
-                            HostileServer.text(
-                                            "HTTP/1.1 200 OK\nContent-Type: application/json\n\n")
-                                    .play(out);
-                            while (true) {
-                                out.write(BLOCK);
-                            }
-                        });
+        Problem refusal = refusal(out -> {
+            HostileServer.text("HTTP/1.1 200 OK\nContent-Type: application/json\n\n")
+                    .play(out);
+            while (true) {
+                out.write(BLOCK);
+            }
+        });
         assertThat(refusal).isInstanceOf(Problem.Unavailable.class);
     }
 
     @Test
     void anAnswerThatDripsIsNotWaitedFor() {
-        Problem refusal =
-                refusal(
-                        out -> {
-                            HostileServer.text("HTTP/1.1 200 OK\nContent-Length: 1000000\n\n")
-                                    .play(out);
-                            while (true) {
-                                out.write('x');
-                                out.flush();
-                                TaskRunner.pause(Duration.ofMillis(100));
-                            }
-                        });
+        Problem refusal = refusal(out -> {
+            HostileServer.text("HTTP/1.1 200 OK\nContent-Length: 1000000\n\n").play(out);
+            while (true) {
+                out.write('x');
+                out.flush();
+                TaskRunner.pause(Duration.ofMillis(100));
+            }
+        });
         assertThat(refusal.message()).contains("the response timed out");
     }
 
     @Test
     void endlessHeadersAreCutOff() {
-        Problem refusal =
-                refusal(
-                        out -> {
-                            HostileServer.text("HTTP/1.1 200 OK\nX: ").play(out);
-                            while (true) {
-                                out.write(BLOCK);
-                            }
-                        });
+        Problem refusal = refusal(out -> {
+            HostileServer.text("HTTP/1.1 200 OK\nX: ").play(out);
+            while (true) {
+                out.write(BLOCK);
+            }
+        });
         assertThat(refusal).isInstanceOf(Problem.Unavailable.class);
     }
 
@@ -96,11 +84,7 @@ final class HostileClusterTest {
         try (HostileServer other = new HostileServer(papers, HostileServer.text(""))) {
             String to = "https://" + other.address() + "/v1/clusters/self";
             Problem refusal =
-                    refusal(
-                            HostileServer.text(
-                                    "HTTP/1.1 302 Found\nContent-Length: 0\nLocation: "
-                                            + to
-                                            + "\n\n"));
+                    refusal(HostileServer.text("HTTP/1.1 302 Found\nContent-Length: 0\nLocation: " + to + "\n\n"));
             assertThat(refusal.code()).isEqualTo("not_a_cluster");
             assertThat(other.heard).isEmpty();
         }
@@ -117,21 +101,16 @@ final class HostileClusterTest {
 
     @Test
     void whatIsNoClusterIsRefusedAndWhatIsTooLongIsCut() {
-        String nonsense =
-                "HTTP/1.1 200 OK\nContent-Type: application/json\nContent-Length: %d\n\n%s";
+        String nonsense = "HTTP/1.1 200 OK\nContent-Type: application/json\nContent-Length: %d\n\n%s";
         assertThat(refusal(HostileServer.text(nonsense.formatted(2, "{}"))).code())
                 .isEqualTo("not_a_cluster");
-        String body =
-                "{'id':'c','name':'%s','status':{'state':'Active','why':'a\\u001b[2Jb'}}"
-                        .formatted("n".repeat(5000))
-                        .replace('\'', '"');
+        String body = "{'id':'c','name':'%s','status':{'state':'Active','why':'a\\u001b[2Jb'}}"
+                .formatted("n".repeat(5000))
+                .replace('\'', '"');
         try (HostileServer server =
-                new HostileServer(
-                        papers, HostileServer.text(nonsense.formatted(body.length(), body)))) {
+                new HostileServer(papers, HostileServer.text(nonsense.formatted(body.length(), body)))) {
             LinkedClusterSnapshot snapshot =
-                    client.fetchStatus(
-                            new RemoteClusterAccess(
-                                    List.of(server.address()), papers.digest(), TOKEN));
+                    client.fetchStatus(new RemoteClusterAccess(List.of(server.address()), papers.digest(), TOKEN));
             assertThat(snapshot.name()).hasSizeLessThan(400);
             assertThat(snapshot.status().why()).isEqualTo("a [2Jb");
             assertThat(server.heard).singleElement().asString().contains("Bearer " + TOKEN);
@@ -141,23 +120,18 @@ final class HostileClusterTest {
     @Test
     void theNextMasterIsAskedWhereOneIsGone() {
         String body = "{\"id\":\"c\",\"status\":{\"state\":\"Active\"}}";
-        try (HostileServer server =
-                new HostileServer(
-                        papers,
-                        HostileServer.text(
-                                "HTTP/1.1 200 OK\nContent-Length: %d\n\n%s"
-                                        .formatted(body.length(), body)))) {
-            RemoteClusterAccess access =
-                    new RemoteClusterAccess(
-                            List.of(new HostPort("127.0.0.1", 1), server.address()),
-                            papers.digest(),
-                            TOKEN);
+        try (HostileServer server = new HostileServer(
+                papers,
+                HostileServer.text("HTTP/1.1 200 OK\nContent-Length: %d\n\n%s".formatted(body.length(), body)))) {
+            RemoteClusterAccess access = new RemoteClusterAccess(
+                    List.of(new HostPort("127.0.0.1", 1), server.address()), papers.digest(), TOKEN);
             assertThat(client.fetchStatus(access).cluster()).isEqualTo("c");
         }
     }
 
     private RemoteClusterAccess knowing(HostPort given, HostPort master, HostPort node) {
-        String authorities = TrustBundle.of(papers.keys().authority().certificate()).pem();
+        String authorities =
+                TrustBundle.of(papers.keys().authority().certificate()).pem();
         return new RemoteClusterAccess(
                 List.of(given),
                 papers.digest(),
@@ -168,14 +142,11 @@ final class HostileClusterTest {
     @Test
     void aWorkerSaysWhereTheMastersAreAndNeverSeesTheToken() {
         String body = "{\"masters\":[{\"host\":\"192.0.2.7\",\"port\":8443}]}";
-        var answer =
-                HostileServer.text(
-                        "HTTP/1.1 200 OK\nContent-Length: %d\n\n%s".formatted(body.length(), body));
+        var answer = HostileServer.text("HTTP/1.1 200 OK\nContent-Length: %d\n\n%s".formatted(body.length(), body));
         try (var worker = new HostileServer(papers.tls(PeerName.node("theirs", "w1")), answer)) {
             var access = knowing(worker.address(), worker.address(), worker.address());
 
-            assertThatThrownBy(() -> client.fetchStatus(access))
-                    .hasMessageContaining("not a master");
+            assertThatThrownBy(() -> client.fetchStatus(access)).hasMessageContaining("not a master");
             assertThat(client.locate(access)).containsExactly(new HostPort("192.0.2.7", 8443));
             assertThat(worker.heard).singleElement().asString().doesNotContain(TOKEN);
         }
@@ -186,8 +157,7 @@ final class HostileClusterTest {
         try (var local = new HostileServer(papers, HostileServer.text(""))) {
             var access = knowing(new HostPort("127.0.0.2", 1), local.address(), local.address());
 
-            assertThatThrownBy(() -> client.fetchStatus(access))
-                    .hasMessageContaining("local to this machine");
+            assertThatThrownBy(() -> client.fetchStatus(access)).hasMessageContaining("local to this machine");
             assertThat(client.locate(access)).isEmpty();
             assertThat(local.heard).isEmpty();
         }
@@ -196,12 +166,9 @@ final class HostileClusterTest {
     @Test
     void aWriteWhoseAnswerIsLostIsUnknownAndWasSentUnderOneId() {
         try (HostileServer server = new HostileServer(papers, _ -> {})) {
-            RemoteClusterAccess access =
-                    new RemoteClusterAccess(List.of(server.address()), papers.digest(), TOKEN);
-            RemoteRequest write =
-                    new RemoteRequest("POST", "/v1/x", Map.of(), new byte[0], "request-7");
-            ProblemException refused =
-                    catchThrowableOfType(ProblemException.class, () -> client.ask(access, write));
+            RemoteClusterAccess access = new RemoteClusterAccess(List.of(server.address()), papers.digest(), TOKEN);
+            RemoteRequest write = new RemoteRequest("POST", "/v1/x", Map.of(), new byte[0], "request-7");
+            ProblemException refused = catchThrowableOfType(ProblemException.class, () -> client.ask(access, write));
             assertThat(refused.problem()).isEqualTo(new Problem.Unknown("request-7"));
             assertThat(server.heard)
                     .isNotEmpty()

@@ -34,10 +34,8 @@ final class HostileServer implements AutoCloseable {
     HostileServer(SSLContext tls, Script script) {
         this.script = script;
         try {
-            door =
-                    (SSLServerSocket)
-                            tls.getServerSocketFactory()
-                                    .createServerSocket(0, 50, InetAddress.getLoopbackAddress());
+            door = (SSLServerSocket)
+                    tls.getServerSocketFactory().createServerSocket(0, 50, InetAddress.getLoopbackAddress());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

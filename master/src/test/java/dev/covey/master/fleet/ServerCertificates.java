@@ -22,9 +22,7 @@ public record ServerCertificates(String cluster, MasterKeys keys, InstantSource 
     /** Of a cluster that is just made. */
     public static ServerCertificates make(String cluster, InstantSource time) {
         return new ServerCertificates(
-                cluster,
-                MasterKeys.generate(cluster, time.instant(), IdGenerator.secure()::secret),
-                time);
+                cluster, MasterKeys.generate(cluster, time.instant(), IdGenerator.secure()::secret), time);
     }
 
     /** By which others know the cluster. */
@@ -41,12 +39,10 @@ public record ServerCertificates(String cluster, MasterKeys keys, InstantSource 
     SSLContext tls(PeerName name) {
         P256Key key = P256Key.generate();
         CertificateTemplate order =
-                new CertificateTemplate(
-                        name, key.publicKey(), Set.of(), Set.of("127.0.0.1"), Duration.ofHours(1));
+                new CertificateTemplate(name, key.publicKey(), Set.of(), Set.of("127.0.0.1"), Duration.ofHours(1));
         var chain = keys.authority().issue(order, time.instant(), IdGenerator.secure()::secret);
         return TlsContexts.context(
-                new ReloadingKeyManager(
-                        new ReloadableCredentials(new TlsCredentials(key.privateKey(), chain))),
+                new ReloadingKeyManager(new ReloadableCredentials(new TlsCredentials(key.privateKey(), chain))),
                 new PinnedTrustManager("", time));
     }
 }

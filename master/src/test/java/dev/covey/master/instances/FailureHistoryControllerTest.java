@@ -31,8 +31,7 @@ final class FailureHistoryControllerTest {
                         InstanceSpec.Placement.NONE,
                         InstanceClass.KEEP,
                         LaunchSettings.NONE));
-        bench.seed.status(
-                Kind.INSTANCE, id, new InstanceStatus(InstanceStatus.State.FAILED, "w", "Code 1."));
+        bench.seed.status(Kind.INSTANCE, id, new InstanceStatus(InstanceStatus.State.FAILED, "w", "Code 1."));
     }
 
     private List<InstanceFailure> failures() {

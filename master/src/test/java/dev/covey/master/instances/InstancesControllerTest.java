@@ -37,28 +37,27 @@ final class InstancesControllerTest {
     private static final long GIBIBYTE = 1L << 30;
 
     private final Map<String, Long> beats = new HashMap<>();
-    private final NodeLiveness heard =
-            new NodeLiveness() {
-                @Override
-                public long since() {
-                    return 0;
-                }
+    private final NodeLiveness heard = new NodeLiveness() {
+        @Override
+        public long since() {
+            return 0;
+        }
 
-                @Override
-                public Optional<Long> lastHeard(String node) {
-                    return Optional.ofNullable(beats.get(node));
-                }
+        @Override
+        public Optional<Long> lastHeard(String node) {
+            return Optional.ofNullable(beats.get(node));
+        }
 
-                @Override
-                public Optional<Long> lastTwoWayContact(String node) {
-                    return lastHeard(node);
-                }
+        @Override
+        public Optional<Long> lastTwoWayContact(String node) {
+            return lastHeard(node);
+        }
 
-                @Override
-                public Optional<Duration> clockOffset(String node) {
-                    return Optional.empty();
-                }
-            };
+        @Override
+        public Optional<Duration> clockOffset(String node) {
+            return Optional.empty();
+        }
+    };
 
     private final EngineFixture bench = new EngineFixture(new InstancesController(heard));
 
@@ -71,32 +70,21 @@ final class InstancesControllerTest {
     private void worker(String id) {
         bench.seed.node(id, NodeRole.WORKER);
         node(id, NodeStatus.State.READY);
-        put(
-                new ObservedNode(
-                                "1",
-                                List.of(),
-                                Optional.of(
-                                        new ObservedNode.Capacity(
-                                                2000,
-                                                4 * GIBIBYTE,
-                                                10 * GIBIBYTE,
-                                                true,
-                                                true,
-                                                false,
-                                                "",
-                                                Optional.empty())))
-                        .put(id));
+        put(new ObservedNode(
+                        "1",
+                        List.of(),
+                        Optional.of(new ObservedNode.Capacity(
+                                2000, 4 * GIBIBYTE, 10 * GIBIBYTE, true, true, false, "", Optional.empty())))
+                .put(id));
     }
 
     private void node(String id, NodeStatus.State state) {
-        bench.seed.status(
-                Kind.NODE, id, new NodeStatus(state, bench.clock.instant(), "", "1", List.of()));
+        bench.seed.status(Kind.NODE, id, new NodeStatus(state, bench.clock.instant(), "", "1", List.of()));
         bench.settle();
     }
 
     private void put(RowMutation mutation) {
-        bench.seed.commit(
-                new TransactionBuilder(bench.store.view()).put((RowMutation.Put) mutation));
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).put((RowMutation.Put) mutation));
         bench.settle();
     }
 
@@ -112,15 +100,7 @@ final class InstancesControllerTest {
         bench.seed.create(
                 id,
                 new WorkerInstanceSpec(
-                        "image",
-                        "small",
-                        true,
-                        List.of(),
-                        Map.of(),
-                        List.of(),
-                        placement,
-                        kind,
-                        LaunchSettings.NONE));
+                        "image", "small", true, List.of(), Map.of(), List.of(), placement, kind, LaunchSettings.NONE));
         bench.settle();
     }
 
@@ -164,34 +144,19 @@ final class InstancesControllerTest {
 
     @Test
     void anExitIsAnEventAndOutlastsTheAgentsMemory() {
-        InstanceExit exit =
-                new InstanceExit(
-                        Instant.EPOCH,
-                        InstanceExit.ExitReason.OUT_OF_MEMORY,
-                        Optional.of(137),
-                        "It ran out of memory.");
+        InstanceExit exit = new InstanceExit(
+                Instant.EPOCH, InstanceExit.ExitReason.OUT_OF_MEMORY, Optional.of(137), "It ran out of memory.");
         worker("w");
         instance("a");
-        put(
-                new ObservedInstance(
-                                "w",
-                                "stopped",
-                                "",
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.of(exit))
-                        .put("a"));
+        put(new ObservedInstance("w", "stopped", "", Optional.empty(), Optional.empty(), Optional.of(exit)).put("a"));
         put(new ObservedInstance("w", "active", "").put("a"));
 
         assertThat(status("a").state()).isEqualTo(State.RUNNING);
         assertThat(status("a").lastExit()).contains(exit);
         assertThat(bench.resources().list(Type.EVENT))
                 .singleElement()
-                .satisfies(
-                        event ->
-                                assertThat(event.spec().text())
-                                        .isEqualTo(
-                                                "Instance 'a' has ended. It ran out of memory."));
+                .satisfies(event ->
+                        assertThat(event.spec().text()).isEqualTo("Instance 'a' has ended. It ran out of memory."));
     }
 
     @Test
@@ -256,8 +221,7 @@ final class InstancesControllerTest {
         instance("one", InstanceClass.SINGLETON);
         instance("many", InstanceClass.REPLICA);
         instance("stays", InstanceClass.KEEP);
-        List.of("one", "many", "stays")
-                .forEach(id -> put(new ObservedInstance("w", "active", "").put(id)));
+        List.of("one", "many", "stays").forEach(id -> put(new ObservedInstance("w", "active", "").put(id)));
         availability("w", NodeSpec.Availability.DRAINED);
         assertThat(status("one").state()).as("nobody else can take it").isEqualTo(State.RUNNING);
         worker("v");

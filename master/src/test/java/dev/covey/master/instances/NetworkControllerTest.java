@@ -38,11 +38,9 @@ final class NetworkControllerTest {
 
     private void worker(String id) {
         bench.seed.node(id, NodeRole.WORKER);
-        var capacity =
-                new ObservedNode.Capacity(1, 1, 1, true, true, false, key(id), Optional.empty());
+        var capacity = new ObservedNode.Capacity(1, 1, 1, true, true, false, key(id), Optional.empty());
         var observed = new ObservedNode("1", List.of(), Optional.of(capacity));
-        bench.seed.commit(
-                new TransactionBuilder(bench.store.view()).put((RowMutation.Put) observed.put(id)));
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).put((RowMutation.Put) observed.put(id)));
     }
 
     private static String key(String worker) {
@@ -62,8 +60,7 @@ final class NetworkControllerTest {
                         InstanceSpec.Placement.NONE,
                         InstanceClass.KEEP,
                         new LaunchSettings("", "back", address, "", Optional.empty())));
-        bench.seed.status(
-                Kind.INSTANCE, id, new InstanceStatus(InstanceStatus.State.RUNNING, node, ""));
+        bench.seed.status(Kind.INSTANCE, id, new InstanceStatus(InstanceStatus.State.RUNNING, node, ""));
         bench.settle();
     }
 
@@ -82,19 +79,13 @@ final class NetworkControllerTest {
 
         assertThat(segments())
                 .hasSize(2)
-                .allSatisfy(
-                        each ->
-                                assertThat(each.neighbours())
-                                        .containsExactly(
-                                                new Neighbour("db", "10.200.0.2"),
-                                                new Neighbour("shop", "10.200.0.3")));
+                .allSatisfy(each -> assertThat(each.neighbours())
+                        .containsExactly(new Neighbour("db", "10.200.0.2"), new Neighbour("shop", "10.200.0.3")));
         assertThat(segments().stream().filter(s -> s.node().equals("v")).toList())
                 .singleElement()
-                .satisfies(
-                        onV ->
-                                assertThat(onV.peers())
-                                        .extracting(Peer::key, Peer::addresses)
-                                        .containsExactly(tuple(key("w"), List.of("10.200.0.3"))));
+                .satisfies(onV -> assertThat(onV.peers())
+                        .extracting(Peer::key, Peer::addresses)
+                        .containsExactly(tuple(key("w"), List.of("10.200.0.3"))));
     }
 
     @Test

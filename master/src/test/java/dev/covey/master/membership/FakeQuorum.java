@@ -28,8 +28,9 @@ final class FakeQuorum implements QuorumMembership {
 
     @Override
     public QuorumView view() {
-        List<QuorumMember> members =
-                seats.entrySet().stream().map(e -> member(e.getKey(), e.getValue())).toList();
+        List<QuorumMember> members = seats.entrySet().stream()
+                .map(e -> member(e.getKey(), e.getValue()))
+                .toList();
         return new QuorumView(leader, Optional.of(leader), 1, 1, 1, members, false);
     }
 

@@ -49,17 +49,16 @@ final class MasterVacancyTest {
         seed.change(
                 Type.NODE,
                 node,
-                n ->
-                        new NodeSpec(
-                                        n.roles(),
-                                        zone,
-                                        n.links(),
-                                        n.publicAddress(),
-                                        n.ports(),
-                                        n.keyPin(),
-                                        n.availability(),
-                                        n.coefficientMilli())
-                                .standingIn(standInSeconds));
+                n -> new NodeSpec(
+                                n.roles(),
+                                zone,
+                                n.links(),
+                                n.publicAddress(),
+                                n.ports(),
+                                n.keyPin(),
+                                n.availability(),
+                                n.coefficientMilli())
+                        .standingIn(standInSeconds));
     }
 
     /** Who takes whose place so many seconds after the loss. */
@@ -106,17 +105,13 @@ final class MasterVacancyTest {
 
     @Test
     void whatWasTriedIsNotTriedAgainForAnHour() {
-        seed.create(
-                "o",
-                OperationSpec.of(
-                        OperationSpec.MASTER_STAND_IN, "", "a", OperationSpec.swap("w2", "m3")));
+        seed.create("o", OperationSpec.of(OperationSpec.MASTER_STAND_IN, "", "a", OperationSpec.swap("w2", "m3")));
         assertThat(after(9_000)).as("it holds the topology").isEqualTo("nobody");
 
         seed.status(
                 Kind.OPERATION,
                 "o",
-                new OperationStatus(
-                        OperationStatus.State.FAILED, 1, List.of(), List.of(), "no room"));
+                new OperationStatus(OperationStatus.State.FAILED, 1, List.of(), List.of(), "no room"));
         assertThat(after(3_599)).isEqualTo("nobody");
         assertThat(after(3_600)).isEqualTo("w2 for m3");
     }

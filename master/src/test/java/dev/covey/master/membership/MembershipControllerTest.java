@@ -37,45 +37,40 @@ class MembershipControllerTest {
             new HashMap<>(Map.of("m0", MemberHealth.REACHABLE, "m9", MemberHealth.REACHABLE));
     private String active = "m0";
     private long since;
-    private final EngineFixture bench =
-            new EngineFixture(
-                    new MembershipController(
-                            new NodeLiveness() {
-                                @Override
-                                public long since() {
-                                    return since;
-                                }
+    private final EngineFixture bench = new EngineFixture(new MembershipController(
+            new NodeLiveness() {
+                @Override
+                public long since() {
+                    return since;
+                }
 
-                                @Override
-                                public Optional<Long> lastHeard(String node) {
-                                    return Optional.ofNullable(heard.get(node));
-                                }
+                @Override
+                public Optional<Long> lastHeard(String node) {
+                    return Optional.ofNullable(heard.get(node));
+                }
 
-                                @Override
-                                public Optional<Long> lastTwoWayContact(String node) {
-                                    return lastHeard(node);
-                                }
+                @Override
+                public Optional<Long> lastTwoWayContact(String node) {
+                    return lastHeard(node);
+                }
 
-                                @Override
-                                public Optional<Duration> clockOffset(String node) {
-                                    return Optional.ofNullable(ahead.get(node));
-                                }
-                            },
-                            this::quorum));
+                @Override
+                public Optional<Duration> clockOffset(String node) {
+                    return Optional.ofNullable(ahead.get(node));
+                }
+            },
+            this::quorum));
 
     private QuorumView quorum() {
-        List<QuorumMember> members =
-                group.entrySet().stream()
-                        .map(
-                                each ->
-                                        new QuorumMember(
-                                                PeerSpec.of(each.getKey(), new HostPort("h", 1)),
-                                                VotingRole.VOTER,
-                                                false,
-                                                OptionalLong.empty(),
-                                                Optional.empty(),
-                                                each.getValue()))
-                        .toList();
+        List<QuorumMember> members = group.entrySet().stream()
+                .map(each -> new QuorumMember(
+                        PeerSpec.of(each.getKey(), new HostPort("h", 1)),
+                        VotingRole.VOTER,
+                        false,
+                        OptionalLong.empty(),
+                        Optional.empty(),
+                        each.getValue()))
+                .toList();
         return new QuorumView(active, Optional.of(active), 1, 1, 1, members, false);
     }
 
@@ -94,7 +89,9 @@ class MembershipControllerTest {
     }
 
     private List<String> events() {
-        return bench.resources().list(Type.EVENT).stream().map(e -> e.spec().reason()).toList();
+        return bench.resources().list(Type.EVENT).stream()
+                .map(e -> e.spec().reason())
+                .toList();
     }
 
     private void newReign() {
@@ -129,11 +126,7 @@ class MembershipControllerTest {
         bench.seed.create(
                 "j",
                 JoinStringSpec.withoutApproval(
-                        Set.of(NodeRole.WORKER),
-                        "hash",
-                        bench.clock.instant().plus(Duration.ofHours(1)),
-                        2,
-                        ""));
+                        Set.of(NodeRole.WORKER), "hash", bench.clock.instant().plus(Duration.ofHours(1)), 2, ""));
         bench.seed.status(Kind.JOIN_STRING, "j", JoinStringStatus.of(List.of("w0", "w1")));
         bench.pass(AbandonedJoinCleanup.WITHIN.minusSeconds(1));
         assertThat(status().state()).isEqualTo(State.JOINING);
@@ -214,8 +207,7 @@ class MembershipControllerTest {
         bench.pass(Duration.ofSeconds(5));
         wake();
         var since = status().since();
-        bench.seed.commit(
-                report(new ObservedNode("0.1.0", List.of("Xray is missing"), Optional.empty())));
+        bench.seed.commit(report(new ObservedNode("0.1.0", List.of("Xray is missing"), Optional.empty())));
         bench.settle();
 
         assertThat(status().version()).isEqualTo("0.1.0");
@@ -224,8 +216,7 @@ class MembershipControllerTest {
     }
 
     private TransactionBuilder report(ObservedNode node) {
-        return new TransactionBuilder(bench.store.view())
-                .put(ObservedNode.row("w1"), content(node));
+        return new TransactionBuilder(bench.store.view()).put(ObservedNode.row("w1"), content(node));
     }
 
     private static byte[] content(ObservedNode node) {
@@ -273,8 +264,7 @@ class MembershipControllerTest {
         bench.seed.node("w1", NodeRole.WORKER);
         wake();
         HostAlert alert = new HostAlert(HostAlert.Cause.CPU_STARVED, "It is throttled.");
-        bench.seed.commit(
-                report(new ObservedNode("1", List.of(), Optional.empty(), List.of(alert))));
+        bench.seed.commit(report(new ObservedNode("1", List.of(), Optional.empty(), List.of(alert))));
 
         bench.pass(Duration.ofSeconds(59));
         assertThat(status().slowness().orElseThrow()).startsWith("It is throttled.");
@@ -331,9 +321,7 @@ class MembershipControllerTest {
     void the_node_timeout_is_a_setting_of_the_cluster() {
         bench.seed.cluster("c").node("w1", NodeRole.WORKER);
         bench.seed.change(
-                Type.OWN_CLUSTER,
-                "c",
-                spec -> spec.withSettings("", "", Optional.empty(), Optional.of(40_000L)));
+                Type.OWN_CLUSTER, "c", spec -> spec.withSettings("", "", Optional.empty(), Optional.of(40_000L)));
         wake();
 
         bench.pass(Duration.ofSeconds(39));

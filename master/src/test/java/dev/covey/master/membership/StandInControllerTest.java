@@ -18,12 +18,13 @@ final class StandInControllerTest {
     private final EngineFixture bench = new EngineFixture(new StandInController());
 
     private void is(String node, State state) {
-        bench.seed.status(
-                Kind.NODE, node, new NodeStatus(state, bench.time.now(), "", "0.1.0", List.of()));
+        bench.seed.status(Kind.NODE, node, new NodeStatus(state, bench.time.now(), "", "0.1.0", List.of()));
     }
 
     private List<OperationSpec> begun() {
-        return bench.resources().list(Type.OPERATION).stream().map(o -> o.spec()).toList();
+        return bench.resources().list(Type.OPERATION).stream()
+                .map(o -> o.spec())
+                .toList();
     }
 
     @Test
@@ -41,14 +42,11 @@ final class StandInControllerTest {
         assertThat(begun()).isEmpty();
 
         bench.pass(Duration.ofSeconds(60));
-        assertThat(begun())
-                .singleElement()
-                .satisfies(
-                        operation -> {
-                            assertThat(operation.type()).isEqualTo("master-stand-in");
-                            assertThat(operation.successor()).contains("w1");
-                            assertThat(operation.predecessor()).contains("m3");
-                        });
+        assertThat(begun()).singleElement().satisfies(operation -> {
+            assertThat(operation.type()).isEqualTo("master-stand-in");
+            assertThat(operation.successor()).contains("w1");
+            assertThat(operation.predecessor()).contains("m3");
+        });
         assertThat(bench.whys()).containsOnlyOnce("w1 takes the place of m3");
     }
 }

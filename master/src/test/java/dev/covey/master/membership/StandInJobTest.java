@@ -27,35 +27,24 @@ import org.junit.jupiter.api.Test;
 final class StandInJobTest {
 
     private final FakeQuorum group = new FakeQuorum("m1");
-    private final EngineFixture bench =
-            new EngineFixture(
-                    new OperationsController(
-                            new JobRegistry(
-                                    List.of(new JobDescriptor(OperationSpec.MASTER_STAND_IN)))));
+    private final EngineFixture bench = new EngineFixture(
+            new OperationsController(new JobRegistry(List.of(new JobDescriptor(OperationSpec.MASTER_STAND_IN)))));
     private State lost = State.LOST;
 
     @BeforeEach
     void begin() {
-        bench.seed
-                .node("m1", NodeRole.MASTER)
-                .node("m2", NodeRole.MASTER)
-                .node("w1", NodeRole.WORKER);
+        bench.seed.node("m1", NodeRole.MASTER).node("m2", NodeRole.MASTER).node("w1", NodeRole.WORKER);
         group.seats.put("m2", VotingRole.VOTER);
         is("w1", State.READY);
         is("m2", State.LOST);
         bench.seed.create(
                 "o",
-                OperationSpec.of(
-                        OperationSpec.MASTER_STAND_IN,
-                        "w1 for m2",
-                        "covey",
-                        OperationSpec.swap("w1", "m2")));
+                OperationSpec.of(OperationSpec.MASTER_STAND_IN, "w1 for m2", "covey", OperationSpec.swap("w1", "m2")));
         bench.settle();
     }
 
     private void is(String node, State state) {
-        bench.seed.status(
-                Kind.NODE, node, new NodeStatus(state, Instant.EPOCH, "", "0.1.0", List.of()));
+        bench.seed.status(Kind.NODE, node, new NodeStatus(state, Instant.EPOCH, "", "0.1.0", List.of()));
     }
 
     /** The group follows the roles, and the lost master is what the test says. */
@@ -76,18 +65,12 @@ final class StandInJobTest {
     }
 
     private String run() {
-        SwapJob job =
-                SwapJob.standIn(
-                        new SwapJob.Dependencies(
-                                new CommandRunner(
-                                        bench.store,
-                                        bench.clock,
-                                        new SeededIdGenerator(2),
-                                        new ResourceCache()),
-                                group,
-                                new ClusterMetrics(),
-                                bench.clock,
-                                this::pause));
+        SwapJob job = SwapJob.standIn(new SwapJob.Dependencies(
+                new CommandRunner(bench.store, bench.clock, new SeededIdGenerator(2), new ResourceCache()),
+                group,
+                new ClusterMetrics(),
+                bench.clock,
+                this::pause));
         EngineFixture.Started started = bench.started.getLast();
         return new JobRegistry(List.of(job))
                 .effector(Runnable::run, bench.store)

@@ -36,32 +36,20 @@ final class SwapJobTest {
 
     private EngineFixture bench() {
         return new EngineFixture(
-                new OperationsController(
-                        new JobRegistry(List.of(new JobDescriptor(OperationSpec.MASTER_SWAP)))));
+                new OperationsController(new JobRegistry(List.of(new JobDescriptor(OperationSpec.MASTER_SWAP)))));
     }
 
     @BeforeEach
     void begin() {
         CommandRunner commands =
-                new CommandRunner(
-                        bench.store, bench.clock, new SeededIdGenerator(2), new ResourceCache());
-        jobs[0] =
-                new JobRegistry(
-                        List.of(
-                                SwapJob.swap(
-                                        new SwapJob.Dependencies(
-                                                commands,
-                                                group,
-                                                new ClusterMetrics(),
-                                                bench.clock,
-                                                this::pause))));
+                new CommandRunner(bench.store, bench.clock, new SeededIdGenerator(2), new ResourceCache());
+        jobs[0] = new JobRegistry(List.of(SwapJob.swap(
+                new SwapJob.Dependencies(commands, group, new ClusterMetrics(), bench.clock, this::pause))));
         for (String node : List.of("m1", "w1")) {
             bench.seed.node(node, node.equals("m1") ? NodeRole.MASTER : NodeRole.WORKER);
         }
         bench.seed.status(
-                Kind.NODE,
-                "w1",
-                new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", "0.1.0", List.of()));
+                Kind.NODE, "w1", new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", "0.1.0", List.of()));
         bench.seed.create(
                 "o",
                 new OperationSpec(

@@ -53,8 +53,7 @@ final class GuestPlacementTest {
 
     private final Map<String, Long> lost = new HashMap<>();
     private final EngineFixture engine =
-            new EngineFixture(
-                    new InstancesController(new Heartbeats()), new DrainMigrationController());
+            new EngineFixture(new InstancesController(new Heartbeats()), new DrainMigrationController());
 
     private final class Heartbeats implements NodeLiveness {
         @Override
@@ -86,27 +85,14 @@ final class GuestPlacementTest {
                     .status(
                             Kind.NODE,
                             node,
-                            new NodeStatus(
-                                    NodeStatus.State.READY,
-                                    engine.clock.instant(),
-                                    "",
-                                    "1",
-                                    List.of()));
+                            new NodeStatus(NodeStatus.State.READY, engine.clock.instant(), "", "1", List.of()));
             offer(node, USUAL);
         }
     }
 
     private void offer(String node, ObservedNode.Machines machines) {
-        var capacity =
-                new ObservedNode.Capacity(
-                        4000,
-                        8 * GIBIBYTE,
-                        100 * GIBIBYTE,
-                        true,
-                        true,
-                        false,
-                        "",
-                        Optional.of(machines));
+        var capacity = new ObservedNode.Capacity(
+                4000, 8 * GIBIBYTE, 100 * GIBIBYTE, true, true, false, "", Optional.of(machines));
         put(ObservedNode.row(node), new ObservedNode("1", List.of(), Optional.of(capacity)));
     }
 
@@ -121,18 +107,16 @@ final class GuestPlacementTest {
 
     /** Creates the singleton "vm" with the root volume "root", running on "a". */
     private void createGuest(String pool, Optional<VolumeSpec.Replication> replication) {
-        var hardware =
-                new MachineSettings(MachineSettings.Firmware.BIOS, "x86-64-v3", List.of("vmbr0"));
-        var options =
-                new InstanceOptions(
-                        Optional.of(new FlavorSpec(1000, GIBIBYTE, 0)),
-                        InstanceOptions.RestartPolicy.ALWAYS,
-                        0,
-                        0,
-                        0,
-                        List.of(new VolumeMount("root", VolumeMount.ROOT)),
-                        "",
-                        Optional.of(hardware));
+        var hardware = new MachineSettings(MachineSettings.Firmware.BIOS, "x86-64-v3", List.of("vmbr0"));
+        var options = new InstanceOptions(
+                Optional.of(new FlavorSpec(1000, GIBIBYTE, 0)),
+                InstanceOptions.RestartPolicy.ALWAYS,
+                0,
+                0,
+                0,
+                List.of(new VolumeMount("root", VolumeMount.ROOT)),
+                "",
+                Optional.of(hardware));
         engine.seed.create(
                 "root",
                 VolumeSpec.of(GIBIBYTE, pool, new VolumeSpec.Origin("a", "", ""))
@@ -152,37 +136,28 @@ final class GuestPlacementTest {
                         Optional.empty(),
                         LaunchSettings.NONE,
                         options));
-        put(
-                ObservedVolume.PREFIX + "root",
-                new ObservedVolume("a", "root-0", 1, "active", "", true, Optional.empty()));
+        put(ObservedVolume.PREFIX + "root", new ObservedVolume("a", "root-0", 1, "active", "", true, Optional.empty()));
         report("a", "active", 0);
     }
 
     private void report(String node, String state, long migration) {
         put(
                 ObservedInstance.row("vm"),
-                new ObservedInstance(
-                        node,
-                        state,
-                        "",
-                        Optional.empty(),
-                        Optional.of(migration),
-                        Optional.empty()));
+                new ObservedInstance(node, state, "", Optional.empty(), Optional.of(migration), Optional.empty()));
     }
 
     private void advance(InstanceMigration.Phase phase) {
         if (resources().get(Type.OPERATION, "operation").isEmpty()) {
-            engine.seed.create(
-                    "operation", OperationSpec.of(MigrationJob.TYPE, "vm", "anna", Map.of()));
+            engine.seed.create("operation", OperationSpec.of(MigrationJob.TYPE, "vm", "anna", Map.of()));
         }
-        var context =
-                new CommandContext(
-                        resources(),
-                        engine.clock.instant(),
-                        new SeededIdGenerator(1),
-                        new CommandActor("anna", AccessRole.ADMIN));
-        TransactionBuilder builder =
-                new AdvanceMigration("vm", "operation", phase, "b").plan(context).builder();
+        var context = new CommandContext(
+                resources(),
+                engine.clock.instant(),
+                new SeededIdGenerator(1),
+                new CommandActor("anna", AccessRole.ADMIN));
+        TransactionBuilder builder = new AdvanceMigration("vm", "operation", phase, "b")
+                .plan(context)
+                .builder();
         if (!builder.isEmpty()) {
             engine.seed.commit(builder);
         }
@@ -195,7 +170,11 @@ final class GuestPlacementTest {
     }
 
     private void assertOwner(String node, String copy) {
-        assertThat(resources().require(Type.INSTANCE, "vm").status().orElseThrow().node())
+        assertThat(resources()
+                        .require(Type.INSTANCE, "vm")
+                        .status()
+                        .orElseThrow()
+                        .node())
                 .isEqualTo(node);
         assertThat(PlacedVolume.find(resources(), "root").location())
                 .extracting(VolumeStatus.Location::node, VolumeStatus.Location::copy)
@@ -208,12 +187,8 @@ final class GuestPlacementTest {
 
     private void assertRefused(ObservedNode.Machines target, String reason) {
         offer("b", target);
-        assertThatThrownBy(
-                        () ->
-                                new MigrationChecks(
-                                                resources(),
-                                                resources().require(Type.WORKER_INSTANCE, "vm"))
-                                        .target("b"))
+        assertThatThrownBy(() ->
+                        new MigrationChecks(resources(), resources().require(Type.WORKER_INSTANCE, "vm")).target("b"))
                 .hasMessageContaining(reason);
     }
 
@@ -227,17 +202,12 @@ final class GuestPlacementTest {
                 new ObservedNode.Machines("kvm", "7.2", "x86-64-v3", true, List.of("vmbr0")),
                 "QEMU 7.2, older than 8.2");
         assertRefused(
-                new ObservedNode.Machines("kvm", "8.2", "x86-64-v3", true, List.of()),
-                "without the bridge vmbr0");
+                new ObservedNode.Machines("kvm", "8.2", "x86-64-v3", true, List.of()), "without the bridge vmbr0");
         assertRefused(
                 new ObservedNode.Machines("tcg", "8.2", "x86-64-v3", true, List.of("vmbr0")),
                 "accelerator tcg instead of kvm");
         offer("c", new ObservedNode.Machines("kvm", "10.0", "x86-64-v4", true, List.of("vmbr0")));
-        assertThat(
-                        new MigrationChecks(
-                                        resources(),
-                                        resources().require(Type.WORKER_INSTANCE, "vm"))
-                                .target(""))
+        assertThat(new MigrationChecks(resources(), resources().require(Type.WORKER_INSTANCE, "vm")).target(""))
                 .isEqualTo("c");
     }
 
@@ -273,14 +243,7 @@ final class GuestPlacementTest {
         createGuest("", Optional.of(new VolumeSpec.Replication("c", 5)));
         put(
                 ObservedVolume.REPLICA_PREFIX + "root",
-                new ObservedVolume(
-                        "c",
-                        "root-r0",
-                        1,
-                        "active",
-                        "",
-                        false,
-                        Optional.of(engine.clock.instant())));
+                new ObservedVolume("c", "root-r0", 1, "active", "", false, Optional.of(engine.clock.instant())));
         advance(InstanceMigration.Phase.COPYING);
         advance(InstanceMigration.Phase.COMMITTED);
         lose("b");
@@ -310,7 +273,11 @@ final class GuestPlacementTest {
                 new ObservedVolume("c", "root-r0", 1, "active", "", false, Optional.empty()));
         lose("a");
         assertOwner("a", "root-0");
-        assertThat(resources().require(Type.INSTANCE, "vm").status().orElseThrow().why())
+        assertThat(resources()
+                        .require(Type.INSTANCE, "vm")
+                        .status()
+                        .orElseThrow()
+                        .why())
                 .contains("without its volumes");
     }
 
@@ -320,19 +287,14 @@ final class GuestPlacementTest {
         Instant replicated = engine.clock.instant();
         put(
                 ObservedVolume.REPLICA_PREFIX + "root",
-                new ObservedVolume(
-                        "c", "root-r0", 1, "active", "", false, Optional.of(replicated)));
+                new ObservedVolume("c", "root-r0", 1, "active", "", false, Optional.of(replicated)));
         advance(InstanceMigration.Phase.COPYING);
         lose("a");
         advance(InstanceMigration.Phase.COMMITTED);
         assertOwner("c", "root-r0");
         PlacedVolume root = PlacedVolume.find(resources(), "root");
         assertThat(root.replicaNode()).contains("a");
-        assertThat(
-                        root.resource()
-                                .status()
-                                .flatMap(VolumeStatus::failover)
-                                .map(VolumeStatus.Failover::dataFrom))
+        assertThat(root.resource().status().flatMap(VolumeStatus::failover).map(VolumeStatus.Failover::dataFrom))
                 .contains(replicated);
         assertThat(resources().list(Type.VOLUME))
                 .extracting(volume -> volume.spec().origin())
@@ -341,8 +303,7 @@ final class GuestPlacementTest {
 
     @Test
     void aSharedVolumeFailsOverWithinItsPool() {
-        engine.seed.create(
-                "nas", new PoolSpec(PoolSpec.Driver.SHARED, "/mnt/nas", List.of("a", "c")));
+        engine.seed.create("nas", new PoolSpec(PoolSpec.Driver.SHARED, "/mnt/nas", List.of("a", "c")));
         createGuest("nas", Optional.empty());
         lose("a");
         assertOwner("c", "root-0");
@@ -350,8 +311,7 @@ final class GuestPlacementTest {
 
     @Test
     void aSharedVolumeIsFreeOnlyOnceItsWorkerHasClosedIt() {
-        engine.seed.create(
-                "nas", new PoolSpec(PoolSpec.Driver.SHARED, "/mnt/nas", List.of("a", "c")));
+        engine.seed.create("nas", new PoolSpec(PoolSpec.Driver.SHARED, "/mnt/nas", List.of("a", "c")));
         engine.seed.create(
                 "data",
                 VolumeSpec.of(GIBIBYTE, "nas", new VolumeSpec.Origin("a", "", ""))
@@ -364,9 +324,7 @@ final class GuestPlacementTest {
         assertThat(PlacedVolume.find(resources(), "data").isUsableOn("c"))
                 .as("by an old report")
                 .isFalse();
-        put(
-                ObservedVolume.PREFIX + "data",
-                new ObservedVolume("a", "data-0", 2, "active", "", true, Optional.empty()));
+        put(ObservedVolume.PREFIX + "data", new ObservedVolume("a", "data-0", 2, "active", "", true, Optional.empty()));
         assertThat(PlacedVolume.find(resources(), "data").isUsableOn("c"))
                 .as("while it is open")
                 .isFalse();

@@ -21,9 +21,8 @@ class AlarmsControllerTest {
 
     private void happens(Severity severity, String text) {
         String id = "%012x-%04x".formatted(bench.time.now().toEpochMilli(), events++);
-        bench.seed.commit(
-                new TransactionBuilder(bench.store.view())
-                        .event(id, bench.time.now(), new EventSpec(severity, "test", "", text)));
+        bench.seed.commit(new TransactionBuilder(bench.store.view())
+                .event(id, bench.time.now(), new EventSpec(severity, "test", "", text)));
         bench.settle();
     }
 
@@ -45,8 +44,7 @@ class AlarmsControllerTest {
         bench.started
                 .getLast()
                 .end()
-                .completeExceptionally(
-                        new ProblemException(new Problem.Failed("mail_failed", "no route")));
+                .completeExceptionally(new ProblemException(new Problem.Failed("mail_failed", "no route")));
         bench.settle();
     }
 

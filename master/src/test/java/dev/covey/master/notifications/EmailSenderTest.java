@@ -36,32 +36,23 @@ final class EmailSenderTest {
     }
 
     private Resource<OwnClusterSpec, ClusterStatus> cluster() {
-        MailSettings settings =
-                new MailSettings(
-                        "127.0.0.1",
-                        server.port(),
-                        MailSettings.Security.NONE,
-                        "covey",
-                        Optional.of(ResourceSeeder.sealed("correct horse")),
-                        "covey@example.org",
-                        List.of("ops@example.org"));
-        new ResourceSeeder(store)
-                .cluster("c")
-                .change(Type.OWN_CLUSTER, "c", spec -> spec.with(Optional.of(settings)));
+        MailSettings settings = new MailSettings(
+                "127.0.0.1",
+                server.port(),
+                MailSettings.Security.NONE,
+                "covey",
+                Optional.of(ResourceSeeder.sealed("correct horse")),
+                "covey@example.org",
+                List.of("ops@example.org"));
+        new ResourceSeeder(store).cluster("c").change(Type.OWN_CLUSTER, "c", spec -> spec.with(Optional.of(settings)));
         return new Resources(store.view()).require(Type.OWN_CLUSTER, "c");
     }
 
     private String send(Duration bound) throws InterruptedException {
         SealedSecret code = ResourceSeeder.sealed("12345678");
         EmailMessage message =
-                new EmailMessage(
-                        "x",
-                        Instant.EPOCH,
-                        "x",
-                        "The code:",
-                        Optional.of(new EmailMessage.Code("row", code)));
-        return new EmailSender((_, secret) -> ResourceSeeder.open(secret), tasks, bound)
-                .send(cluster(), message);
+                new EmailMessage("x", Instant.EPOCH, "x", "The code:", Optional.of(new EmailMessage.Code("row", code)));
+        return new EmailSender((_, secret) -> ResourceSeeder.open(secret), tasks, bound).send(cluster(), message);
     }
 
     @Test
@@ -74,8 +65,7 @@ final class EmailSenderTest {
     @Test
     void aServerThatIsSilentIsNotWaitedForForEver() {
         server.answers.put("", "");
-        ProblemException late =
-                catchThrowableOfType(ProblemException.class, () -> send(Duration.ofSeconds(1)));
+        ProblemException late = catchThrowableOfType(ProblemException.class, () -> send(Duration.ofSeconds(1)));
         assertThat(late.problem().message()).contains("within 1 s", "has not answered");
     }
 }

@@ -57,18 +57,12 @@ public final class FakeMailServer implements AutoCloseable {
         Instant now = Clock.system().instant();
         authority = CertificateAuthority.create(CLUSTER, now, IdGenerator.secure()::secret);
         P256Key key = P256Key.generate();
-        CertificateTemplate order =
-                new CertificateTemplate(
-                        PeerName.server(CLUSTER, "mail"),
-                        key.publicKey(),
-                        Set.of(),
-                        Set.of(address),
-                        Duration.ofHours(1));
+        CertificateTemplate order = new CertificateTemplate(
+                PeerName.server(CLUSTER, "mail"), key.publicKey(), Set.of(), Set.of(address), Duration.ofHours(1));
         try {
             List<X509Certificate> chain = authority.issue(order, now, IdGenerator.secure()::secret);
             KeyStore keys = store();
-            keys.setKeyEntry(
-                    "mail", key.privateKey(), NO_PASSWORD, chain.toArray(X509Certificate[]::new));
+            keys.setKeyEntry("mail", key.privateKey(), NO_PASSWORD, chain.toArray(X509Certificate[]::new));
             KeyManagerFactory factory = KeyManagerFactory.getInstance("PKIX");
             factory.init(keys, NO_PASSWORD);
             tls = SSLContext.getInstance("TLS");
@@ -123,9 +117,7 @@ public final class FakeMailServer implements AutoCloseable {
     }
 
     private void talk(Socket socket) throws IOException {
-        BufferedReader in =
-                new BufferedReader(
-                        new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+        BufferedReader in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             heard.add(line);
             String answer = answer(line, socket instanceof SSLSocket);
@@ -146,24 +138,18 @@ public final class FakeMailServer implements AutoCloseable {
                 .filter(e -> !e.getKey().isEmpty() && line.startsWith(e.getKey()))
                 .map(Map.Entry::getValue)
                 .findFirst()
-                .orElseGet(
-                        () ->
-                                switch (line.split(" ", 2)[0]) {
-                                    case "EHLO" ->
-                                            encrypted
-                                                    ? "250-played\r\n250 AUTH PLAIN LOGIN"
-                                                    : "250-played\r\n250 STARTTLS";
-                                    case "STARTTLS" -> "220 go ahead";
-                                    case "AUTH" -> "235 2.7.0 welcome";
-                                    case "DATA" -> "354 go ahead";
-                                    case "QUIT" -> "221 bye";
-                                    default -> "250 2.1.0 fine";
-                                });
+                .orElseGet(() -> switch (line.split(" ", 2)[0]) {
+                    case "EHLO" -> encrypted ? "250-played\r\n250 AUTH PLAIN LOGIN" : "250-played\r\n250 STARTTLS";
+                    case "STARTTLS" -> "220 go ahead";
+                    case "AUTH" -> "235 2.7.0 welcome";
+                    case "DATA" -> "354 go ahead";
+                    case "QUIT" -> "221 bye";
+                    default -> "250 2.1.0 fine";
+                });
     }
 
     private SSLSocket encrypted(Socket socket) throws IOException {
-        SSLSocket wrapped =
-                (SSLSocket) tls.getSocketFactory().createSocket(socket, "", socket.getPort(), true);
+        SSLSocket wrapped = (SSLSocket) tls.getSocketFactory().createSocket(socket, "", socket.getPort(), true);
         wrapped.setUseClientMode(false);
         wrapped.startHandshake();
         return wrapped;

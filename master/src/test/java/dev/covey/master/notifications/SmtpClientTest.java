@@ -19,13 +19,12 @@ final class SmtpClientTest {
 
     private static final String CODE = "12345678";
     private static final String PASSWORD = "correct horse";
-    private static final EmailMessage LETTER =
-            new EmailMessage(
-                    "swap-1",
-                    Instant.parse("2030-01-02T03:04:05Z"),
-                    "Straße\r\nBcc: all@example.org",
-                    "Grüße\n.\nQUIT",
-                    Optional.empty());
+    private static final EmailMessage LETTER = new EmailMessage(
+            "swap-1",
+            Instant.parse("2030-01-02T03:04:05Z"),
+            "Straße\r\nBcc: all@example.org",
+            "Grüße\n.\nQUIT",
+            Optional.empty());
 
     private FakeMailServer server = new FakeMailServer("127.0.0.1");
 
@@ -50,10 +49,8 @@ final class SmtpClientTest {
     }
 
     private String refusal() {
-        ProblemException refused =
-                catchThrowableOfType(
-                        ProblemException.class,
-                        () -> send(Security.STARTTLS, "ops@example.org", "eve@example.org"));
+        ProblemException refused = catchThrowableOfType(
+                ProblemException.class, () -> send(Security.STARTTLS, "ops@example.org", "eve@example.org"));
         assertThat(refused.problem().code()).isEqualTo("mail_failed");
         assertThat(server.taken).isEmpty();
         return refused.problem().message();
@@ -72,17 +69,14 @@ final class SmtpClientTest {
         assertThat(server.heard)
                 .contains("MAIL FROM:<covey@example.org>", "RCPT TO:<ops@example.org>")
                 .noneMatch(line -> line.contains("all@"));
-        assertThat(server.heard.indexOf("STARTTLS"))
-                .isLessThan(indexOf("AUTH"))
-                .isLessThan(indexOf("MAIL"));
+        assertThat(server.heard.indexOf("STARTTLS")).isLessThan(indexOf("AUTH")).isLessThan(indexOf("MAIL"));
     }
 
     private int indexOf(String beginning) {
-        return server.heard.indexOf(
-                server.heard.stream()
-                        .filter(l -> l.startsWith(beginning))
-                        .findFirst()
-                        .orElseThrow());
+        return server.heard.indexOf(server.heard.stream()
+                .filter(l -> l.startsWith(beginning))
+                .findFirst()
+                .orElseThrow());
     }
 
     @Test
@@ -114,16 +108,10 @@ final class SmtpClientTest {
         server = new FakeMailServer("127.0.0.2");
         assertThat(refusal()).contains("certificate");
 
-        ProblemException unknown =
-                catchThrowableOfType(
-                        ProblemException.class,
-                        () ->
-                                SmtpClient.trustingPublicAuthorities()
-                                        .send(
-                                                settings(Security.STARTTLS, "ops@example.org"),
-                                                PASSWORD,
-                                                LETTER,
-                                                CODE));
+        ProblemException unknown = catchThrowableOfType(
+                ProblemException.class,
+                () -> SmtpClient.trustingPublicAuthorities()
+                        .send(settings(Security.STARTTLS, "ops@example.org"), PASSWORD, LETTER, CODE));
         assertThat(unknown.problem().message()).contains("certificate");
         assertThat(server.heard).noneMatch(line -> line.startsWith("AUTH"));
     }

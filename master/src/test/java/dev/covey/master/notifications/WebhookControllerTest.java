@@ -25,9 +25,8 @@ class WebhookControllerTest {
 
     private void happens(Severity severity, String text) {
         String id = "%012x-%04x".formatted(bench.time.now().toEpochMilli(), events++);
-        bench.seed.commit(
-                new TransactionBuilder(bench.store.view())
-                        .event(id, bench.time.now(), new EventSpec(severity, "test", "", text)));
+        bench.seed.commit(new TransactionBuilder(bench.store.view())
+                .event(id, bench.time.now(), new EventSpec(severity, "test", "", text)));
         bench.settle();
     }
 
@@ -50,8 +49,7 @@ class WebhookControllerTest {
         bench.started
                 .getLast()
                 .end()
-                .completeExceptionally(
-                        new ProblemException(new Problem.Failed("webhook_failed", "no route")));
+                .completeExceptionally(new ProblemException(new Problem.Failed("webhook_failed", "no route")));
         bench.settle();
     }
 

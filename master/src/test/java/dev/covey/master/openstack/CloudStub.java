@@ -19,9 +19,9 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /**
- * An OpenStack in memory, as much as {@link StackReconciler} needs of Keystone, Heat, Octavia,
- * Nova, Glance and Neutron. A stack is busy for two looks after each change. Servers of images
- * named {@code *-bad} fail. Safe for use by many threads.
+ * An OpenStack in memory, as much as {@link StackReconciler} needs of Keystone, Heat, Octavia, Nova, Glance and
+ * Neutron. A stack is busy for two looks after each change. Servers of images named {@code *-bad} fail. Safe for use by
+ * many threads.
  */
 public final class CloudStub implements AutoCloseable {
 
@@ -60,15 +60,13 @@ public final class CloudStub implements AutoCloseable {
     private CloudStub(Optional<PrivateCa> authority) {
         try {
             InetSocketAddress free = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-            server =
-                    authority.isPresent()
-                            ? HttpsServer.create(free, 0)
-                            : HttpServer.create(free, 0);
+            server = authority.isPresent() ? HttpsServer.create(free, 0) : HttpServer.create(free, 0);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         if (server instanceof HttpsServer secured) {
-            secured.setHttpsConfigurator(new HttpsConfigurator(authority.orElseThrow().server()));
+            secured.setHttpsConfigurator(
+                    new HttpsConfigurator(authority.orElseThrow().server()));
         }
         String scheme = authority.isPresent() ? "https" : "http";
         url = scheme + "://127.0.0.1:" + server.getAddress().getPort();
@@ -85,8 +83,7 @@ public final class CloudStub implements AutoCloseable {
 
     /** One with this password. */
     public CloudCredentials login(String password) {
-        return new CloudCredentials(
-                url + "/identity", "", "demo", "Default", "demo", password, authorities);
+        return new CloudCredentials(url + "/identity", "", "demo", "Default", "demo", password, authorities);
     }
 
     /** What was asked so far, such as {@code POST /heat/stacks}. */
@@ -126,9 +123,7 @@ public final class CloudStub implements AutoCloseable {
 
     /** Answers the next matching request with this JSON. */
     void reply(String request, String json) {
-        instead(
-                request,
-                exchange -> send(exchange, new Answer(200, Json.readTree(Json.utf8(json)))));
+        instead(request, exchange -> send(exchange, new Answer(200, Json.readTree(Json.utf8(json)))));
     }
 
     /** Somebody deletes the thing with this id by hand. */
@@ -197,8 +192,9 @@ public final class CloudStub implements AutoCloseable {
 
     private Optional<Fault> fault(String request) {
         requests.add(request);
-        Optional<Fault> fault =
-                faults.stream().filter(each -> each.request().matcher(request).find()).findFirst();
+        Optional<Fault> fault = faults.stream()
+                .filter(each -> each.request().matcher(request).find())
+                .findFirst();
         fault.ifPresent(faults::remove);
         return fault;
     }

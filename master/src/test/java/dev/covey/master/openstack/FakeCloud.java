@@ -78,18 +78,15 @@ final class FakeCloud {
     private Answer save(String server, JsonNode wanted) {
         ObjectNode image = Json.object().put("id", server + "-image-" + ++made);
         image.put("name", wanted.path("name").stringValue("")).put("status", "saving");
-        wanted.path("metadata")
-                .properties()
-                .forEach(each -> image.set(each.getKey(), each.getValue()));
+        wanted.path("metadata").properties().forEach(each -> image.set(each.getKey(), each.getValue()));
         saved.add(image);
         return new Answer(202, Json.object());
     }
 
     private Answer token(JsonNode body) {
         JsonNode identity = body.path("auth").path("identity");
-        String secret =
-                identity.path("password").path("user").path("password").stringValue("")
-                        + identity.path("application_credential").path("secret").stringValue("");
+        String secret = identity.path("password").path("user").path("password").stringValue("")
+                + identity.path("application_credential").path("secret").stringValue("");
         if (!secret.equals(password)) {
             return Answer.refusal(401, "The request you have made requires authentication.");
         }
@@ -118,9 +115,8 @@ final class FakeCloud {
         if (path.size() == 2) {
             return method.equals("POST") ? create(body) : list(query.replace("name=", ""));
         }
-        Optional<FakeStack> stack =
-                Optional.ofNullable(stacks.get(path.get(2)))
-                        .filter(found -> found.id().equals(path.get(3)));
+        Optional<FakeStack> stack = Optional.ofNullable(stacks.get(path.get(2)))
+                .filter(found -> found.id().equals(path.get(3)));
         if (stack.isEmpty()) {
             return Answer.refusal(404, "The Stack (%s) could not be found.".formatted(path.get(2)));
         }
@@ -179,7 +175,7 @@ final class FakeCloud {
             case "networks" -> items(answer, "networks", "backend", "public");
             case "subnets" -> items(answer, "subnets", "backend-subnet");
             case "os-keypairs" ->
-                    answer.putArray("keypairs").addObject().putObject("keypair").put("name", "lab");
+                answer.putArray("keypairs").addObject().putObject("keypair").put("name", "lab");
             default -> {
                 answer.putObject("server").putObject("flavor").put("id", "id-of-large");
                 answer.putObject("flavor").put("vcpus", 4);

@@ -109,12 +109,11 @@ final class FakeStack {
 
     /** As in a list of stacks. */
     ObjectNode summary() {
-        ObjectNode summary =
-                Json.object()
-                        .put("id", id)
-                        .put("stack_name", name)
-                        .put("stack_status", action + "_" + outcome)
-                        .put("stack_status_reason", "Stack " + action + " " + outcome);
+        ObjectNode summary = Json.object()
+                .put("id", id)
+                .put("stack_name", name)
+                .put("stack_status", action + "_" + outcome)
+                .put("stack_status_reason", "Stack " + action + " " + outcome);
         ArrayNode tags = summary.putArray("tags");
         for (String tag : goal.path("tags").stringValue("").split(",")) {
             tags.add(tag);
@@ -126,31 +125,26 @@ final class FakeStack {
     ObjectNode resources() {
         ObjectNode answer = Json.object();
         ArrayNode list = answer.putArray("resources");
-        parts.forEach(
-                (part, made) ->
-                        list.addObject()
-                                .put("resource_name", part)
-                                .put("physical_resource_id", made.id())
-                                .put("resource_type", made.type())
-                                .put("resource_status", made.status())
-                                .put("resource_status_reason", made.reason()));
+        parts.forEach((part, made) -> list.addObject()
+                .put("resource_name", part)
+                .put("physical_resource_id", made.id())
+                .put("resource_type", made.type())
+                .put("resource_status", made.status())
+                .put("resource_status_reason", made.reason()));
         return answer;
     }
 
     /** What Octavia tells of the pool; a server of this id does not answer. */
     void members(ArrayNode list, java.util.Set<String> silent) {
-        parts.forEach(
-                (part, made) -> {
-                    String instance = part.substring(Math.min(part.length(), 2));
-                    if (part.startsWith(HeatTemplate.MEMBER)) {
-                        list.addObject()
-                                .put("id", made.id())
-                                .put("address", "10.9.0." + (10 + Math.abs(part.hashCode() % 200)))
-                                .put("weight", made.made().path("weight").asInt(1))
-                                .put(
-                                        "operating_status",
-                                        silent.contains(instance) ? "ERROR" : "ONLINE");
-                    }
-                });
+        parts.forEach((part, made) -> {
+            String instance = part.substring(Math.min(part.length(), 2));
+            if (part.startsWith(HeatTemplate.MEMBER)) {
+                list.addObject()
+                        .put("id", made.id())
+                        .put("address", "10.9.0." + (10 + Math.abs(part.hashCode() % 200)))
+                        .put("weight", made.made().path("weight").asInt(1))
+                        .put("operating_status", silent.contains(instance) ? "ERROR" : "ONLINE");
+            }
+        });
     }
 }

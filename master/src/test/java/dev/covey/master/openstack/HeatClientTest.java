@@ -33,9 +33,9 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Against a real Heat, which the usual variables of the environment name: {@code OS_AUTH_URL} and
- * so on. Its cloud has the images app-v1, app-v2 and app-bad, the flavor m1.tiny, the keypair lab,
- * the networks backend and public, and the zone example.test.
+ * Against a real Heat, which the usual variables of the environment name: {@code OS_AUTH_URL} and so on. Its cloud has
+ * the images app-v1, app-v2 and app-bad, the flavor m1.tiny, the keypair lab, the networks backend and public, and the
+ * zone example.test.
  */
 @Tag("heat")
 class HeatClientTest {
@@ -45,15 +45,14 @@ class HeatClientTest {
 
     private final Clock clock = Clock.system();
     private final StackReconciler stacks = new StackReconciler(clock);
-    private final CloudCredentials credentials =
-            new CloudCredentials(
-                    variable("OS_AUTH_URL"),
-                    "",
-                    variable("OS_USERNAME"),
-                    variable("OS_USER_DOMAIN_ID"),
-                    variable("OS_PROJECT_NAME"),
-                    variable("OS_PASSWORD"),
-                    "");
+    private final CloudCredentials credentials = new CloudCredentials(
+            variable("OS_AUTH_URL"),
+            "",
+            variable("OS_USERNAME"),
+            variable("OS_USER_DOMAIN_ID"),
+            variable("OS_PROJECT_NAME"),
+            variable("OS_PASSWORD"),
+            "");
 
     private final Set<String> made = new HashSet<>();
 
@@ -64,8 +63,7 @@ class HeatClientTest {
     @AfterEach
     void removeIt() {
         long begun = clock.nanos();
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> stacks.remove(credentials, NAME, OWNER, () -> {}));
+        await().atMost(Duration.ofMinutes(1)).until(() -> stacks.remove(credentials, NAME, OWNER, () -> {}));
         say("removed", begun);
         assertThat(made).hasSizeGreaterThan(9);
         assertThat(leftovers()).isEmpty();
@@ -77,8 +75,7 @@ class HeatClientTest {
     }
 
     private void deleteByHand(String path) {
-        OpenStackResponse response =
-                cloud().ask(OpenStackService.OCTAVIA, "DELETE", path, Optional.empty());
+        OpenStackResponse response = cloud().ask(OpenStackService.OCTAVIA, "DELETE", path, Optional.empty());
         assertThat(response.isSuccess()).as(response.toString()).isTrue();
     }
 
@@ -96,16 +93,10 @@ class HeatClientTest {
     private Optional<JsonNode> all() {
         OpenStackSession session = cloud();
         URI compute =
-                URI.create(
-                        session.keystone()
-                                .token(credentials)
-                                .catalogue()
-                                .url(OpenStackService.NOVA, ""));
+                URI.create(session.keystone().token(credentials).catalogue().url(OpenStackService.NOVA, ""));
         HttpRequest question = HttpRequest.newBuilder(compute.resolve("/_dump")).build();
         OpenStackResponse dump = session.client().send("the cloud", question, "");
-        return Optional.of(dump)
-                .filter(OpenStackResponse::isSuccess)
-                .map(d -> Json.readTree(d.body()));
+        return Optional.of(dump).filter(OpenStackResponse::isSuccess).map(d -> Json.readTree(d.body()));
     }
 
     /** What of it the cloud still holds. */
@@ -134,12 +125,10 @@ class HeatClientTest {
         assertThat(made.address()).startsWith("203.0.113.");
         assertThat(made.domain()).isEqualTo(NAME + ".example.test");
         assertThat(made.servers()).containsOnlyKeys("a-1", "a-2");
-        assertThat(made.servers().values())
-                .allSatisfy(
-                        server -> {
-                            assertThat(server.answers()).isTrue();
-                            assertThat(server.address()).startsWith("10.9.0.");
-                        });
+        assertThat(made.servers().values()).allSatisfy(server -> {
+            assertThat(server.answers()).isTrue();
+            assertThat(server.address()).startsWith("10.9.0.");
+        });
 
         ObservedStack grown = settled("a third of another image", one, two, three);
         assertThat(serverOf(grown, "a-1")).isEqualTo(serverOf(made, "a-1"));
@@ -150,10 +139,7 @@ class HeatClientTest {
         ObservedStack before = settled("one replaced", four, three);
         assertThat(stacks.connections(credentials, before.balancer())).isZero();
         deleteByHand("/lbaas/loadbalancers/" + before.balancer() + "?cascade=true");
-        awaited(
-                "the load balancer again",
-                seen -> seen.state() == State.COMING,
-                order(NAME, four, three));
+        awaited("the load balancer again", seen -> seen.state() == State.COMING, order(NAME, four, three));
         ObservedStack again = settled("with all that hangs on it", four, three);
         assertThat(again.balancer()).isNotEqualTo(before.balancer());
         assertThat(serverOf(again, "a-4").answers()).isTrue();
@@ -179,10 +165,7 @@ class HeatClientTest {
         Server good = server("b-1", "app-v1");
         settled("one server", good);
         ObservedStack failed =
-                awaited(
-                        "a bad one",
-                        seen -> seen.state() == State.FAILED,
-                        order(NAME, good, server("b-2", "app-bad")));
+                awaited("a bad one", seen -> seen.state() == State.FAILED, order(NAME, good, server("b-2", "app-bad")));
         assertThat(failed.why()).contains("No valid host was found");
         assertThat(serverOf(failed, "b-1").answers()).isTrue();
         assertThat(serverOf(failed, "b-2").state()).isEqualTo(ObservedStack.Server.State.FAILED);
@@ -193,10 +176,7 @@ class HeatClientTest {
     void anOrderMayChangeWhileHeatIsBusy() {
         Server one = server("c-1", "app-v1");
         awaited("one begun", seen -> !seen.stack().isEmpty(), order(NAME, one));
-        awaited(
-                "a bad one besides",
-                seen -> seen.state() == State.COMING,
-                order(NAME, one, server("c-2", "app-bad")));
+        awaited("a bad one besides", seen -> seen.state() == State.COMING, order(NAME, one, server("c-2", "app-bad")));
         ObservedStack made = settled("another instead", one, server("c-3", "app-v2"));
         assertThat(made.servers()).containsOnlyKeys("c-1", "c-3");
         settled("none at all");
@@ -209,15 +189,13 @@ class HeatClientTest {
     private ObservedStack awaited(String what, Predicate<ObservedStack> is, DesiredStack order) {
         long begun = clock.nanos();
         AtomicReference<ObservedStack> last = new AtomicReference<>(ObservedStack.NONE);
-        await().atMost(Duration.ofMinutes(1))
-                .until(
-                        () -> {
-                            ObservedStack seen = stacks.reconcile(credentials, order, () -> {});
-                            if (!seen.equals(last.getAndSet(seen))) {
-                                System.out.println("   " + seen);
-                            }
-                            return is.test(seen);
-                        });
+        await().atMost(Duration.ofMinutes(1)).until(() -> {
+            ObservedStack seen = stacks.reconcile(credentials, order, () -> {});
+            if (!seen.equals(last.getAndSet(seen))) {
+                System.out.println("   " + seen);
+            }
+            return is.test(seen);
+        });
         say(what, begun);
         note();
         return last.get();

@@ -60,7 +60,9 @@ class HostileCloudTest {
     }
 
     private long logins() {
-        return cloud.requests().stream().filter(each -> each.contains("/identity/")).count();
+        return cloud.requests().stream()
+                .filter(each -> each.contains("/identity/"))
+                .count();
     }
 
     @Test
@@ -101,14 +103,11 @@ class HostileCloudTest {
     void noTokenFollowsARedirect() {
         try (CloudStub stranger = new CloudStub()) {
             String there = stranger.login().authUrl();
-            cloud.instead(
-                    "GET /heat",
-                    exchange -> {
-                        exchange.getResponseHeaders().add("Location", there);
-                        send(exchange, 302, "");
-                    });
-            assertThatThrownBy(() -> settle(cloud.login()))
-                    .hasMessageContaining("redirects to " + there);
+            cloud.instead("GET /heat", exchange -> {
+                exchange.getResponseHeaders().add("Location", there);
+                send(exchange, 302, "");
+            });
+            assertThatThrownBy(() -> settle(cloud.login())).hasMessageContaining("redirects to " + there);
             assertThat(stranger.requests()).isEmpty();
         }
     }
@@ -118,8 +117,7 @@ class HostileCloudTest {
         try (CloudStub own = new CloudStub(PrivateCa.make())) {
             CloudCredentials known = own.login();
             CloudCredentials unknown =
-                    new CloudCredentials(
-                            known.authUrl(), "", "demo", "Default", "demo", "right", "");
+                    new CloudCredentials(known.authUrl(), "", "demo", "Default", "demo", "right", "");
             assertThatThrownBy(() -> settle(unknown)).hasMessageContaining("certificat");
             settle(known);
             assertThat(own.stacks()).containsExactly("web");
@@ -129,10 +127,8 @@ class HostileCloudTest {
     @Test
     void aCloudThatIsGoneIsToldSo() {
         cloud.close();
-        assertThatThrownBy(() -> settle(cloud.login()))
-                .hasMessageContaining("the connection failed");
-        CloudCredentials noUrl =
-                new CloudCredentials("the cloud", "", "demo", "Default", "demo", "secret", "");
+        assertThatThrownBy(() -> settle(cloud.login())).hasMessageContaining("the connection failed");
+        CloudCredentials noUrl = new CloudCredentials("the cloud", "", "demo", "Default", "demo", "secret", "");
         assertThatThrownBy(() -> settle(noUrl)).hasMessageContaining("not an HTTP URL");
     }
 }

@@ -30,15 +30,15 @@ record PrivateCa(String pem, SSLContext server) {
         CertificateAuthority authority =
                 CertificateAuthority.create("cloud", clock.instant(), IdGenerator.secure()::secret);
         P256Key key = P256Key.generate();
-        CertificateTemplate order =
-                new CertificateTemplate(
-                        PeerName.server("cloud", "keystone"),
-                        key.publicKey(),
-                        Set.of(),
-                        Set.of("127.0.0.1"),
-                        Duration.ofDays(1));
-        var certificate =
-                authority.issue(order, clock.instant(), IdGenerator.secure()::secret).getFirst();
+        CertificateTemplate order = new CertificateTemplate(
+                PeerName.server("cloud", "keystone"),
+                key.publicKey(),
+                Set.of(),
+                Set.of("127.0.0.1"),
+                Duration.ofDays(1));
+        var certificate = authority
+                .issue(order, clock.instant(), IdGenerator.secure()::secret)
+                .getFirst();
         TlsCredentials shown = new TlsCredentials(key.privateKey(), List.of(certificate));
         TrustBundle known = new TrustBundle(List.of(authority.certificate()));
         return new PrivateCa(

@@ -19,10 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
 final class ServerCpuMonitorTest {
-    private static final DesiredStack ORDER =
-            TestStacks.order("web", TestStacks.server("a", "app-v1"));
-    private static final String MEASURES =
-            "GET /gnocchi/v1/resource/generic/stack-.-s_a/metric/cpu/measures";
+    private static final DesiredStack ORDER = TestStacks.order("web", TestStacks.server("a", "app-v1"));
+    private static final String MEASURES = "GET /gnocchi/v1/resource/generic/stack-.-s_a/metric/cpu/measures";
 
     private final CloudStub cloud = new CloudStub();
     private final FakeClock clock = new FakeClock();
@@ -57,13 +55,9 @@ final class ServerCpuMonitorTest {
     void gnocchisCounterBecomesAShareOfTheFlavorUntilTheClusterIsResized() {
         cloud.offerGnocchi();
         createStack();
-        String measures =
-                List.of(
-                                measure(100, 3600, 5),
-                                measure(660, 300, 100),
-                                measure(360, 300, 1000),
-                                measure(60, 300, 1500))
-                        .toString();
+        String measures = List.of(
+                        measure(100, 3600, 5), measure(660, 300, 100), measure(360, 300, 1000), measure(60, 300, 1500))
+                .toString();
         cloud.reply(MEASURES, measures);
         assertThat(poll("a")).contains(0.75);
         assertThat(cloud.requests()).noneMatch(request -> request.endsWith("/action"));
@@ -94,17 +88,15 @@ final class ServerCpuMonitorTest {
         String userData = CpuReporter.addTo("");
         String script = userData.substring(userData.indexOf("#!"), userData.lastIndexOf("\n--"));
         // Each read of its standard input gives the reporter the next state of /proc/stat.
-        String command =
-                "printf 'cpu  1 0 0 1 0 0 0 0 0 0\\n"
-                        + "cpu  11 0 0 91 0 0 0 0 0 0\\n"
-                        + "cpu  41 0 10 101 10 0 0 40 0 0\\n"
-                        + "' | sh reporter console 0 /dev/stdin";
+        String command = "printf 'cpu  1 0 0 1 0 0 0 0 0 0\\n"
+                + "cpu  11 0 0 91 0 0 0 0 0 0\\n"
+                + "cpu  41 0 10 101 10 0 0 40 0 0\\n"
+                + "' | sh reporter console 0 /dev/stdin";
         Files.writeString(directory.resolve("reporter"), script);
-        assertThat(
-                        new ProcessBuilder("sh", "-c", command)
-                                .directory(directory.toFile())
-                                .start()
-                                .waitFor())
+        assertThat(new ProcessBuilder("sh", "-c", command)
+                        .directory(directory.toFile())
+                        .start()
+                        .waitFor())
                 .isZero();
         List<String> lines = Files.readAllLines(directory.resolve("console"));
 
@@ -121,10 +113,8 @@ final class ServerCpuMonitorTest {
 
     @Test
     void theUserDataNeverChangesBecauseHeatWouldReplaceAllServersAtOnce() {
-        assertThat(Sha256Digests.hex(CpuReporter.addTo("#cloud-config\n")))
-                .startsWith("841f87103bb9ca55");
+        assertThat(Sha256Digests.hex(CpuReporter.addTo("#cloud-config\n"))).startsWith("841f87103bb9ca55");
         assertThat(CpuReporter.addTo("{\"ignition\": {}}")).isEqualTo("{\"ignition\": {}}");
-        assertThat(CpuReporter.addTo("#".repeat(33_000)))
-                .hasSizeLessThan(LaunchSettings.MAX_USER_DATA);
+        assertThat(CpuReporter.addTo("#".repeat(33_000))).hasSizeLessThan(LaunchSettings.MAX_USER_DATA);
     }
 }

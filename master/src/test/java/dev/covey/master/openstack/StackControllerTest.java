@@ -44,11 +44,10 @@ class StackControllerTest {
     private static final String SHOP = "shop";
     private static final Rollout ROLLING = new Rollout(Rollout.Mode.ROLLING, 1, 0, 0);
 
-    private final EngineFixture bench =
-            new EngineFixture(
-                    new InstancesController(new NoHeartbeats()),
-                    new ElasticController((_, _, _) -> heard()),
-                    new StackController());
+    private final EngineFixture bench = new EngineFixture(
+            new InstancesController(new NoHeartbeats()),
+            new ElasticController((_, _, _) -> heard()),
+            new StackController());
     private final Map<String, Server> servers = new HashMap<>();
     private int done;
     private double connections;
@@ -77,9 +76,7 @@ class StackControllerTest {
         double each = connections / Math.max(1, state().answering());
         return IntStream.range(0, 120)
                 .mapToObj(
-                        i ->
-                                new InstanceLoadSource.Point(
-                                        bench.clock.instant().minusSeconds(5L * i), each))
+                        i -> new InstanceLoadSource.Point(bench.clock.instant().minusSeconds(5L * i), each))
                 .toList();
     }
 
@@ -119,9 +116,7 @@ class StackControllerTest {
             return StackEffect.GONE;
         }
         wanted.forEach(i -> servers.merge(i.id(), BORN, (_, _) -> grown(i.spec().image())));
-        return Json.text(
-                new ObservedStack(
-                        "s", ObservedStack.State.SETTLED, "", "b", "203.0.113.9", "", "", servers));
+        return Json.text(new ObservedStack("s", ObservedStack.State.SETTLED, "", "b", "203.0.113.9", "", "", servers));
     }
 
     private static final Server BORN = new Server(Server.State.PREPARING, "", "", false);
@@ -144,7 +139,9 @@ class StackControllerTest {
     }
 
     private List<String> images() {
-        return bench.resources().list(Type.INSTANCE).stream().map(i -> i.spec().image()).toList();
+        return bench.resources().list(Type.INSTANCE).stream()
+                .map(i -> i.spec().image())
+                .toList();
     }
 
     @Test
@@ -168,9 +165,7 @@ class StackControllerTest {
         ElasticSpec was = cluster.spec().elastic().orElseThrow();
         ScalingPolicy policy = ScalingPolicy.of(1, 6, 0.7, 0.2, "connections:100", 0, List.of());
         ElasticSpec next = new ElasticSpec(was.member(), 1, policy, was.entrance(), was.rollout());
-        bench.seed.commit(
-                new TransactionBuilder(bench.store.view())
-                        .update(cluster, new ElasticClusterSpec(next)));
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).update(cluster, new ElasticClusterSpec(next)));
         connections = 250;
         pass(Duration.ofMinutes(2));
         assertThat(state().answering()).isEqualTo(5);

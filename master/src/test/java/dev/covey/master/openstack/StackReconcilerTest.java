@@ -20,8 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class StackReconcilerTest {
 
-    private static final DesiredStack ORDER =
-            order("web", server("a-1", "app-v1"), server("a-2", "app-v1"));
+    private static final DesiredStack ORDER = order("web", server("a-1", "app-v1"), server("a-2", "app-v1"));
 
     private final CloudStub cloud = new CloudStub();
     private final FakeClock clock = new FakeClock();
@@ -84,13 +83,10 @@ class StackReconcilerTest {
     @Test
     void anotherMasterGoesOnWithWhatIsThere() {
         decided(ORDER);
-        DesiredStack drained =
-                order("web", leaving(server("a-1", "app-v1")), server("a-2", "app-v1"));
+        DesiredStack drained = order("web", leaving(server("a-1", "app-v1")), server("a-2", "app-v1"));
         StackReconciler other = new StackReconciler(clock);
-        assertThat(other.reconcile(cloud.login(), ORDER, () -> {}).state())
-                .isEqualTo(State.SETTLED);
-        assertThat(other.reconcile(cloud.login(), drained, () -> {}).state())
-                .isEqualTo(State.COMING);
+        assertThat(other.reconcile(cloud.login(), ORDER, () -> {}).state()).isEqualTo(State.SETTLED);
+        assertThat(other.reconcile(cloud.login(), drained, () -> {}).state()).isEqualTo(State.COMING);
         assertThat(decided(drained).state()).isEqualTo(State.SETTLED);
         assertThat(changes()).containsExactly("POST /heat/stacks", "PUT /heat/stacks/web");
     }
@@ -116,8 +112,7 @@ class StackReconcilerTest {
         cloud.refuse("POST /heat", 403, "You have reached the maximum stacks per tenant, 5.");
         ObservedStack refused = settle(ORDER);
         assertThat(refused.state()).isEqualTo(State.FAILED);
-        assertThat(refused.why())
-                .contains("Heat at", "maximum stacks per tenant, 5 (HTTP status 403)");
+        assertThat(refused.why()).contains("Heat at", "maximum stacks per tenant, 5 (HTTP status 403)");
         assertThat(settle(ORDER)).isEqualTo(refused);
         assertThat(changes()).hasSize(1);
         clock.advance(Duration.ofSeconds(30));
@@ -126,8 +121,7 @@ class StackReconcilerTest {
 
     @Test
     void whoMayOrderNoStacksWithAnApplicationCredentialIsToldWhatHelps() {
-        CloudCredentials credentials =
-                new CloudCredentials(cloud.login().authUrl(), "", "its id", "", "", "right", "");
+        CloudCredentials credentials = new CloudCredentials(cloud.login().authUrl(), "", "its id", "", "", "right", "");
         cloud.refuse("POST /heat", 403, "Access was denied to this resource.");
         assertThat(stacks.reconcile(credentials, ORDER, () -> {}).why())
                 .contains("denied", "Log in with a user name and password");
@@ -153,22 +147,17 @@ class StackReconcilerTest {
         decided(ORDER);
         stacks.remove(cloud.login(), "web", ORDER.owner(), () -> {});
         String next = "5c7a52c9-5d18-4c52-b52d-9e6c31ad0a40";
-        DesiredStack again =
-                new DesiredStack("web", next, ORDER.entrance(), ORDER.servers(), ORDER.bastion());
+        DesiredStack again = new DesiredStack("web", next, ORDER.entrance(), ORDER.servers(), ORDER.bastion());
         assertThat(settle(again).why()).contains("earlier stack");
         assertThat(decided(again).state()).isEqualTo(State.SETTLED);
-        assertThat(changes())
-                .containsExactly(
-                        "POST /heat/stacks", "DELETE /heat/stacks/web", "POST /heat/stacks");
+        assertThat(changes()).containsExactly("POST /heat/stacks", "DELETE /heat/stacks/web", "POST /heat/stacks");
     }
 
     @Test
     void aForeignStackIsNeverTouched() {
         decided(ORDER);
         String stranger = "5c7a52c9-5d18-4c52-b52d-9e6c31ad0a40";
-        DesiredStack other =
-                new DesiredStack(
-                        "web", stranger, ORDER.entrance(), ORDER.servers(), ORDER.bastion());
+        DesiredStack other = new DesiredStack("web", stranger, ORDER.entrance(), ORDER.servers(), ORDER.bastion());
         assertThatThrownBy(() -> settle(other)).hasMessageContaining("Choose another name");
         assertThat(stacks.remove(cloud.login(), "web", stranger, () -> {})).isTrue();
         assertThat(cloud.stacks()).containsExactly("web");
@@ -181,9 +170,7 @@ class StackReconcilerTest {
         assertThat(stacks.remove(cloud.login(), "web", OWNER, () -> {})).isFalse();
         assertThat(settle(ORDER).why()).contains("earlier stack");
         assertThat(decided(ORDER).state()).isEqualTo(State.SETTLED);
-        assertThat(changes())
-                .containsExactly(
-                        "POST /heat/stacks", "DELETE /heat/stacks/web", "POST /heat/stacks");
+        assertThat(changes()).containsExactly("POST /heat/stacks", "DELETE /heat/stacks/web", "POST /heat/stacks");
         while (!stacks.remove(cloud.login(), "web", OWNER, () -> {})) {
             assertThat(cloud.stacks()).containsExactly("web");
         }
@@ -209,10 +196,9 @@ class StackReconcilerTest {
 
     @Test
     void whoMayNotActChangesNothing() {
-        Runnable deposed =
-                () -> {
-                    throw new IllegalStateException("deposed");
-                };
+        Runnable deposed = () -> {
+            throw new IllegalStateException("deposed");
+        };
         assertThatThrownBy(() -> stacks.reconcile(cloud.login(), ORDER, deposed))
                 .hasMessage("deposed");
         decided(ORDER);
@@ -253,12 +239,9 @@ class StackReconcilerTest {
     @Test
     void theOfferHasNamesAndIds() {
         ProjectInventory inventory = stacks.inventory(cloud.login());
-        assertThat(inventory.images())
-                .contains(new ProjectInventory.Item("id-of-app-v1", "app-v1"));
+        assertThat(inventory.images()).contains(new ProjectInventory.Item("id-of-app-v1", "app-v1"));
         assertThat(inventory.flavors()).extracting(ProjectInventory.Item::name).contains("small");
-        assertThat(inventory.networks())
-                .extracting(ProjectInventory.Item::name)
-                .contains("backend");
+        assertThat(inventory.networks()).extracting(ProjectInventory.Item::name).contains("backend");
         assertThat(inventory.keypairs()).containsExactly(new ProjectInventory.Item("lab", "lab"));
     }
 }

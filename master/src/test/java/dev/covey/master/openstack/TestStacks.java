@@ -16,9 +16,7 @@ final class TestStacks {
     private TestStacks() {}
 
     static DesiredStack order(String name, Server... servers) {
-        ListenerConfig config =
-                new ListenerConfig(
-                        "backend", "public", "example.test", "", 80, 8080, true, "/healthz");
+        ListenerConfig config = new ListenerConfig("backend", "public", "example.test", "", 80, 8080, true, "/healthz");
         return new DesiredStack(name, OWNER, config, List.of(servers), Optional.empty());
     }
 

@@ -34,13 +34,8 @@ class OperationsControllerTest {
         }
     }
 
-    private final EngineFixture bench =
-            new EngineFixture(
-                    new OperationsController(
-                            new JobRegistry(
-                                    List.of(
-                                            new Described("resumable", true),
-                                            new Described("single", false)))));
+    private final EngineFixture bench = new EngineFixture(new OperationsController(
+            new JobRegistry(List.of(new Described("resumable", true), new Described("single", false)))));
 
     private void start(String type) {
         bench.seed.create("o", OperationSpec.of(type, "x", "admin:a", Map.of()));
@@ -51,15 +46,8 @@ class OperationsControllerTest {
         bench.seed.change(
                 Type.OPERATION,
                 "o",
-                s ->
-                        new OperationSpec(
-                                s.type(),
-                                s.subject(),
-                                s.actor(),
-                                s.parameters(),
-                                attempt,
-                                cancelled,
-                                s.confirmation()));
+                s -> new OperationSpec(
+                        s.type(), s.subject(), s.actor(), s.parameters(), attempt, cancelled, s.confirmation()));
         bench.settle();
     }
 
@@ -76,8 +64,7 @@ class OperationsControllerTest {
     }
 
     private void fail(String why) {
-        last().end()
-                .completeExceptionally(new ProblemException(new Problem.Failed("on_purpose", why)));
+        last().end().completeExceptionally(new ProblemException(new Problem.Failed("on_purpose", why)));
         bench.settle();
     }
 
@@ -273,8 +260,7 @@ class OperationsControllerTest {
         startWithCode(1);
         fail("no route to host");
         assertThat(status().state()).isEqualTo(State.AWAITING_CODE);
-        assertThat(status().log().getLast())
-                .contains("covey operation show --code o", "no route to host");
+        assertThat(status().log().getLast()).contains("covey operation show --code o", "no route to host");
 
         bench.pass(Duration.ofSeconds(30));
         assertThat(bench.started).hasSize(1);

@@ -27,20 +27,17 @@ final class RepositoryControllerTest {
     private final EngineFixture engine = new EngineFixture(new RepositoryController());
 
     private void schedule(int everyHours, int verifyEveryHours) {
-        var repository =
-                new BackupRepository(
-                        "local",
-                        "/mnt/backups",
-                        "",
-                        ResourceSeeder.sealed("passphrase"),
-                        Optional.empty(),
-                        new RepositorySchedule(
-                                everyHours, verifyEveryHours, List.of(), 1, 0, 0, 0, 0),
-                        Map.of(),
-                        engine.clock.instant());
-        engine.seed.commit(
-                new TransactionBuilder(engine.store.view())
-                        .put(BackupRepository.PREFIX + "local", Json.bytes(repository)));
+        var repository = new BackupRepository(
+                "local",
+                "/mnt/backups",
+                "",
+                ResourceSeeder.sealed("passphrase"),
+                Optional.empty(),
+                new RepositorySchedule(everyHours, verifyEveryHours, List.of(), 1, 0, 0, 0, 0),
+                Map.of(),
+                engine.clock.instant());
+        engine.seed.commit(new TransactionBuilder(engine.store.view())
+                .put(BackupRepository.PREFIX + "local", Json.bytes(repository)));
         engine.settle();
     }
 
@@ -65,10 +62,9 @@ final class RepositoryControllerTest {
     }
 
     private Optional<Resource<OperationSpec, OperationStatus>> unfinished() {
-        var all =
-                engine.resources().list(Type.OPERATION).stream()
-                        .filter(operation -> operation.status().isEmpty())
-                        .toList();
+        var all = engine.resources().list(Type.OPERATION).stream()
+                .filter(operation -> operation.status().isEmpty())
+                .toList();
         assertThat(all).as("restic checks a repository only while it is alone").hasSizeLessThan(2);
         return all.stream().findFirst();
     }
@@ -77,21 +73,18 @@ final class RepositoryControllerTest {
     void backupsAndChecksKeepTheirOwnIntervalsAndTakeTurns() {
         schedule(4, 6);
         assertThat(run(8, OperationStatus.State.SUCCEEDED))
-                .containsExactly(
-                        "0 " + BACKUP, "0 " + CHECK, "4 " + BACKUP, "6 " + CHECK, "8 " + BACKUP);
+                .containsExactly("0 " + BACKUP, "0 " + CHECK, "4 " + BACKUP, "6 " + CHECK, "8 " + BACKUP);
     }
 
     @Test
     void aFailedBackupIsRepeatedAfterAnHour() {
         schedule(24, 0);
-        assertThat(run(2, OperationStatus.State.FAILED))
-                .containsExactly("0 " + BACKUP, "1 " + BACKUP, "2 " + BACKUP);
+        assertThat(run(2, OperationStatus.State.FAILED)).containsExactly("0 " + BACKUP, "1 " + BACKUP, "2 " + BACKUP);
     }
 
     @Test
     void aFailedCheckIsRepeatedAfterADay() {
         schedule(0, 168);
-        assertThat(run(30, OperationStatus.State.FAILED))
-                .containsExactly("0 " + CHECK, "24 " + CHECK);
+        assertThat(run(30, OperationStatus.State.FAILED)).containsExactly("0 " + CHECK, "24 " + CHECK);
     }
 }

@@ -34,9 +34,7 @@ class InboundStatusControllerTest {
 
     private void report(long generation, boolean active, String why) {
         ObservedInbound row = new ObservedInbound("w1", generation, active, why);
-        bench.seed.commit(
-                new TransactionBuilder(bench.store.view())
-                        .put(ObservedInbound.row("i1"), Json.bytes(row)));
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).put(ObservedInbound.row("i1"), Json.bytes(row)));
         bench.settle();
     }
 
@@ -77,8 +75,7 @@ class InboundStatusControllerTest {
     @Test
     void aStatusOfThePreviousVersionLoads() {
         byte[] stored = Json.utf8("{\"state\":\"Active\",\"why\":\"\",\"observedGeneration\":1}");
-        assertThat(Json.read(stored, InboundStatus.class))
-                .isEqualTo(new InboundStatus(State.ACTIVE, "", 1));
+        assertThat(Json.read(stored, InboundStatus.class)).isEqualTo(new InboundStatus(State.ACTIVE, "", 1));
     }
 
     @Test
@@ -104,12 +101,11 @@ class InboundStatusControllerTest {
         report(1, true, "");
         node(NodeStatus.State.LOST);
         assertThat(status())
-                .isEqualTo(
-                        new InboundStatus(
-                                State.UNAVAILABLE,
-                                "Server unavailable.",
-                                1,
-                                Optional.of(InboundStatus.Reason.SERVER_UNAVAILABLE)));
+                .isEqualTo(new InboundStatus(
+                        State.UNAVAILABLE,
+                        "Server unavailable.",
+                        1,
+                        Optional.of(InboundStatus.Reason.SERVER_UNAVAILABLE)));
 
         node(NodeStatus.State.READY);
         assertThat(status().state()).isEqualTo(State.ACTIVE);

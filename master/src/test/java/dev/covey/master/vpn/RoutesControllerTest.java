@@ -18,7 +18,11 @@ class RoutesControllerTest {
 
     @BeforeEach
     void twoRoutesAndTwoInbounds() {
-        bench.seed.node("w1", NodeRole.WORKER).node("w2", NodeRole.WORKER).route("a").route("b");
+        bench.seed
+                .node("w1", NodeRole.WORKER)
+                .node("w2", NodeRole.WORKER)
+                .route("a")
+                .route("b");
         bench.seed.inbound("i1", "w1", "a").inbound("i2", "w2", "a");
         inbound("i1", State.ACTIVE);
         inbound("i2", State.ACTIVE);

@@ -23,8 +23,7 @@ final class AccessTest {
     }
 
     private TestApiClient.Answer login(String name, String password) {
-        return nobody.post(
-                "/v1/session", "{\"name\":\"%s\",\"password\":\"%s\"}".formatted(name, password));
+        return nobody.post("/v1/session", "{\"name\":\"%s\",\"password\":\"%s\"}".formatted(name, password));
     }
 
     private TestApiClient browser(TestApiClient.Answer login) {
@@ -38,15 +37,13 @@ final class AccessTest {
 
     @Test
     void nobodySeesAnythingButWhatEveryoneMaySee() {
-        for (String path :
-                List.of(USERS, "/v1/clusters", "/v1/session", "/v1/admins", "/v1/audit")) {
+        for (String path : List.of(USERS, "/v1/clusters", "/v1/session", "/v1/admins", "/v1/audit")) {
             TestApiClient.Answer answer = nobody.get(path);
             assertThat(answer.status()).as(path).isEqualTo(401);
             assertThat(answer.code()).isEqualTo("unauthenticated");
             assertThat(answer.header("Content-Type")).isEqualTo("application/problem+json");
         }
-        for (String path :
-                List.of("/healthz", "/readyz", "/v1/epoch", "/v1/openapi.json", "/metrics")) {
+        for (String path : List.of("/healthz", "/readyz", "/v1/epoch", "/v1/openapi.json", "/metrics")) {
             assertThat(nobody.get(path).status()).as(path).isEqualTo(200);
         }
     }
@@ -97,43 +94,41 @@ final class AccessTest {
         root.post(USERS, "{\"name\":\"ann\"}");
         assertThat(viewer.get(USERS).status()).isEqualTo(200);
         assertThat(viewer.get("/v1/clusters/self/nodes").status()).isEqualTo(200);
-        List<TestApiClient.Answer> refused =
-                List.of(
-                        viewer.post(USERS, "{\"name\":\"x\"}"),
-                        viewer.patch(USERS + "/ann", "{\"note\":\"x\"}"),
-                        viewer.delete(USERS + "/ann"),
-                        viewer.get(USERS + "/ann/link"),
-                        viewer.get(USERS + "/ann/qr"),
-                        viewer.get("/v1/admins"),
-                        viewer.get("/v1/tokens"),
-                        viewer.get("/v1/audit"),
-                        viewer.post("/v1/clusters/self/join-strings", "{}"),
-                        viewer.delete("/v1/clusters/self/nodes/m1"));
+        List<TestApiClient.Answer> refused = List.of(
+                viewer.post(USERS, "{\"name\":\"x\"}"),
+                viewer.patch(USERS + "/ann", "{\"note\":\"x\"}"),
+                viewer.delete(USERS + "/ann"),
+                viewer.get(USERS + "/ann/link"),
+                viewer.get(USERS + "/ann/qr"),
+                viewer.get("/v1/admins"),
+                viewer.get("/v1/tokens"),
+                viewer.get("/v1/audit"),
+                viewer.post("/v1/clusters/self/join-strings", "{}"),
+                viewer.delete("/v1/clusters/self/nodes/m1"));
         assertThat(refused).allMatch(a -> a.status() == 403 && a.code().equals("viewer"));
     }
 
     @Test
     void aTokenWorksUntilItExpiresOrIsDeleted() {
-        JsonNode made =
-                root.post(
-                                "/v1/tokens",
-                                "{\"name\":\"ci\",\"role\":\"admin\","
-                                        + "\"expiresAt\":\"2030-01-02T00:00:00Z\"}")
-                        .json();
+        JsonNode made = root.post(
+                        "/v1/tokens",
+                        "{\"name\":\"ci\",\"role\":\"admin\"," + "\"expiresAt\":\"2030-01-02T00:00:00Z\"}")
+                .json();
         String text = made.path("token").asString();
         TestApiClient ci = nobody.with("Authorization", "Bearer " + text);
         assertThat(ci.post(USERS, "{\"name\":\"a\"}").status()).isEqualTo(201);
         assertThat(root.get("/v1/tokens").text()).doesNotContain(text).doesNotContain("Hash");
-        assertThat(nobody.with("Authorization", "Bearer " + text + "x").get(USERS).status())
+        assertThat(nobody.with("Authorization", "Bearer " + text + "x")
+                        .get(USERS)
+                        .status())
                 .isEqualTo(401);
         fixture.time.advance(Duration.ofDays(2));
         assertThat(ci.get(USERS).status()).isEqualTo(401);
 
-        String other =
-                root.post("/v1/tokens", "{\"name\":\"cd\",\"role\":\"viewer\"}")
-                        .json()
-                        .path("token")
-                        .asString();
+        String other = root.post("/v1/tokens", "{\"name\":\"cd\",\"role\":\"viewer\"}")
+                .json()
+                .path("token")
+                .asString();
         TestApiClient cd = nobody.with("Authorization", "Bearer " + other);
         assertThat(cd.get(USERS).status()).isEqualTo(200);
         assertThat(root.delete("/v1/tokens/cd").status()).isEqualTo(204);
@@ -166,17 +161,19 @@ final class AccessTest {
 
     @Test
     void aGivenPasswordMustBeReplacedFirst() {
-        JsonNode made = root.post("/v1/admins", "{\"name\":\"ben\",\"role\":\"admin\"}").json();
+        JsonNode made =
+                root.post("/v1/admins", "{\"name\":\"ben\",\"role\":\"admin\"}").json();
         TestApiClient.Answer login = login("ben", made.path("password").asString());
         assertThat(login.json().path("mustChangePassword").asBoolean()).isTrue();
-        TestApiClient ben = browser(login).with("Covey-Csrf", login.json().path("csrf").asString());
+        TestApiClient ben =
+                browser(login).with("Covey-Csrf", login.json().path("csrf").asString());
         assertThat(ben.get(USERS).code()).isEqualTo("password_change_required");
         String change = "{\"old\":\"%s\",\"new\":\"%s\"}";
         String old = made.path("password").asString();
-        assertThat(ben.post("/v1/session:password", change.formatted(old, "short")).status())
+        assertThat(ben.post("/v1/session:password", change.formatted(old, "short"))
+                        .status())
                 .isEqualTo(400);
-        TestApiClient.Answer changed =
-                ben.post("/v1/session:password", change.formatted(old, "a long new password"));
+        TestApiClient.Answer changed = ben.post("/v1/session:password", change.formatted(old, "a long new password"));
         assertThat(changed.status()).isEqualTo(200);
         assertThat(ben.get(USERS).status()).isEqualTo(200);
         assertThat(login("ben", old).status()).isEqualTo(401);
@@ -200,12 +197,8 @@ final class AccessTest {
                 nobody.with("Covey-Actor", "admin%3Aanna;role=admin").get(USERS);
         assertThat(claimed.status()).isEqualTo(403);
         assertThat(claimed.code()).isEqualTo("not_a_master");
-        TestApiClient.Answer login =
-                nobody.with("Covey-Forwarded-For", "198.51.100.1")
-                        .send(
-                                "POST",
-                                "/v1/session",
-                                Optional.of("{\"name\":\"anna\",\"password\":\"x\"}"));
+        TestApiClient.Answer login = nobody.with("Covey-Forwarded-For", "198.51.100.1")
+                .send("POST", "/v1/session", Optional.of("{\"name\":\"anna\",\"password\":\"x\"}"));
         assertThat(login.code()).isEqualTo("not_a_master");
     }
 }

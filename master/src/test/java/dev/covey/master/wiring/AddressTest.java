@@ -35,13 +35,11 @@ final class AddressTest {
         TestApiClient.Answer set = root.put(ADDRESS + "/virtual-ip", "{\"address\":\"10.0.0.50\"}");
         assertThat(set.json().at("/address/virtualIp/address").asString()).isEqualTo("10.0.0.50");
         root.put(ADDRESS + "/balancer", "{\"address\":\"lb.example.org:443\"}");
-        assertThat(root.get(CLUSTER).json().at("/address/balancer").asString())
-                .isEqualTo("lb.example.org:443");
-        String line =
-                root.post(CLUSTER + "/join-strings", "{\"role\":\"worker\"}")
-                        .json()
-                        .path("joinString")
-                        .asString();
+        assertThat(root.get(CLUSTER).json().at("/address/balancer").asString()).isEqualTo("lb.example.org:443");
+        String line = root.post(CLUSTER + "/join-strings", "{\"role\":\"worker\"}")
+                .json()
+                .path("joinString")
+                .asString();
         assertThat(JoinString.parse(line).masters())
                 .endsWith(new HostPort("10.0.0.50", 8443), new HostPort("lb.example.org", 443));
 
@@ -55,13 +53,13 @@ final class AddressTest {
     @Test
     void whatCannotWorkIsRefused() {
         machine.able = false;
-        assertThat(root.put(ADDRESS + "/virtual-ip", "{\"address\":\"10.0.0.50\"}").code())
+        assertThat(root.put(ADDRESS + "/virtual-ip", "{\"address\":\"10.0.0.50\"}")
+                        .code())
                 .isEqualTo("no_virtual_ip");
         machine.able = true;
         for (String bad : new String[] {"::1", "127.0.0.1", "224.0.0.1", "10.0.0.256", "x", ""}) {
-            assertThat(
-                            root.put(ADDRESS + "/virtual-ip", "{\"address\":\"%s\"}".formatted(bad))
-                                    .status())
+            assertThat(root.put(ADDRESS + "/virtual-ip", "{\"address\":\"%s\"}".formatted(bad))
+                            .status())
                     .as(bad)
                     .isEqualTo(400);
         }
@@ -72,22 +70,20 @@ final class AddressTest {
 
     @Test
     void aDnsServerIsAskedBeforeItIsTrusted() {
-        String good =
-                """
+        String good = """
                 {"name":"covey.example.org","server":"127.0.0.1:1","keyName":"covey",
                  "secret":"c2VjcmV0"}\
                 """;
         TestApiClient.Answer away = root.put(ADDRESS + "/dns-name", good);
         assertThat(away.code()).isEqualTo("dns_failed");
         assertThat(away.text()).contains("it does not answer").doesNotContain("c2VjcmV0");
-        for (String bad :
-                new String[] {
-                    good.replace("covey.example.org", "covey"),
-                    good.replace("covey.example.org", "covey..org"),
-                    good.replace("\"covey\"", "\"a b\""),
-                    good.replace("c2VjcmV0", "correct horse"),
-                    good.replace("127.0.0.1:1", "127.0.0.1:0")
-                }) {
+        for (String bad : new String[] {
+            good.replace("covey.example.org", "covey"),
+            good.replace("covey.example.org", "covey..org"),
+            good.replace("\"covey\"", "\"a b\""),
+            good.replace("c2VjcmV0", "correct horse"),
+            good.replace("127.0.0.1:1", "127.0.0.1:0")
+        }) {
             assertThat(root.put(ADDRESS + "/dns-name", bad).status()).as(bad).isEqualTo(400);
         }
     }

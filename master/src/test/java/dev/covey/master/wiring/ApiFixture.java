@@ -68,8 +68,7 @@ public final class ApiFixture implements AutoCloseable {
     /** The password of the administrator {@code anna}. */
     public static final String PASSWORD = "correct horse battery";
 
-    private static final PasswordHasher PASSWORDS =
-            new PasswordHasher(IdGenerator.secure()::secret);
+    private static final PasswordHasher PASSWORDS = new PasswordHasher(IdGenerator.secure()::secret);
     private static final String HASH = PASSWORDS.hash(PASSWORD);
 
     /** The store behind it. */
@@ -128,10 +127,7 @@ public final class ApiFixture implements AutoCloseable {
     }
 
     /** A master of a store that may have others. */
-    public ApiFixture(
-            MemoryStore store,
-            String self,
-            Function<StoreReader, ActiveMasterForwarder> forwarder) {
+    public ApiFixture(MemoryStore store, String self, Function<StoreReader, ActiveMasterForwarder> forwarder) {
         this.store = store;
         this.self = self;
         this.quorum = new StubQuorum(self);
@@ -144,15 +140,10 @@ public final class ApiFixture implements AutoCloseable {
         ResourceSeeder seed = new ResourceSeeder(store);
         seed.cluster(CLUSTER);
         TransactionBuilder builder = new TransactionBuilder(store.view());
+        builder.create(ResourceMeta.first(NODE, "master-1", time.instant()), node(NodeRole.MASTER, NodeRole.WORKER));
+        builder.create(ResourceMeta.first("a1", "anna", time.instant()), new AdminSpec(AccessRole.ADMIN, HASH, false));
         builder.create(
-                ResourceMeta.first(NODE, "master-1", time.instant()),
-                node(NodeRole.MASTER, NodeRole.WORKER));
-        builder.create(
-                ResourceMeta.first("a1", "anna", time.instant()),
-                new AdminSpec(AccessRole.ADMIN, HASH, false));
-        builder.create(
-                ResourceMeta.first("a2", "victor", time.instant()),
-                new AdminSpec(AccessRole.VIEWER, HASH, false));
+                ResourceMeta.first("a2", "victor", time.instant()), new AdminSpec(AccessRole.VIEWER, HASH, false));
         builder.put(FeatureLevel.latest().row());
         seed.commit(builder);
         return this;
@@ -179,10 +170,7 @@ public final class ApiFixture implements AutoCloseable {
     /** Serves on a free port. */
     public int start(Optional<SSLContext> tls, HttpLimits limits) {
         MasterApi started =
-                new MasterApi(
-                        ports(),
-                        new EmbeddedHttpServer.Listen("127.0.0.1", 0, tls, limits),
-                        Optional.empty());
+                new MasterApi(ports(), new EmbeddedHttpServer.Listen("127.0.0.1", 0, tls, limits), Optional.empty());
         api = started;
         return started.port();
     }
@@ -221,8 +209,7 @@ public final class ApiFixture implements AutoCloseable {
 
     private NodeRequestBroker errands() {
         NodeRequestBroker broker =
-                new NodeRequestBroker(
-                        worker, tasks, ids, store::view, NodeRequestBroker.RECONNECT_TIMEOUT);
+                new NodeRequestBroker(worker, tasks, ids, store::view, NodeRequestBroker.RECONNECT_TIMEOUT);
         worker.answersTo(broker);
         return broker;
     }

@@ -14,13 +14,14 @@ import tools.jackson.databind.JsonNode;
 
 final class BackupsApiTest {
     private static final String BACKUPS = "/v1/clusters/self/backups";
-    private static final String BUCKET =
-            """
+    private static final String BUCKET = """
             {"to": "s3://lab/covey", "endpoint": "http://127.0.0.1:1", "everyHours": 6,
              "passphrase": "an iron, often", "accessKey": "id", "secretKey": "very-secret"}
             """;
 
-    @TempDir Path disk;
+    @TempDir
+    Path disk;
+
     private final ApiFixture fixture = new ApiFixture();
     private final TestApiClient root = fixture.start().root();
 
@@ -34,18 +35,15 @@ final class BackupsApiTest {
         assertThat(root.get(BACKUPS).json().has("to")).isFalse();
         assertThat(root.post(BACKUPS, "{}").code()).isEqualTo("no_backup_place");
         TestApiClient.Answer changed =
-                root.patch(
-                        BACKUPS,
-                        "{\"to\":\"%s\",\"passphrase\":\"an iron, often\"}".formatted(disk));
+                root.patch(BACKUPS, "{\"to\":\"%s\",\"passphrase\":\"an iron, often\"}".formatted(disk));
         assertThat(changed.status()).as(changed.text()).isEqualTo(200);
-        for (String name :
-                new String[] {
-                    "covey-c0ffee00-20310101T030000Z.backup",
-                    "covey-c0ffee00-20310102T030000Z.backup",
-                    "covey-0therone-20310103T030000Z.backup",
-                    "covey-c0ffee00-20319901T030000Z.backup",
-                    "notes.txt"
-                }) {
+        for (String name : new String[] {
+            "covey-c0ffee00-20310101T030000Z.backup",
+            "covey-c0ffee00-20310102T030000Z.backup",
+            "covey-0therone-20310103T030000Z.backup",
+            "covey-c0ffee00-20319901T030000Z.backup",
+            "notes.txt"
+        }) {
             Files.writeString(disk.resolve(name), name);
         }
         JsonNode shown = root.get(BACKUPS).json();
@@ -62,21 +60,19 @@ final class BackupsApiTest {
     void secretsAreKeptAndNeverShown() {
         assertThat(root.patch(BACKUPS, BUCKET).status()).isEqualTo(200);
         assertThat(root.patch(BACKUPS, "{\"keep\": 3}").status()).isEqualTo(200);
-        var schedule =
-                new Resources(fixture.store.view())
-                        .list(Type.OWN_CLUSTER)
-                        .getFirst()
-                        .spec()
-                        .backups()
-                        .orElseThrow();
+        var schedule = new Resources(fixture.store.view())
+                .list(Type.OWN_CLUSTER)
+                .getFirst()
+                .spec()
+                .backups()
+                .orElseThrow();
         assertThat(schedule.keep()).isEqualTo(3);
         assertThat(schedule.everyHours()).isEqualTo(6);
         assertThat(schedule.access()).isPresent();
         assertThat(schedule.toString()).doesNotContain("iron", "very-secret");
-        String all =
-                root.get(BACKUPS).text()
-                        + root.get("/v1/clusters/self").text()
-                        + root.get("/v1/audit").text();
+        String all = root.get(BACKUPS).text()
+                + root.get("/v1/clusters/self").text()
+                + root.get("/v1/audit").text();
         assertThat(all).contains("s3://lab/covey").doesNotContain("iron", "very-secret");
         assertThat(root.get(BACKUPS).json().path("trouble").asString())
                 .contains("s3://lab/covey, but: it does not answer");

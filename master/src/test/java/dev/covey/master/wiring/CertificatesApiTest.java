@@ -28,19 +28,17 @@ final class CertificatesApiTest {
 
     private void holds(String node, Use use, Duration left) {
         Instant now = fixture.time.instant();
-        Item item =
-                new Item(
-                        use,
-                        "CN=" + node,
-                        "CN=ca",
-                        ResourceSeeder.pin(node),
-                        ResourceSeeder.pin(node),
-                        now.minus(Duration.ofHours(20)),
-                        now.plus(left));
+        Item item = new Item(
+                use,
+                "CN=" + node,
+                "CN=ca",
+                ResourceSeeder.pin(node),
+                ResourceSeeder.pin(node),
+                now.minus(Duration.ofHours(20)),
+                now.plus(left));
         TransactionBuilder builder = new TransactionBuilder(fixture.store.view());
         builder.put(
-                ObservedCertificates.row(node),
-                Json.bytes(new ObservedCertificates(node, List.of(item), List.of())));
+                ObservedCertificates.row(node), Json.bytes(new ObservedCertificates(node, List.of(item), List.of())));
         new ResourceSeeder(fixture.store).commit(builder);
     }
 
@@ -70,7 +68,8 @@ final class CertificatesApiTest {
         assertThat(root.post(path, "{\"what\":\"all\"}").status()).isEqualTo(400);
         assertThat(root.post(path, "{\"what\":\"authority\",\"node\":\"m1\"}").status())
                 .isEqualTo(400);
-        assertThat(root.post(path, "{\"what\":\"nodes\",\"node\":\"m9\"}").status()).isEqualTo(404);
+        assertThat(root.post(path, "{\"what\":\"nodes\",\"node\":\"m9\"}").status())
+                .isEqualTo(404);
         assertThat(root.post(path, "{\"what\":\"nodes\",\"node\":\"m1\"}").code())
                 .isEqualTo("node_not_ready");
         TestApiClient.Answer begun = root.post(path, "{\"what\":\"authority\"}");

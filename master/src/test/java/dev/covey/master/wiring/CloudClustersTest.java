@@ -17,8 +17,7 @@ final class CloudClustersTest {
 
     private static final String CLOUDS = "/v1/clusters/self/clouds";
     private static final String CLUSTERS = "/v1/clusters";
-    private static final String SHOP =
-            """
+    private static final String SHOP = """
             {"name": "shop", "provider": "openstack", "image": "app-v1", "flavor": "small",
              "port": 80, "userData": "#!/bin/sh hush"}\
             """;
@@ -37,8 +36,7 @@ final class CloudClustersTest {
         return """
         {"name": "north", "authUrl": "%s", "user": "%s", "domain": "Default",
          "project": "demo", "secret": "right", "network": "backend"}\
-        """
-                .formatted(stub.login().authUrl(), stub.login().user());
+        """.formatted(stub.login().authUrl(), stub.login().user());
     }
 
     private void added() {
@@ -55,14 +53,12 @@ final class CloudClustersTest {
 
     @Test
     void aCloudIsAddedOnlyIfItLetsCoveyInAndHasWhatIsSaid() {
-        for (List<String> bad :
-                List.of(
-                        List.of("\"right\"", "\"wrong\"", "cloud_login"),
-                        List.of("\"backend\"", "\"moon\"", "network"),
-                        List.of("http://", "ftp://", "authUrl"),
-                        List.of("\"demo\", \"secret\"", "\"\", \"secret\"", "project"))) {
-            TestApiClient.Answer answer =
-                    root.post(CLOUDS, north().replace(bad.get(0), bad.get(1)));
+        for (List<String> bad : List.of(
+                List.of("\"right\"", "\"wrong\"", "cloud_login"),
+                List.of("\"backend\"", "\"moon\"", "network"),
+                List.of("http://", "ftp://", "authUrl"),
+                List.of("\"demo\", \"secret\"", "\"\", \"secret\"", "project"))) {
+            TestApiClient.Answer answer = root.post(CLOUDS, north().replace(bad.get(0), bad.get(1)));
             assertThat(answer.status()).as(answer.text()).isGreaterThanOrEqualTo(400);
             assertThat(answer.text()).contains(bad.get(2)).doesNotContain("\"wrong\"");
         }
@@ -76,17 +72,13 @@ final class CloudClustersTest {
     void aClusterIsMadeOfWhatTheOnlyCloudHas() {
         assertThat(root.post(CLUSTERS, SHOP).text()).contains("cloud", "there are 0");
         added();
-        for (List<String> bad :
-                List.of(
-                        List.of("app-v1", "app-v9", "image"),
-                        List.of("\"small\"", "\"m9\"", "flavor"),
-                        List.of("\"port\"", "\"zone\": \"a\", \"port\"", "zone"),
-                        List.of("\"port\"", "\"command\": [\"a\"], \"port\"", "command"),
-                        List.of(
-                                "\"port\"",
-                                "\"maxSize\": 4, \"scaleBy\": \"requests:5\", \"port\"",
-                                "scaleBy"),
-                        List.of("openstack", "workers", "image"))) {
+        for (List<String> bad : List.of(
+                List.of("app-v1", "app-v9", "image"),
+                List.of("\"small\"", "\"m9\"", "flavor"),
+                List.of("\"port\"", "\"zone\": \"a\", \"port\"", "zone"),
+                List.of("\"port\"", "\"command\": [\"a\"], \"port\"", "command"),
+                List.of("\"port\"", "\"maxSize\": 4, \"scaleBy\": \"requests:5\", \"port\"", "scaleBy"),
+                List.of("openstack", "workers", "image"))) {
             TestApiClient.Answer answer = root.post(CLUSTERS, SHOP.replace(bad.get(0), bad.get(1)));
             assertThat(answer.status()).as(answer.text()).isBetween(400, 409);
             assertThat(answer.text()).contains(bad.get(2)).doesNotContain("hush");
@@ -106,23 +98,14 @@ final class CloudClustersTest {
         added();
         assertThat(root.post("/v1/clusters/self/routes", "{\"name\": \"pool\"}").status())
                 .isEqualTo(201);
-        String crowd =
-                """
+        String crowd = """
                 {"name": "crowd", "provider": "openstack", "image": "app-v1", "flavor": "small",
                  "maxSize": 4, "vpnRoute": "pool", "masquerade": "www.example.com"}\
                 """;
-        for (List<String> bad :
-                List.of(
-                        List.of(
-                                "\"maxSize\"",
-                                "\"userData\": \"#!/bin/sh\", \"maxSize\"",
-                                "userData"),
-                        List.of(
-                                "\"maxSize\"",
-                                "\"scaleBy\": \"requests:5\", \"maxSize\"",
-                                "scaleBy"))) {
-            TestApiClient.Answer answer =
-                    root.post(CLUSTERS, crowd.replace(bad.get(0), bad.get(1)));
+        for (List<String> bad : List.of(
+                List.of("\"maxSize\"", "\"userData\": \"#!/bin/sh\", \"maxSize\"", "userData"),
+                List.of("\"maxSize\"", "\"scaleBy\": \"requests:5\", \"maxSize\"", "scaleBy"))) {
+            TestApiClient.Answer answer = root.post(CLUSTERS, crowd.replace(bad.get(0), bad.get(1)));
             assertThat(answer.status()).as(answer.text()).isEqualTo(400);
             assertThat(answer.text()).contains(bad.get(2));
         }
@@ -133,7 +116,8 @@ final class CloudClustersTest {
     void whatServersAreMadeOfChangesAndWhereTheyAreDoesNot() {
         added();
         String shop = made();
-        assertThat(root.patch(shop, "{\"minSize\": 4, \"maxSize\": 4}").status()).isEqualTo(200);
+        assertThat(root.patch(shop, "{\"minSize\": 4, \"maxSize\": 4}").status())
+                .isEqualTo(200);
         assertThat(root.patch(shop, "{\"image\": \"app-v9\"}").text()).contains("image");
         assertThat(root.patch(shop, "{\"image\": \"app-v2\"}").status()).isEqualTo(202);
         assertThat(root.patch(shop, "{\"userData\": \"\"}").status()).isEqualTo(202);

@@ -48,7 +48,9 @@ final class ClusterDeletionTest {
     private static final String SELF = "/v1/clusters/self";
     private static final String PASSPHRASE = "an iron, often";
 
-    @TempDir Path disk;
+    @TempDir
+    Path disk;
+
     private final ApiFixture fixture = new ApiFixture();
     private final TestApiClient root = fixture.start().root();
     private final TaskRunner tasks = new TaskRunner("jobs");
@@ -66,8 +68,7 @@ final class ClusterDeletionTest {
     void thePlanListsWhatStopsAndWhyTheDeletionIsRefused() {
         root.post(SELF + "/users", "{\"name\":\"ann\"}");
         JsonNode plan = root.delete(SELF + "?plan=true").json();
-        assertThat(plan.path("removes").findValuesAsString("name"))
-                .containsExactly("master-1", "ann");
+        assertThat(plan.path("removes").findValuesAsString("name")).containsExactly("master-1", "ann");
         assertThat(plan.at("/refusal/code").asString()).isEqualTo("no_backup_place");
         assertThat(root.delete(SELF + "?force=true").code()).isEqualTo("no_backup_place");
         backUpTo(disk);
@@ -107,9 +108,7 @@ final class ClusterDeletionTest {
         backUpTo(disk);
         ResourceSeeder seeder = new ResourceSeeder(fixture.store);
         createUser("ann");
-        seeder.commit(
-                new TransactionBuilder(fixture.store.view())
-                        .put(new HeldStack("north", "shop", "").put("shop")));
+        seeder.commit(new TransactionBuilder(fixture.store.view()).put(new HeldStack("north", "shop", "").put("shop")));
         String operation = request();
         confirm(operation);
         lead();
@@ -127,17 +126,13 @@ final class ClusterDeletionTest {
         assertThat(root.get(operation).text()).contains("'master-1' does not respond");
         assertThat(createUser("after").code()).isEqualTo("cluster_deleted");
         Path file = Path.of(root.get(SELF).json().at("/deletion/backup").asString());
-        assertThat(
-                        new Resources(
-                                        new KeySpaceView(
-                                                BackupArchive.read(file, PASSPHRASE).state()))
-                                .named(Type.USER, "ann"))
+        assertThat(new Resources(new KeySpaceView(
+                                BackupArchive.read(file, PASSPHRASE).state()))
+                        .named(Type.USER, "ann"))
                 .isPresent();
         assertThat(DeletionRecord.finished(fixture.store.view())).isPresent();
-        assertThat(
-                        DeletionRecord.committed(
-                                new KeySpaceView(
-                                        StoreIncarnation.next(fixture.store.view().keys(), 2))))
+        assertThat(DeletionRecord.committed(new KeySpaceView(
+                        StoreIncarnation.next(fixture.store.view().keys(), 2))))
                 .as("after a restore")
                 .isEmpty();
     }
@@ -145,8 +140,7 @@ final class ClusterDeletionTest {
     @Test
     void theRestoreCommandQuotesWhatALinkedClusterReports() {
         var tombstone = new ClusterTombstone(Instant.EPOCH, "eve", "/a'; reboot", "m", "", "");
-        assertThat(tombstone.restoreCommand())
-                .isEqualTo("covey backup restore \"/a'; reboot\" --service");
+        assertThat(tombstone.restoreCommand()).isEqualTo("covey backup restore \"/a'; reboot\" --service");
     }
 
     private TestApiClient.Answer createUser(String name) {
@@ -154,9 +148,7 @@ final class ClusterDeletionTest {
     }
 
     private void backUpTo(Path directory) {
-        String body =
-                "{\"to\":\"%s\",\"passphrase\":\"%s\",\"everyHours\":0}"
-                        .formatted(directory, PASSPHRASE);
+        String body = "{\"to\":\"%s\",\"passphrase\":\"%s\",\"everyHours\":0}".formatted(directory, PASSPHRASE);
         assertThat(root.patch(SELF + "/backups", body).status()).isEqualTo(200);
     }
 
@@ -167,26 +159,24 @@ final class ClusterDeletionTest {
     }
 
     private void confirm(String operation) {
-        assertThat(root.post(operation + ":confirm", root.get(operation + "/code").text()).status())
+        assertThat(root.post(
+                                operation + ":confirm",
+                                root.get(operation + "/code").text())
+                        .status())
                 .isEqualTo(200);
     }
 
     private void awaitState(String operation, String state) {
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(
-                        () -> {
-                            JsonNode status = root.get(operation).json().path("status");
-                            assertThat(status.path("state").asString(""))
-                                    .as(status.toString())
-                                    .isEqualTo(state);
-                        });
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            JsonNode status = root.get(operation).json().path("status");
+            assertThat(status.path("state").asString("")).as(status.toString()).isEqualTo(state);
+        });
     }
 
     private BackupArchive archive() {
         backupsWritten.incrementAndGet();
         return new BackupArchive(
-                new BackupArchive.Origin(
-                        ApiFixture.CLUSTER, ApiFixture.NODE, fixture.time.instant(), "1"),
+                new BackupArchive.Origin(ApiFixture.CLUSTER, ApiFixture.NODE, fixture.time.instant(), "1"),
                 TrustBundle.of(fixture.keys.authority().certificate()),
                 fixture.keys,
                 fixture.store.view().keys());
@@ -198,33 +188,22 @@ final class ClusterDeletionTest {
         IdGenerator ids = IdGenerator.secure();
         StoreSealer seals = fixture.ports().trust().seals();
         ResourceCache cache = new ResourceCache();
-        var job =
-                new ClusterDeletionJob(
-                        new JobCommandRunner(
-                                new CommandRunner(fixture.store, fixture.time, ids, cache)),
-                        new BackupJob(
-                                new BackupJob.Dependencies(
-                                        this::archive,
-                                        disk,
-                                        new BackupTargetResolver(clock),
-                                        seals,
-                                        ids::secret)),
-                        fixture.telemetry,
-                        clock,
-                        TaskRunner::pause);
-        var context =
-                new MasterContext(
-                        ApiFixture.NODE,
-                        new MasterContext.Storage(fixture.store, cache, fixture.quorum),
-                        new MasterContext.Timing(clock, new ClusterTime(fixture.time)),
-                        ids,
-                        new MasterContext.Secrets(
-                                seals::open,
-                                (_, _, _) -> new CompletableFuture<>(),
-                                _ -> new byte[] {1}),
-                        fixture.telemetry,
-                        new JobRegistry(List.of(job)),
-                        tasks);
+        var job = new ClusterDeletionJob(
+                new JobCommandRunner(new CommandRunner(fixture.store, fixture.time, ids, cache)),
+                new BackupJob(new BackupJob.Dependencies(
+                        this::archive, disk, new BackupTargetResolver(clock), seals, ids::secret)),
+                fixture.telemetry,
+                clock,
+                TaskRunner::pause);
+        var context = new MasterContext(
+                ApiFixture.NODE,
+                new MasterContext.Storage(fixture.store, cache, fixture.quorum),
+                new MasterContext.Timing(clock, new ClusterTime(fixture.time)),
+                ids,
+                new MasterContext.Secrets(seals::open, (_, _, _) -> new CompletableFuture<>(), _ -> new byte[] {1}),
+                fixture.telemetry,
+                new JobRegistry(List.of(job)),
+                tasks);
         terms.add(new ControlPlane(context, StepScheduler.threads(clock)).start());
     }
 }

@@ -24,11 +24,7 @@ final class ConfirmingTest {
     void worker() {
         new ResourceSeeder(fixture.store)
                 .node("w1", NodeRole.WORKER)
-                .status(
-                        Kind.NODE,
-                        "w1",
-                        new NodeStatus(
-                                NodeStatus.State.READY, Instant.EPOCH, "", "0.1.0", List.of()));
+                .status(Kind.NODE, "w1", new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", "0.1.0", List.of()));
     }
 
     @AfterEach
@@ -94,11 +90,10 @@ final class ConfirmingTest {
     @Test
     void onlyRootOnTheMachineReadsTheCode() {
         JsonNode operation = swap();
-        String token =
-                root.post("/v1/tokens", "{\"name\":\"ci\",\"role\":\"admin\"}")
-                        .json()
-                        .path("token")
-                        .asString();
+        String token = root.post("/v1/tokens", "{\"name\":\"ci\",\"role\":\"admin\"}")
+                .json()
+                .path("token")
+                .asString();
         TestApiClient admin = fixture.caller().with("Authorization", "Bearer " + token);
         assertThat(admin.get(of(operation, "")).status()).isEqualTo(200);
         assertThat(admin.get(of(operation, "/code")).code()).isEqualTo("root_only");
@@ -120,8 +115,7 @@ final class ConfirmingTest {
     void whoIsNoWorkerTakesNothingOver() {
         assertThat(root.post(SELF + "/nodes/nobody:makeMaster", "{}").status()).isEqualTo(404);
         new ResourceSeeder(fixture.store).node("w2", NodeRole.WORKER).node("v1", NodeRole.WITNESS);
-        assertThat(root.post(SELF + "/nodes/w2:makeMaster", "{}").code())
-                .isEqualTo("node_not_ready");
+        assertThat(root.post(SELF + "/nodes/w2:makeMaster", "{}").code()).isEqualTo("node_not_ready");
         assertThat(root.post(SELF + "/nodes/v1:makeMaster", "{}").code()).isEqualTo("not_a_worker");
     }
 }

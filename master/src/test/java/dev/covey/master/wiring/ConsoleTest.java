@@ -34,8 +34,7 @@ final class ConsoleTest {
         TestApiClient.Answer script = browser.get("/assets/app-B1gHash9.js");
         assertThat(script.header("Cache-Control")).contains("immutable");
         assertThat(script.text()).contains("console.log");
-        TestApiClient.Answer zipped =
-                browser.with("Accept-Encoding", "gzip").get("/assets/app-B1gHash9.js");
+        TestApiClient.Answer zipped = browser.with("Accept-Encoding", "gzip").get("/assets/app-B1gHash9.js");
         assertThat(zipped.header("Content-Encoding")).isEqualTo("gzip");
         TestApiClient.Answer same =
                 browser.with("If-None-Match", script.header("ETag")).get("/assets/app-B1gHash9.js");
@@ -53,8 +52,7 @@ final class ConsoleTest {
 
     @Test
     void aBareServerGetsScriptAndPackage() {
-        assertThat(browser.get("/install.sh").text())
-                .contains("fetch https://203.0.113.7:8443/package\n");
+        assertThat(browser.get("/install.sh").text()).contains("fetch https://203.0.113.7:8443/package\n");
         assertThat(browser.get("/package/covey-linux-amd64.tar.gz").text()).isEqualTo("a package");
         assertThat(browser.get("/metrics").text()).contains("covey_active 1.0");
         assertThat(browser.get("/healthz").status()).isEqualTo(200);
@@ -64,11 +62,10 @@ final class ConsoleTest {
     void headIsGetWithoutABody() {
         TestApiClient root = browser.root();
         root.post("/v1/clusters/self/users", "{\"name\":\"ann\"}");
-        String url =
-                root.get("/v1/clusters/self/users/ann/link")
-                        .json()
-                        .path("subscriptionUrl")
-                        .asString();
+        String url = root.get("/v1/clusters/self/users/ann/link")
+                .json()
+                .path("subscriptionUrl")
+                .asString();
         String path = url.substring(url.indexOf("/sub/"));
         TestApiClient app = browser.with("Accept", "*/*");
         for (String each : new String[] {path, "/healthz", "/", "/install.sh"}) {

@@ -54,8 +54,7 @@ class ControlPlaneTest {
                         new SeededIdGenerator(1),
                         new MasterContext.Secrets(
                                 (row, secret) -> ResourceSeeder.open(secret),
-                                (node, request, keys) ->
-                                        CompletableFuture.failedStage(new AssertionError()),
+                                (node, request, keys) -> CompletableFuture.failedStage(new AssertionError()),
                                 content -> new byte[] {1}),
                         new ClusterMetrics(),
                         new JobRegistry(List.of()),
@@ -105,8 +104,9 @@ class ControlPlaneTest {
             Agent agent = new Agent();
             AgentStreamAcceptor.Listener listener = acceptor.opened(agent);
             if (!agent.closed) {
-                listener.onMessage(
-                        FromAgent.newBuilder().setRegister(Register.getDefaultInstance()).build());
+                listener.onMessage(FromAgent.newBuilder()
+                        .setRegister(Register.getDefaultInstance())
+                        .build());
             }
             return agent;
         }
@@ -249,8 +249,7 @@ class ControlPlaneTest {
         plane1.close();
         try (ControlPlane plane = plane("m1", real, StepScheduler.threads(real)).start()) {
             Agent agent = Agent.of(plane);
-            await().atMost(Duration.ofSeconds(20))
-                    .until(() -> agent.kinds().contains(FromMaster.MessageCase.WELCOME));
+            await().atMost(Duration.ofSeconds(20)).until(() -> agent.kinds().contains(FromMaster.MessageCase.WELCOME));
             await().atMost(Duration.ofSeconds(20)).until(() -> state() == NodeStatus.State.READY);
         }
     }

@@ -19,8 +19,7 @@ import tools.jackson.databind.JsonNode;
 final class ElasticClustersTest {
 
     private static final String CLUSTERS = "/v1/clusters";
-    private static final String SHOP =
-            """
+    private static final String SHOP = """
             {"name": "shop", "image": "one", "flavor": "small", "port": 80, "minSize": 2,
              "environment": {"KEY": "hush"}}\
             """;
@@ -82,7 +81,8 @@ final class ElasticClustersTest {
             assertThat(root.patch(shop, patch.formatted(bad)).text()).contains("an IP address or");
         }
         assertThat(root.patch(shop, patch.formatted("2001:db8::/32")).status()).isEqualTo(200);
-        assertThat(root.patch(shop, "{\"maxConnectionsPerClient\": 7}").status()).isEqualTo(200);
+        assertThat(root.patch(shop, "{\"maxConnectionsPerClient\": 7}").status())
+                .isEqualTo(200);
         JsonNode elastic = root.get(shop).json().path("elastic");
         assertThat(elastic.path("drainSeconds").asInt(0)).isEqualTo(60);
         assertThat(elastic.path("requestTimeoutSeconds").asInt(0)).isEqualTo(5);
@@ -96,7 +96,8 @@ final class ElasticClustersTest {
         assertThat(root.patch(shop, "{\"maxSize\": 5}").status()).isEqualTo(200);
         assertThat(root.patch(shop, "{\"image\": \"one\"}").status()).isEqualTo(200);
         assertThat(root.patch(shop, "{\"image\": \"two\"}").status()).isEqualTo(202);
-        assertThat(root.patch(shop, "{\"environment\": {\"KEY\": null}}").status()).isEqualTo(202);
+        assertThat(root.patch(shop, "{\"environment\": {\"KEY\": null}}").status())
+                .isEqualTo(202);
         JsonNode elastic = root.get(shop).json().path("elastic");
         assertThat(elastic.path("imageName").asString("")).isEqualTo("two");
         assertThat(elastic.path("maxSize").asInt(0)).isEqualTo(5);
@@ -107,17 +108,13 @@ final class ElasticClustersTest {
     void aVersionNumberIsNotReusedAfterARollback() {
         String shop = made();
         String id = shop().path("id").asString("");
-        ElasticState state =
-                ElasticState.first(2)
-                        .rolledBack(2, new ElasticState.Refusal(Instant.EPOCH, "It failed."));
-        new ResourceSeeder(fixture.store)
-                .commit(new TransactionBuilder(fixture.store.view()).put(state.put(id)));
+        ElasticState state = ElasticState.first(2).rolledBack(2, new ElasticState.Refusal(Instant.EPOCH, "It failed."));
+        new ResourceSeeder(fixture.store).commit(new TransactionBuilder(fixture.store.view()).put(state.put(id)));
         assertThat(root.patch(shop, "{\"image\": \"one\"}").status()).isEqualTo(200);
-        assertThat(
-                        root.patch(shop, "{\"image\": \"two\"}")
-                                .json()
-                                .at("/parameters/version")
-                                .asString(""))
+        assertThat(root.patch(shop, "{\"image\": \"two\"}")
+                        .json()
+                        .at("/parameters/version")
+                        .asString(""))
                 .isEqualTo("3");
     }
 
@@ -136,18 +133,17 @@ final class ElasticClustersTest {
 
     @Test
     void badInputIsRefusedByItsField() {
-        for (List<String> bad :
-                List.of(
-                        List.of("\"port\": 80", "\"port\": 0", "port"),
-                        List.of("\"port\": 80", "\"port\": \"x\"", "port"),
-                        List.of("\"port\": 80", "\"port\": 80, \"colour\": 1", "colour"),
-                        List.of("\"minSize\": 2", "\"minSize\": 101", "minSize"),
-                        List.of("\"minSize\": 2", "\"minSize\": 3, \"maxSize\": 2", "maxSize"),
-                        List.of("\"port\": 80", "\"port\": 80, \"protocol\": \"udp\"", "protocol"),
-                        List.of("\"port\": 80", "\"port\": 80, \"healthPath\": \"a b\"", "health"),
-                        List.of("\"port\": 80", "\"port\": 80, \"provider\": \"moon\"", "provider"),
-                        List.of("\"one\"", "\"half\"", "half"),
-                        List.of("\"one\"", "\"none\"", "none"))) {
+        for (List<String> bad : List.of(
+                List.of("\"port\": 80", "\"port\": 0", "port"),
+                List.of("\"port\": 80", "\"port\": \"x\"", "port"),
+                List.of("\"port\": 80", "\"port\": 80, \"colour\": 1", "colour"),
+                List.of("\"minSize\": 2", "\"minSize\": 101", "minSize"),
+                List.of("\"minSize\": 2", "\"minSize\": 3, \"maxSize\": 2", "maxSize"),
+                List.of("\"port\": 80", "\"port\": 80, \"protocol\": \"udp\"", "protocol"),
+                List.of("\"port\": 80", "\"port\": 80, \"healthPath\": \"a b\"", "health"),
+                List.of("\"port\": 80", "\"port\": 80, \"provider\": \"moon\"", "provider"),
+                List.of("\"one\"", "\"half\"", "half"),
+                List.of("\"one\"", "\"none\"", "none"))) {
             TestApiClient.Answer answer = root.post(CLUSTERS, SHOP.replace(bad.get(0), bad.get(1)));
             assertThat(answer.status()).as(answer.text()).isBetween(400, 409);
             assertThat(answer.text()).contains(bad.get(2)).doesNotContain("hush");
@@ -158,8 +154,7 @@ final class ElasticClustersTest {
     @Test
     void twoClustersNeverHaveOnePortAndNothingTheyAreMadeOfIsDeleted() {
         String shop = made();
-        assertThat(root.post(CLUSTERS, SHOP.replace("shop", "other")).code())
-                .isEqualTo("port_taken");
+        assertThat(root.post(CLUSTERS, SHOP.replace("shop", "other")).code()).isEqualTo("port_taken");
         assertThat(root.delete("/v1/clusters/self/images/one").code()).isEqualTo("in_use");
         assertThat(root.delete(shop + "?plan=true").text()).contains("Port 80");
         assertThat(root.delete(shop).status()).isEqualTo(204);
@@ -177,7 +172,8 @@ final class ElasticClustersTest {
         assertThat(root.post(domains, www).status()).isEqualTo(409);
 
         String other = SHOP.replace("shop", "other");
-        assertThat(root.post(CLUSTERS, other.replace("80", "443, \"tlsPort\": 444")).code())
+        assertThat(root.post(CLUSTERS, other.replace("80", "443, \"tlsPort\": 444"))
+                        .code())
                 .isEqualTo("port_taken");
         assertThat(root.post(CLUSTERS, other.replace("80", "81")).status()).isEqualTo(202);
         String theirs = CLUSTERS + "/other/" + cluster("other").path("id").asString("");
@@ -190,15 +186,11 @@ final class ElasticClustersTest {
     void aVpnHasNoPortOfItsOwnAndKeepsItsRoute() {
         assertThat(root.post("/v1/clusters/self/routes", "{\"name\": \"pool\"}").status())
                 .isEqualTo(201);
-        String crowd =
-                SHOP.replace(
-                        "\"port\": 80", "\"vpnRoute\": \"pool\", \"masquerade\": \"example.com\"");
+        String crowd = SHOP.replace("\"port\": 80", "\"vpnRoute\": \"pool\", \"masquerade\": \"example.com\"");
         assertThat(root.post(CLUSTERS, crowd).status()).isEqualTo(202);
         assertThat(shop().at("/elastic/port").asInt(-1)).isZero();
         String here = CLUSTERS + "/shop/" + shop().path("id").asString("");
-        assertThat(root.delete(here + "?plan=true").text())
-                .contains("route")
-                .doesNotContain("Port");
+        assertThat(root.delete(here + "?plan=true").text()).contains("route").doesNotContain("Port");
         String www = "{\"name\": \"www.example.org\", \"agree\": true}";
         assertThat(root.post(here + "/domains", www).code()).isEqualTo("not_on_workers");
         assertThat(root.delete("/v1/clusters/self/routes/pool").code()).isEqualTo("in_use");

@@ -13,13 +13,8 @@ import java.util.Optional;
 final class FakeReleases implements ReleaseRepository {
     @Override
     public Release find(String source, Optional<ReleaseVersion> version) {
-        ReleaseVersion offered =
-                ReleaseVersion.parse(source)
-                        .orElseThrow(
-                                () ->
-                                        new ProblemException(
-                                                new Problem.Invalid(
-                                                        "source", "a version", "none")));
+        ReleaseVersion offered = ReleaseVersion.parse(source)
+                .orElseThrow(() -> new ProblemException(new Problem.Invalid("source", "a version", "none")));
         return new Release(offered, Map.of("amd64", new Artifact("file:/none", "0".repeat(64))));
     }
 

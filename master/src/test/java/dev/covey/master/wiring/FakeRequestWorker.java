@@ -40,8 +40,7 @@ final class FakeRequestWorker implements NodeRequestSender {
         if (all.isEmpty()) {
             return;
         }
-        BlockingBidiStream<NodeReply, NodeRequestInput> stream =
-                new BlockingBidiStream<>(new Hearing());
+        BlockingBidiStream<NodeReply, NodeRequestInput> stream = new BlockingBidiStream<>(new Hearing());
         StreamObserver<NodeReply> speaking = stream.observer();
         all.getFirst().setErrand(errand.getId());
         all.forEach(said -> speaking.onNext(said.build()));

@@ -35,33 +35,27 @@ final class FirewallApiTest {
         enforce(ON + "[IPSET management]\n192.0.2.1\n[RULES]\nIN ACCEPT -p tcp -dport 80:90");
         long revision = fixture.store.view().revision();
 
-        JsonNode plan =
-                root.post(
-                                FIREWALL + ":plan",
-                                body(
-                                        ON
-                                                + "[IPSET management]\n"
-                                                + "192.0.2.2\n"
-                                                + "[RULES]\n"
-                                                + "IN REJECT -p tcp -dport 85 -source ::/0\n"
-                                                + "IN ACCEPT -p tcp -dport 80:88"))
-                        .json();
+        JsonNode plan = root.post(
+                        FIREWALL + ":plan",
+                        body(ON
+                                + "[IPSET management]\n"
+                                + "192.0.2.2\n"
+                                + "[RULES]\n"
+                                + "IN REJECT -p tcp -dport 85 -source ::/0\n"
+                                + "IN ACCEPT -p tcp -dport 80:88"))
+                .json();
 
-        assertThat(
-                        plan.path("access")
-                                .valueStream()
-                                .filter(row -> row.path("changed").asBoolean())
-                                .map(
-                                        row ->
-                                                row.path("ports").asString()
-                                                        + " "
-                                                        + row.path("after").asString()))
+        assertThat(plan.path("access")
+                        .valueStream()
+                        .filter(row -> row.path("changed").asBoolean())
+                        .map(row -> row.path("ports").asString()
+                                + " "
+                                + row.path("after").asString()))
                 .containsExactly(
                         "tcp/22 open from +management (192.0.2.2); else closed",
                         "tcp/85 rejected from ::/0; else open",
                         "tcp/89:90 closed",
-                        "tcp/8443 open from +nodes; open from +management (192.0.2.2); else"
-                                + " closed");
+                        "tcp/8443 open from +nodes; open from +management (192.0.2.2); else" + " closed");
         assertThat(fixture.store.view().revision()).isEqualTo(revision);
     }
 
@@ -75,8 +69,7 @@ final class FirewallApiTest {
 
         fixture.time.advance(Duration.ofSeconds(60));
 
-        assertThat(root.post(FIREWALL + ":confirm", "{\"force\":true}").code())
-                .isEqualTo("nothing_pending");
+        assertThat(root.post(FIREWALL + ":confirm", "{\"force\":true}").code()).isEqualTo("nothing_pending");
         assertThat(verdict("192.0.2.1", 80)).isEqualTo("ACCEPT");
     }
 
@@ -88,54 +81,35 @@ final class FirewallApiTest {
                         ApiFixture.NODE,
                         new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", "", List.of()));
         fixture.worker.says =
-                _ ->
-                        List.of(
-                                NodeReply.newBuilder()
-                                        .setFailure("The worker runs an older version of Covey."));
+                _ -> List.of(NodeReply.newBuilder().setFailure("The worker runs an older version of Covey."));
         root.put(FIREWALL, body(ON));
-        var ssh =
-                Map.of("client", "192.0.2.1", "server", "203.0.113.7", "port", 22, "ageMillis", 0);
+        var ssh = Map.of("client", "192.0.2.1", "server", "203.0.113.7", "port", 22, "ageMillis", 0);
 
-        assertThat(root.post(FIREWALL + ":confirm", Json.text(Map.of("ssh", ssh))).code())
+        assertThat(root.post(FIREWALL + ":confirm", Json.text(Map.of("ssh", ssh)))
+                        .code())
                 .isEqualTo("trial_not_running");
         assertThat(root.get(FIREWALL + "/nodes").text()).contains("failed", "older version");
     }
 
     @Test
     void accessThatDependsOnAnInboundCountsAsALockout() {
-        String inbound =
-                Json.text(
-                        Map.of("name", "in", "node", ApiFixture.NODE, "masquerade", "example.org"));
+        String inbound = Json.text(Map.of("name", "in", "node", ApiFixture.NODE, "masquerade", "example.org"));
         assertThat(root.post("/v1/clusters/self/inbounds", inbound).code()).isEmpty();
-        var session =
-                Map.of(
-                        "client",
-                        "192.0.2.1",
-                        "server",
-                        "203.0.113.7",
-                        "port",
-                        8443,
-                        "ageMillis",
-                        0);
+        var session = Map.of("client", "192.0.2.1", "server", "203.0.113.7", "port", 8443, "ageMillis", 0);
         UnaryOperator<String> plan =
-                text ->
-                        root.post(
-                                        FIREWALL + ":plan",
-                                        Json.text(Map.of("text", text, "ssh", session)))
-                                .text();
+                text -> root.post(FIREWALL + ":plan", Json.text(Map.of("text", text, "ssh", session)))
+                        .text();
 
         assertThat(plan.apply(ON)).contains("deleting the last VPN inbound", "leave SSH open");
         assertThat(plan.apply(ON + "policy_in: ACCEPT")).doesNotContain("locked out");
-        assertThat(plan.apply(ON + "[IPSET management]\n192.0.2.1"))
-                .doesNotContain("locked out", "leave SSH open");
+        assertThat(plan.apply(ON + "[IPSET management]\n192.0.2.1")).doesNotContain("locked out", "leave SSH open");
     }
 
     @Test
     void anEditOfAnOutdatedVersionIsRefused() {
         enforce(ON);
-        assertThat(
-                        root.put(FIREWALL, Json.text(Map.of("text", ON, "baseVersion", "initial")))
-                                .code())
+        assertThat(root.put(FIREWALL, Json.text(Map.of("text", ON, "baseVersion", "initial")))
+                        .code())
                 .isEqualTo("firewall_changed");
     }
 
@@ -149,8 +123,7 @@ final class FirewallApiTest {
 
     @Test
     void rulesFollowARenamedNodeAndUnknownNamesAreRefused() {
-        assertThat(root.put(FIREWALL, body(ON + "[NODE typo]")).text())
-                .contains("'node:typo' does not exist");
+        assertThat(root.put(FIREWALL, body(ON + "[NODE typo]")).text()).contains("'node:typo' does not exist");
         enforce(ON + "[NODE master-1]\nIN HTTP(ACCEPT)");
         root.patch("/v1/clusters/self/nodes/m1", "{\"name\":\"berlin\"}");
 

@@ -36,11 +36,10 @@ final class FleetTest {
     }
 
     private TestApiClient viewer() {
-        String token =
-                root.post("/v1/tokens", "{\"name\":\"eye\",\"role\":\"viewer\"}")
-                        .json()
-                        .path("token")
-                        .asString();
+        String token = root.post("/v1/tokens", "{\"name\":\"eye\",\"role\":\"viewer\"}")
+                .json()
+                .path("token")
+                .asString();
         return fixture.caller().with("Authorization", "Bearer " + token);
     }
 
@@ -48,8 +47,7 @@ final class FleetTest {
     void aLinkedClusterIsShownAfterOnesOwnWithWhatItSaysOfItself() {
         link();
         JsonNode items = root.get(ALL).json().path("items");
-        assertThat(items.valueStream().map(c -> c.path("self").asBoolean()))
-                .containsExactly(true, false);
+        assertThat(items.valueStream().map(c -> c.path("self").asBoolean())).containsExactly(true, false);
         JsonNode card = items.get(1);
         assertThat(card.path("name").asString()).isEqualTo("other");
         assertThat(card.path("caDigest").asString()).isEqualTo(other.digest());
@@ -92,13 +90,12 @@ final class FleetTest {
     @Test
     void whatCannotBeLinkedIsRefusedAndLeavesNothing() {
         String good = other.link(other.token("admin"));
-        List<String> wrong =
-                List.of(
-                        good.replace(other.digest(), "ab".repeat(32)),
-                        good.replaceAll("\"token\":\"[^\"]+\"", "\"token\":\"x\""),
-                        good.replace("https://", "http://"),
-                        good.replace("https://127.0.0.1", "https://127.0.0.1/v1#"),
-                        "{}");
+        List<String> wrong = List.of(
+                good.replace(other.digest(), "ab".repeat(32)),
+                good.replaceAll("\"token\":\"[^\"]+\"", "\"token\":\"x\""),
+                good.replace("https://", "http://"),
+                good.replace("https://127.0.0.1", "https://127.0.0.1/v1#"),
+                "{}");
         for (String body : wrong) {
             assertThat(root.post(ALL, body).status()).as(body).isGreaterThanOrEqualTo(400);
         }
@@ -114,8 +111,7 @@ final class FleetTest {
         link();
         JsonNode plan = root.delete(OTHER + "?unlink=true&plan=true").json();
         assertThat(plan.path("removes")).isEmpty();
-        assertThat(plan.path("effects").toString())
-                .contains("Its nodes, users and console keep running");
+        assertThat(plan.path("effects").toString()).contains("Its nodes, users and console keep running");
         assertThat(root.get(OTHER + "/nodes").status()).isEqualTo(200);
 
         assertThat(root.delete(OTHER + "?unlink=true").status()).isEqualTo(204);
@@ -127,23 +123,19 @@ final class FleetTest {
         assertThat(root.get(OTHER + "/nodes").status()).isEqualTo(200);
         assertThat(root.delete(OTHER + "?forget=true").status()).isEqualTo(204);
         assertThat(root.get(OTHER).status()).isEqualTo(404);
-        assertThat(root.delete(ALL + "/x/" + ApiFixture.CLUSTER).code())
-                .isEqualTo("no_backup_place");
+        assertThat(root.delete(ALL + "/x/" + ApiFixture.CLUSTER).code()).isEqualTo("no_backup_place");
     }
 
     @Test
     void aClusterThatIsAwayIsShownAsItWas() {
         link();
         other.close();
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(
-                        () -> {
-                            JsonNode card = root.get(OTHER).json();
-                            assertThat(card.at("/link/reached").asBoolean()).isFalse();
-                            assertThat(card.at("/status/why").asString())
-                                    .startsWith("Unreachable since ");
-                            assertThat(card.at("/counts/masters").asInt()).isEqualTo(1);
-                        });
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            JsonNode card = root.get(OTHER).json();
+            assertThat(card.at("/link/reached").asBoolean()).isFalse();
+            assertThat(card.at("/status/why").asString()).startsWith("Unreachable since ");
+            assertThat(card.at("/counts/masters").asInt()).isEqualTo(1);
+        });
         assertThat(root.get(OTHER + "/nodes").status()).isEqualTo(503);
         assertThat(root.get("/v1/clusters/self/nodes").status()).isEqualTo(200);
     }
@@ -153,10 +145,9 @@ final class FleetTest {
         link();
         String second = other.addMaster("m2");
         await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(
-                        () ->
-                                assertThat(root.get(OTHER).json().at("/link/addresses").toString())
-                                        .contains(second));
+                .untilAsserted(() -> assertThat(
+                                root.get(OTHER).json().at("/link/addresses").toString())
+                        .contains(second));
 
         other.stopOldestMaster();
 
@@ -167,8 +158,7 @@ final class FleetTest {
     void onlyTheHashOfAValidTokenLocatesTheMasters() {
         String token = other.token("viewer");
         assertThat(other.locate(BearerTokens.hash(token))).isEqualTo(200);
-        assertThat(List.of("0".repeat(64), "../x", "", token))
-                .allMatch(hash -> other.locate(hash) == 401);
+        assertThat(List.of("0".repeat(64), "../x", "", token)).allMatch(hash -> other.locate(hash) == 401);
 
         other.root().delete("/v1/tokens/console-1");
 
@@ -177,8 +167,7 @@ final class FleetTest {
 
     @Test
     void aClusterIsBornOnAServerWhoseKeyIsKnown() {
-        String body =
-                "{\"name\":\"oslo\",\"server\":{\"host\":\"203.0.113.9\",\"password\":\"p\"%s}}";
+        String body = "{\"name\":\"oslo\",\"server\":{\"host\":\"203.0.113.9\",\"password\":\"p\"%s}}";
         assertThat(root.post(ALL, body.formatted("")).code()).isEqualTo("host_key_unconfirmed");
         String key = ",\"hostKey\":\"SHA256:" + "a".repeat(43) + "\"";
         TestApiClient.Answer started = root.post(ALL, body.formatted(key));

@@ -49,18 +49,16 @@ final class ForwardTest {
     private final MemoryCluster cluster = MemoryCluster.of("m1", "m2");
     private final ApiFixture active = elected();
     private final P256Key standbyKey = P256Key.generate();
-    private final ApiFixture standby =
-            new ApiFixture(
-                    cluster.store("m2"),
+    private final ApiFixture standby = new ApiFixture(
+            cluster.store("m2"),
+            "m2",
+            reader -> new HttpsMasterForwarder(
+                    reader,
+                    cluster.store("m2").leadership(),
                     "m2",
-                    reader ->
-                            new HttpsMasterForwarder(
-                                    reader,
-                                    cluster.store("m2").leadership(),
-                                    "m2",
-                                    (_, own) -> own,
-                                    client(),
-                                    Thread::startVirtualThread));
+                    (_, own) -> own,
+                    client(),
+                    Thread::startVirtualThread));
 
     private ApiFixture elected() {
         cluster.elect("m1");
@@ -79,28 +77,17 @@ final class ForwardTest {
 
     private ReloadingKeyManager shown(PeerName name, P256Key key) {
         CertificateTemplate order =
-                new CertificateTemplate(
-                        name, key.publicKey(), Set.of(), Set.of("127.0.0.1"), Duration.ofHours(1));
-        return new ReloadingKeyManager(
-                new ReloadableCredentials(
-                        new TlsCredentials(
-                                key.privateKey(),
-                                active.keys
-                                        .authority()
-                                        .issue(
-                                                order,
-                                                active.time.instant(),
-                                                IdGenerator.secure()::secret))));
+                new CertificateTemplate(name, key.publicKey(), Set.of(), Set.of("127.0.0.1"), Duration.ofHours(1));
+        return new ReloadingKeyManager(new ReloadableCredentials(new TlsCredentials(
+                key.privateKey(),
+                active.keys.authority().issue(order, active.time.instant(), IdGenerator.secure()::secret))));
     }
 
     private SSLContext server() {
         return TlsContexts.context(
                 shown(PeerName.server(ApiFixture.CLUSTER, "m1"), P256Key.generate()),
                 new HttpsTrustManager(
-                        this::authorities,
-                        Set.of(PeerName.Kind.NODE),
-                        _ -> MemberPolicy.allowed(),
-                        active.time));
+                        this::authorities, Set.of(PeerName.Kind.NODE), _ -> MemberPolicy.allowed(), active.time));
     }
 
     private SSLContext client() {
@@ -159,8 +146,7 @@ final class ForwardTest {
             assertThat(caller.delete(HostileNamesTest.at(USERS, name)).status())
                     .as(name)
                     .isEqualTo(204);
-            assertThat(root.get("/v1/audit").json().findValuesAsString("actor"))
-                    .contains("token:" + name);
+            assertThat(root.get("/v1/audit").json().findValuesAsString("actor")).contains("token:" + name);
         }
     }
 
@@ -178,34 +164,26 @@ final class ForwardTest {
     @Test
     void aStandbyHasTheFiguresOfTheActiveMasterWhileThereIsOne() {
         start();
-        NodeMetrics figures =
-                new NodeMetrics(
-                        "m1",
-                        0.5,
-                        1,
-                        2,
-                        3,
-                        4,
-                        5,
-                        6,
-                        7,
-                        active.time.instant(),
-                        Optional.of(-12L),
-                        List.of(new NodeMetrics.InboundMetrics("i", 2, 3)),
-                        List.of(
-                                new NodeMetrics.LinkMetrics(
-                                        "m2", "10.0.0.2", true, false, 400, 0.5)),
-                        List.of(
-                                new NodeMetrics.InstanceMetrics(
-                                        "web-1",
-                                        0.25,
-                                        9,
-                                        new NodeMetrics.ContentionFigures(0.5, 0.5, 1))),
-                        List.of());
+        NodeMetrics figures = new NodeMetrics(
+                "m1",
+                0.5,
+                1,
+                2,
+                3,
+                4,
+                5,
+                6,
+                7,
+                active.time.instant(),
+                Optional.of(-12L),
+                List.of(new NodeMetrics.InboundMetrics("i", 2, 3)),
+                List.of(new NodeMetrics.LinkMetrics("m2", "10.0.0.2", true, false, 400, 0.5)),
+                List.of(new NodeMetrics.InstanceMetrics(
+                        "web-1", 0.25, 9, new NodeMetrics.ContentionFigures(0.5, 0.5, 1))),
+                List.of());
         active.telemetry.update(new NodeMetrics.Beat(figures, Set.of()));
         await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(
-                        () -> assertThat(standby.telemetry.latest()).containsExactly(figures));
+                .untilAsserted(() -> assertThat(standby.telemetry.latest()).containsExactly(figures));
         active.telemetry.remove("m1");
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(standby.telemetry.latest()).isEmpty());
@@ -237,8 +215,7 @@ final class ForwardTest {
         TestApiClient root = start();
         cluster.depose();
         // The delay is the fault here: an election that takes a moment.
-        CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS)
-                .execute(() -> cluster.elect("m2"));
+        CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS).execute(() -> cluster.elect("m2"));
 
         assertThat(root.post(USERS, "{\"name\":\"ann\"}").status()).isEqualTo(201);
     }
@@ -246,17 +223,16 @@ final class ForwardTest {
     @Test
     void aMasterThatOnlyBelievesInALeaderShowsNoQuorumAnywhere() {
         TestApiClient root = start();
-        assertThat(root.get("/v1/status").json().at("/masters/quorum/ok").asBoolean()).isTrue();
+        assertThat(root.get("/v1/status").json().at("/masters/quorum/ok").asBoolean())
+                .isTrue();
         cluster.depose();
         JsonNode status = root.get("/v1/status").json();
         assertThat(status.at("/cluster/status/state").asString()).isEqualTo("Unavailable");
         assertThat(status.at("/masters/quorum/ok").asBoolean()).isFalse();
         assertThat(status.findValues("active")).noneMatch(JsonNode::asBoolean);
         assertThat(root.get("/v1/clusters/self").json()).isEqualTo(status.path("cluster"));
-        assertThat(root.get("/v1/clusters/self/nodes").json().path("items"))
-                .isEqualTo(status.at("/nodes/items"));
-        assertThat(root.get("/v1/clusters/self/masters").json().path("quorum"))
-                .isEqualTo(status.at("/masters/quorum"));
+        assertThat(root.get("/v1/clusters/self/nodes").json().path("items")).isEqualTo(status.at("/nodes/items"));
+        assertThat(root.get("/v1/clusters/self/masters").json().path("quorum")).isEqualTo(status.at("/masters/quorum"));
         assertThat(root.get("/v1/status?waitMillis=-1").status()).isEqualTo(400);
         assertThat(standby.caller().get("/v1/status").status()).isEqualTo(401);
     }

@@ -77,8 +77,7 @@ final class HostileApiInputTest {
         assertThat(answer.status()).isEqualTo(413);
         assertProblem(answer);
         for (int i = 0; i < 20; i++) {
-            TestApiClient.Answer huge =
-                    root.post(USERS, "{\"name\":\"" + "a".repeat(4_000_000) + "\"}");
+            TestApiClient.Answer huge = root.post(USERS, "{\"name\":\"" + "a".repeat(4_000_000) + "\"}");
             assertThat(huge.status()).isEqualTo(413);
         }
     }
@@ -131,8 +130,7 @@ final class HostileApiInputTest {
 
     @Test
     void largeHeadersAreRefused() throws IOException {
-        String answer =
-                raw("GET /healthz HTTP/1.1\r\nHost: a\r\nX: " + "a".repeat(100_000) + "\r\n");
+        String answer = raw("GET /healthz HTTP/1.1\r\nHost: a\r\nX: " + "a".repeat(100_000) + "\r\n");
         assertThat(answer).startsWith("HTTP/1.1 4");
     }
 
@@ -147,9 +145,13 @@ final class HostileApiInputTest {
                 .isEqualTo(400);
         assertThat(root.with("Request-Id", "a b").post(USERS, "{}").status()).isEqualTo(400);
         assertThat(root.with("Covey-Least-Revision", "x").get(USERS).status()).isEqualTo(400);
-        assertThat(root.with("Covey-Least-Revision", "99999").get(USERS).status()).isEqualTo(400);
-        assertThat(nobody.with("Authorization", "Basic eDp5").get(USERS).status()).isEqualTo(401);
-        assertThat(nobody.with("Cookie", "covey_session=" + "x".repeat(43)).get(USERS).status())
+        assertThat(root.with("Covey-Least-Revision", "99999").get(USERS).status())
+                .isEqualTo(400);
+        assertThat(nobody.with("Authorization", "Basic eDp5").get(USERS).status())
+                .isEqualTo(401);
+        assertThat(nobody.with("Cookie", "covey_session=" + "x".repeat(43))
+                        .get(USERS)
+                        .status())
                 .isEqualTo(401);
     }
 
@@ -159,15 +161,12 @@ final class HostileApiInputTest {
         List<Thread> threads = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
             String name = "u" + i;
-            threads.add(
-                    Thread.startVirtualThread(
-                            () -> {
-                                TestApiClient.Answer answer =
-                                        root.post(USERS, "{\"name\":\"" + name + "\"}");
-                                synchronized (answers) {
-                                    answers.add(answer);
-                                }
-                            }));
+            threads.add(Thread.startVirtualThread(() -> {
+                TestApiClient.Answer answer = root.post(USERS, "{\"name\":\"" + name + "\"}");
+                synchronized (answers) {
+                    answers.add(answer);
+                }
+            }));
         }
         threads.forEach(HostileApiInputTest::join);
         assertThat(answers).hasSize(40).allMatch(a -> a.status() == 201);
@@ -193,17 +192,12 @@ final class HostileApiInputTest {
         return "Authorization: Bearer " + ApiFixture.ROOT + "\r\n";
     }
 
-    /**
-     * Sends bytes with an empty line after them, and reads until the server closes or is silent.
-     */
+    /** Sends bytes with an empty line after them, and reads until the server closes or is silent. */
     private String raw(String bytes) throws IOException {
         try (Socket socket =
                 new Socket(InetAddress.getLoopbackAddress(), fixture.address().port())) {
             socket.setSoTimeout(700);
-            socket.getOutputStream()
-                    .write(
-                            (bytes + "Connection: close\r\n\r\n")
-                                    .getBytes(StandardCharsets.ISO_8859_1));
+            socket.getOutputStream().write((bytes + "Connection: close\r\n\r\n").getBytes(StandardCharsets.ISO_8859_1));
             return read(socket.getInputStream());
         }
     }

@@ -24,26 +24,25 @@ import tools.jackson.databind.JsonNode;
 /** Every kind of resource takes any printable name, and every output escapes it. */
 final class HostileNamesTest {
 
-    static final List<String> NAMES =
-            List.of(
-                    "EU · production",
-                    "🇩🇪 Frankfurt | 1",
-                    "a+b@example.org",
-                    "bob (phone)",
-                    "a/b/../c//",
-                    "100% %2F %zz",
-                    "what?x=1&y#z;w",
-                    "x:revoke",
-                    "x:drain",
-                    "self",
-                    "...",
-                    "--force",
-                    "0dd00000-0000-4000-8000-00000000000f",
-                    "<script>alert(\"it's\")</script>",
-                    "$(id) `id` \\ ${HOME} %s {0}",
-                    "a,b: [c] *d &e user>>>1",
-                    "می\u200cخواهم 👩\u200d👩\u200d👧 東京",
-                    "🦆".repeat(128));
+    static final List<String> NAMES = List.of(
+            "EU · production",
+            "🇩🇪 Frankfurt | 1",
+            "a+b@example.org",
+            "bob (phone)",
+            "a/b/../c//",
+            "100% %2F %zz",
+            "what?x=1&y#z;w",
+            "x:revoke",
+            "x:drain",
+            "self",
+            "...",
+            "--force",
+            "0dd00000-0000-4000-8000-00000000000f",
+            "<script>alert(\"it's\")</script>",
+            "$(id) `id` \\ ${HOME} %s {0}",
+            "a,b: [c] *d &e user>>>1",
+            "می\u200cخواهم 👩\u200d👩\u200d👧 東京",
+            "🦆".repeat(128));
 
     private static final String SELF = "/v1/clusters/self";
     private static final String USERS = SELF + "/users";
@@ -103,9 +102,12 @@ final class HostileNamesTest {
 
         ok(root.post(at(USERS, name) + ":revoke", "{}"));
         JsonNode links = ok(root.get(at(USERS, name) + "/link"));
-        assertThat(URI.create(links.at("/links/0/link").asString()).getFragment()).isEqualTo(name);
-        checkSubscription(name, URI.create(links.path("subscriptionUrl").asString()).getPath());
-        assertThat(ok(root.get(USERS + "?q=" + ShareLinks.encoded(name))).path("items")).hasSize(1);
+        assertThat(URI.create(links.at("/links/0/link").asString()).getFragment())
+                .isEqualTo(name);
+        checkSubscription(
+                name, URI.create(links.path("subscriptionUrl").asString()).getPath());
+        assertThat(ok(root.get(USERS + "?q=" + ShareLinks.encoded(name))).path("items"))
+                .hasSize(1);
         for (String kind : List.of("users", "inbounds", "routes", "nodes")) {
             assertThat(ok(root.get(at(SELF + "/" + kind, name))).path("name").asString())
                     .isEqualTo(name);
@@ -116,14 +118,9 @@ final class HostileNamesTest {
     private void checkSubscription(String name, String path) {
         TestApiClient.Answer mihomo = nobody.get(path + "?format=mihomo");
         assertThat(mihomo.json().at("/proxies/0/name").asString()).isEqualTo(name);
-        assertThat(mihomo.text())
-                .as("YAML has no surrogate escapes")
-                .doesNotContainIgnoringCase("\\ud");
+        assertThat(mihomo.text()).as("YAML has no surrogate escapes").doesNotContainIgnoringCase("\\ud");
         assertThat(mihomo.header("Profile-Title"))
-                .isEqualTo(
-                        "base64:"
-                                + Base64.getEncoder()
-                                        .encodeToString(name.getBytes(StandardCharsets.UTF_8)));
+                .isEqualTo("base64:" + Base64.getEncoder().encodeToString(name.getBytes(StandardCharsets.UTF_8)));
         assertThat(mihomo.header("Content-Disposition"))
                 .matches("attachment; filename=\"[\\w.@-]+\"; filename\\*=UTF-8''[\\w.%-]+");
         assertThat(nobody.get(path + "?format=sing-box").json().findValuesAsString("tag"))
@@ -156,24 +153,24 @@ final class HostileNamesTest {
     @ParameterizedTest
     @FieldSource("NAMES")
     void anAdministratorActsUnderANameHereAndInALinkedCluster(String name) {
-        String password =
-                create("/v1/admins", name, ",\"role\":\"admin\"").path("password").asString();
+        String password = create("/v1/admins", name, ",\"role\":\"admin\"")
+                .path("password")
+                .asString();
         ok(nobody.post("/v1/session", Json.text(Map.of("name", name, "password", password))));
-        String token = create("/v1/tokens", name, ",\"role\":\"admin\"").path("token").asString();
+        String token =
+                create("/v1/tokens", name, ",\"role\":\"admin\"").path("token").asString();
         TestApiClient caller = nobody.with("Authorization", "Bearer " + token);
         try (LinkedClusterFixture other = new LinkedClusterFixture()) {
-            String there =
-                    ok(other.root().post("/v1/tokens", body(name, ",\"role\":\"admin\"")))
-                            .path("token")
-                            .asString();
-            ok(
-                    caller.post(
-                            "/v1/clusters",
-                            other.link(there).replace("\"other\"", Json.text(name))));
+            String there = ok(other.root().post("/v1/tokens", body(name, ",\"role\":\"admin\"")))
+                    .path("token")
+                    .asString();
+            ok(caller.post("/v1/clusters", other.link(there).replace("\"other\"", Json.text(name))));
             String users = at("/v1/clusters", name) + "/" + LinkedClusterFixture.ID + "/users";
 
             ok(caller.post(users, body(name, "")));
-            assertThat(ok(caller.post(at(users, name) + ":reset", "{}")).path("name").asString())
+            assertThat(ok(caller.post(at(users, name) + ":reset", "{}"))
+                            .path("name")
+                            .asString())
                     .isEqualTo(name);
             assertThat(other.root().get("/v1/audit").json().findValuesAsString("actor"))
                     .contains("token:" + name + " for token:" + name);
@@ -221,17 +218,14 @@ final class HostileNamesTest {
     void whatCannotBeShownIsRefused(String json) {
         TestApiClient.Answer answer = root.post(USERS, "{\"name\":\"" + json + "\"}");
         assertThat(answer.code()).as(answer.text()).isEqualTo("invalid");
-        assertThat(answer.json().path("detail").asString())
-                .doesNotContainPattern("[\\p{Cc}\\u2028\\u202e\\u2066]");
+        assertThat(answer.json().path("detail").asString()).doesNotContainPattern("[\\p{Cc}\\u2028\\u202e\\u2066]");
     }
 
     @Test
     void namesAndNotesHaveALimit() {
-        assertThat(root.post(USERS, body("🦆".repeat(129), "")).text())
-                .contains("1-128 characters");
-        assertThat(
-                        root.post(USERS, body("a", ",\"note\":\"%s\"".formatted("x".repeat(1001))))
-                                .text())
+        assertThat(root.post(USERS, body("🦆".repeat(129), "")).text()).contains("1-128 characters");
+        assertThat(root.post(USERS, body("a", ",\"note\":\"%s\"".formatted("x".repeat(1001))))
+                        .text())
                 .contains("0-1000 characters");
     }
 }

@@ -49,8 +49,7 @@ final class ImageDownloadTest {
 
     private static final String SELF = "/v1/clusters/self";
     private static final String SECRET = "very-secret";
-    private static final byte[] QCOW2 =
-            ("QFI\u00fb" + "disk".repeat(100_000)).getBytes(StandardCharsets.ISO_8859_1);
+    private static final byte[] QCOW2 = ("QFI\u00fb" + "disk".repeat(100_000)).getBytes(StandardCharsets.ISO_8859_1);
     private static final String SHA256 = "sha256:" + Sha256Digests.hex(QCOW2);
     private static final String PAGE = "<html>Please log in</html>";
 
@@ -176,16 +175,13 @@ final class ImageDownloadTest {
 
     @Test
     void badRequestsAreRefusedWithoutRepeatingTheUrl() {
-        for (String url :
-                List.of(
-                        "file:///etc/" + SECRET,
-                        "https://anna:" + SECRET + "@example.com/disk",
-                        "https://example.com/a b?" + SECRET,
-                        "https://example.com:99999/?" + SECRET,
-                        "https://example.com/" + SECRET.repeat(100))) {
-            assertThat(post(url, SHA256).text())
-                    .contains("http or https URL")
-                    .doesNotContain(SECRET);
+        for (String url : List.of(
+                "file:///etc/" + SECRET,
+                "https://anna:" + SECRET + "@example.com/disk",
+                "https://example.com/a b?" + SECRET,
+                "https://example.com:99999/?" + SECRET,
+                "https://example.com/" + SECRET.repeat(100))) {
+            assertThat(post(url, SHA256).text()).contains("http or https URL").doesNotContain(SECRET);
         }
         for (String checksum : List.of("", "md5:" + "0".repeat(32), "sha512:" + "0".repeat(64))) {
             assertThat(post(url("/disk"), checksum).text()).contains("hexadecimal digits");
@@ -240,8 +236,7 @@ final class ImageDownloadTest {
 
     private TestApiClient.Answer post(String url, String checksum) {
         return root.post(
-                SELF + "/images:download",
-                Json.text(Map.of("name", "debian", "url", url, "checksum", checksum)));
+                SELF + "/images:download", Json.text(Map.of("name", "debian", "url", url, "checksum", checksum)));
     }
 
     private String start(String path, String checksum) {
@@ -252,14 +247,10 @@ final class ImageDownloadTest {
 
     /** Returns the operation's status as text. */
     private String awaitState(String operation, String state) {
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(
-                        () -> {
-                            JsonNode status = root.get(operation).json().path("status");
-                            assertThat(status.path("state").asString(""))
-                                    .as(status.toString())
-                                    .isEqualTo(state);
-                        });
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            JsonNode status = root.get(operation).json().path("status");
+            assertThat(status.path("state").asString("")).as(status.toString()).isEqualTo(state);
+        });
         return root.get(operation).json().path("status").toString();
     }
 
@@ -272,22 +263,18 @@ final class ImageDownloadTest {
         Clock clock = Clock.system();
         IdGenerator ids = IdGenerator.secure();
         ResourceCache cache = new ResourceCache();
-        var steps =
-                new JobCommandRunner(new CommandRunner(fixture.store, fixture.time, ids, cache));
-        var context =
-                new MasterContext(
-                        ApiFixture.NODE,
-                        new MasterContext.Storage(fixture.store, cache, fixture.quorum),
-                        new MasterContext.Timing(clock, new ClusterTime(fixture.time)),
-                        ids,
-                        new MasterContext.Secrets(
-                                fixture.ports().trust().seals()::open,
-                                (_, _, _) -> new CompletableFuture<>(),
-                                _ -> new byte[] {1}),
-                        fixture.telemetry,
-                        new JobRegistry(
-                                List.of(new ImageDownloadJob(steps, blobs, fixture.vault, clock))),
-                        tasks);
+        var steps = new JobCommandRunner(new CommandRunner(fixture.store, fixture.time, ids, cache));
+        var context = new MasterContext(
+                ApiFixture.NODE,
+                new MasterContext.Storage(fixture.store, cache, fixture.quorum),
+                new MasterContext.Timing(clock, new ClusterTime(fixture.time)),
+                ids,
+                new MasterContext.Secrets(
+                        fixture.ports().trust().seals()::open, (_, _, _) -> new CompletableFuture<>(), _ ->
+                                new byte[] {1}),
+                fixture.telemetry,
+                new JobRegistry(List.of(new ImageDownloadJob(steps, blobs, fixture.vault, clock))),
+                tasks);
         return new ControlPlane(context, StepScheduler.threads(clock)).start();
     }
 }

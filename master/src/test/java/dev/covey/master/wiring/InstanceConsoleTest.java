@@ -33,23 +33,20 @@ final class InstanceConsoleTest {
 
     @BeforeEach
     void place() {
-        InstanceSpec spec =
-                new WorkerInstanceSpec(
-                        "i",
-                        "f",
-                        true,
-                        List.of(),
-                        Map.of(),
-                        List.of(),
-                        InstanceSpec.Placement.NONE,
-                        InstanceClass.KEEP,
-                        LaunchSettings.NONE);
+        InstanceSpec spec = new WorkerInstanceSpec(
+                "i",
+                "f",
+                true,
+                List.of(),
+                Map.of(),
+                List.of(),
+                InstanceSpec.Placement.NONE,
+                InstanceClass.KEEP,
+                LaunchSettings.NONE);
         TransactionBuilder builder = new TransactionBuilder(fixture.store.view());
         builder.create(ResourceMeta.first("b1", "blog", fixture.time.instant()), spec);
         builder.create(ResourceMeta.first("b2", "nowhere", fixture.time.instant()), spec);
-        builder.status(
-                new Key(Kind.INSTANCE, "b1"),
-                new InstanceStatus(InstanceStatus.State.RUNNING, "w1", ""));
+        builder.status(new Key(Kind.INSTANCE, "b1"), new InstanceStatus(InstanceStatus.State.RUNNING, "w1", ""));
         new ResourceSeeder(fixture.store).commit(builder);
     }
 
@@ -73,8 +70,7 @@ final class InstanceConsoleTest {
 
     @Test
     void whatAWorkerCannotDoIsSaidAtOnce() {
-        fixture.worker.says =
-                _ -> List.of(NodeReply.newBuilder().setFailure("It is stopped: start it."));
+        fixture.worker.says = _ -> List.of(NodeReply.newBuilder().setFailure("It is stopped: start it."));
         TestApiClient.Answer restart = root.post(BLOG + ":restart", "{}");
         assertThat(restart.status()).isEqualTo(502);
         assertThat(restart.text()).contains("It is stopped: start it.");
@@ -83,15 +79,13 @@ final class InstanceConsoleTest {
     @Test
     void aWorkerThatFallsSilentEndsTheLogWithAReason() {
         fixture.worker.says = _ -> List.of(output("hi"));
-        assertThat(root.get(BLOG + "/log").text())
-                .contains("event: failure", "connection to its worker was lost");
+        assertThat(root.get(BLOG + "/log").text()).contains("event: failure", "connection to its worker was lost");
     }
 
     @Test
     void aCommandIsNotedWithoutItsArguments() {
         fixture.worker.says = _ -> List.of(NodeReply.newBuilder().setExitCode(3));
-        TestApiClient.Answer run =
-                root.post(BLOG + "/commands", "{\"command\":[\"login\",\"hush\"]}");
+        TestApiClient.Answer run = root.post(BLOG + "/commands", "{\"command\":[\"login\",\"hush\"]}");
         assertThat(run.text()).contains("event: begun", "{\"code\":3}");
         assertThat(root.get("/v1/clusters/self/events").text())
                 .contains("runs login in instance 'blog'")
@@ -100,38 +94,33 @@ final class InstanceConsoleTest {
 
     @Test
     void aContainerHasNoConsole() {
-        assertThat(root.post(BLOG + "/console", "{\"type\":\"serial\"}").code())
-                .isEqualTo("not_a_machine");
+        assertThat(root.post(BLOG + "/console", "{\"type\":\"serial\"}").code()).isEqualTo("not_a_machine");
         assertThat(root.post(BLOG + "/console", "{\"type\":\"qmp\"}").status()).isEqualTo(400);
         assertThat(fixture.worker.asked).isEmpty();
     }
 
     @Test
     void badInputIsRefused() {
-        for (String bad :
-                List.of(
-                        "{}",
-                        "{\"command\":[]}",
-                        "{\"command\":[\"a\"],\"columns\":0,\"rows\":5}",
-                        "{\"command\":[\"a\\u0000\"]}",
-                        "{\"commands\":[]}")) {
+        for (String bad : List.of(
+                "{}",
+                "{\"command\":[]}",
+                "{\"command\":[\"a\"],\"columns\":0,\"rows\":5}",
+                "{\"command\":[\"a\\u0000\"]}",
+                "{\"commands\":[]}")) {
             assertThat(root.post(BLOG + "/commands", bad).status()).as(bad).isEqualTo(400);
         }
         assertThat(root.get(BLOG + "/log?lines=many").status()).isEqualTo(400);
-        assertThat(root.get(BLOG.replace("blog", "nowhere") + "/log").code())
-                .isEqualTo("not_placed");
-        assertThat(root.post(BLOG + "/commands/none", "{\"input\":\"\"}").status()).isEqualTo(404);
+        assertThat(root.get(BLOG.replace("blog", "nowhere") + "/log").code()).isEqualTo("not_placed");
+        assertThat(root.post(BLOG + "/commands/none", "{\"input\":\"\"}").status())
+                .isEqualTo(404);
         assertThat(fixture.worker.asked).isEmpty();
     }
 
     private void recordFailure(String id, String name) {
-        var failure =
-                new InstanceFailure(
-                        id, name, "web", "w1", "one", "Code 1.", fixture.time.instant());
+        var failure = new InstanceFailure(id, name, "web", "w1", "one", "Code 1.", fixture.time.instant());
         new ResourceSeeder(fixture.store)
-                .commit(
-                        new TransactionBuilder(fixture.store.view())
-                                .put(InstanceFailure.PREFIX + id, Json.bytes(failure)));
+                .commit(new TransactionBuilder(fixture.store.view())
+                        .put(InstanceFailure.PREFIX + id, Json.bytes(failure)));
     }
 
     @Test
@@ -139,8 +128,7 @@ final class InstanceConsoleTest {
         recordFailure("g1", "gone");
         fixture.worker.says = _ -> List.of(NodeReply.newBuilder().setFailure("No log."));
         assertThat(root.get("/v1/clusters/self/instance-failures").text()).contains("Code 1.");
-        assertThat(root.get(BLOG.replace("blog", "gone") + "/log").text())
-                .contains("Code 1.", "No log.");
+        assertThat(root.get(BLOG.replace("blog", "gone") + "/log").text()).contains("Code 1.", "No log.");
         assertThat(root.get(BLOG.replace("blog", "never") + "/log").status()).isEqualTo(404);
     }
 
@@ -151,8 +139,6 @@ final class InstanceConsoleTest {
         fixture.worker.says = _ -> List.of(output("hi"), NodeReply.newBuilder().setExitCode(0));
         assertThat(root.get(BLOG + "/log").text()).doesNotContain("event: errors");
         assertThat(root.get(BLOG + "/log?failed=true").text()).contains("event: errors", "aGk=");
-        assertThat(fixture.worker.asked)
-                .extracting(each -> each.getInstance())
-                .containsExactly("b1", "b0");
+        assertThat(fixture.worker.asked).extracting(each -> each.getInstance()).containsExactly("b1", "b0");
     }
 }

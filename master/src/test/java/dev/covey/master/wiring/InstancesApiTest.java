@@ -19,8 +19,7 @@ final class InstancesApiTest {
     private static final String INSTANCES = CLUSTER + "/instances";
     private static final String CONTENT = "a tar file, so to say";
     private static final String DIGEST =
-            HexFormat.of()
-                    .formatHex(Sha256Digests.sha256(CONTENT.getBytes(StandardCharsets.UTF_8)));
+            HexFormat.of().formatHex(Sha256Digests.sha256(CONTENT.getBytes(StandardCharsets.UTF_8)));
 
     private final ApiFixture fixture = new ApiFixture();
     private final TestApiClient root = fixture.start().root();
@@ -32,19 +31,22 @@ final class InstancesApiTest {
 
     @BeforeEach
     void begin() {
-        assertThat(
-                        root.post(
-                                        IMAGES,
-                                        "{\"name\":\"web\",\"digest\":\"%s\",\"bytes\":%d,\"layout\":\"root\"}"
-                                                .formatted(DIGEST, CONTENT.length()))
-                                .status())
+        assertThat(root.post(
+                                IMAGES,
+                                "{\"name\":\"web\",\"digest\":\"%s\",\"bytes\":%d,\"layout\":\"root\"}"
+                                        .formatted(DIGEST, CONTENT.length()))
+                        .status())
                 .isEqualTo(201);
-        assertThat(root.post(FLAVORS, "{\"name\":\"small\",\"memoryBytes\":67108864}").status())
+        assertThat(root.post(FLAVORS, "{\"name\":\"small\",\"memoryBytes\":67108864}")
+                        .status())
                 .isEqualTo(201);
     }
 
     private long arrived(String offset, String part) {
-        return root.put(IMAGES + "/web/content" + offset, part).json().path("arrived").asLong(-1);
+        return root.put(IMAGES + "/web/content" + offset, part)
+                .json()
+                .path("arrived")
+                .asLong(-1);
     }
 
     private static String instance(String more) {
@@ -56,8 +58,7 @@ final class InstancesApiTest {
         assertThat(arrived("", "")).isZero();
         assertThat(arrived("?offset=0", CONTENT.substring(0, 5))).isEqualTo(5);
         assertThat(root.post(INSTANCES, instance("")).code()).isEqualTo("image_incomplete");
-        assertThat(root.put(IMAGES + "/web/content?offset=9", "x").code())
-                .isEqualTo("image_content");
+        assertThat(root.put(IMAGES + "/web/content?offset=9", "x").code()).isEqualTo("image_content");
         assertThat(root.put(IMAGES + "/web/content?offset=-1", "x").status()).isEqualTo(400);
         assertThat(arrived("", "")).as("it goes on there").isEqualTo(5);
         assertThat(arrived("?offset=5", CONTENT.substring(5))).isEqualTo(CONTENT.length());
@@ -71,14 +72,15 @@ final class InstancesApiTest {
     void thePasswordOfARegistryIsKeptForTheOperationOnly() {
         String pull = "{\"name\":\"shop\",\"reference\":\"registry.test/shop:7\"%s}";
 
-        assertThat(root.post(IMAGES + ":pull", pull.formatted(",\"user\":\"ci\"")).code())
+        assertThat(root.post(IMAGES + ":pull", pull.formatted(",\"user\":\"ci\""))
+                        .code())
                 .isEqualTo("half_a_login");
-        assertThat(root.post(IMAGES + ":pull", pull.formatted(",\"password\":\"hush\"")).code())
+        assertThat(root.post(IMAGES + ":pull", pull.formatted(",\"password\":\"hush\""))
+                        .code())
                 .isEqualTo("half_a_login");
         assertThat(fixture.passwords).isEmpty();
         TestApiClient.Answer begun =
-                root.post(
-                        IMAGES + ":pull", pull.formatted(",\"user\":\"ci\",\"password\":\"hush\""));
+                root.post(IMAGES + ":pull", pull.formatted(",\"user\":\"ci\",\"password\":\"hush\""));
         assertThat(begun.status()).as(begun.text()).isEqualTo(202);
         assertThat(fixture.passwords).containsExactly("hush");
         assertThat(root.get(CLUSTER + "/operations").text())
@@ -89,8 +91,7 @@ final class InstancesApiTest {
     @Test
     void whatIsUsedStaysAndSecretsAreNotShown() {
         arrived("?offset=0", CONTENT);
-        TestApiClient.Answer made =
-                root.post(INSTANCES, instance(",\"environment\":{\"TOKEN\":\"hush-hush\"}"));
+        TestApiClient.Answer made = root.post(INSTANCES, instance(",\"environment\":{\"TOKEN\":\"hush-hush\"}"));
         assertThat(made.status()).as(made.text()).isEqualTo(201);
         assertThat(made.json().path("class").asString()).isEqualTo("keep");
         assertThat(made.text()).contains("TOKEN").doesNotContain("hush");
@@ -109,52 +110,40 @@ final class InstancesApiTest {
         String first = ",\"zone\":\"north\",\"apart\":\"web\",\"together\":\"shop\"";
         assertThat(root.post(INSTANCES, instance(first)).status()).isEqualTo(201);
         for (String other : new String[] {"\"zone\":\"south\"", "\"apart\":\"web\""}) {
-            TestApiClient.Answer second =
-                    root.post(
-                            INSTANCES,
-                            instance(",\"together\":\"shop\"," + other).replace("blog", "late"));
+            TestApiClient.Answer second = root.post(
+                    INSTANCES, instance(",\"together\":\"shop\"," + other).replace("blog", "late"));
             assertThat(second.status()).as(second.text()).isEqualTo(400);
             assertThat(second.text()).contains(other.split("\"")[1], "instance blog");
         }
-        assertThat(
-                        root.post(
-                                        INSTANCES,
-                                        instance(",\"together\":\"shop\"").replace("blog", "late"))
-                                .json()
-                                .path("together")
-                                .asString(""))
+        assertThat(root.post(INSTANCES, instance(",\"together\":\"shop\"").replace("blog", "late"))
+                        .json()
+                        .path("together")
+                        .asString(""))
                 .isEqualTo("shop");
     }
 
     @Test
     void badInputIsRefusedByItsField() {
         arrived("?offset=0", CONTENT);
-        for (String[] bad :
-                new String[][] {
-                    {",\"environment\":{\"A B\":\"x\"}", "environment"},
-                    {",\"ports\":[{\"outside\":80,\"inside\":0}]", "ports.inside"},
-                    {
-                        ",\"ports\":[{\"outside\":80,\"inside\":1},{\"outside\":80,\"inside\":2}]",
-                        ""
-                    },
-                    {",\"command\":[7]", "command"},
-                    {",\"zone\":\"%s\"".formatted("z".repeat(129)), "zone"},
-                    {",\"class\":\"twin\"", "keep, replica, singleton"},
-                    {",\"prefer\":\"w\",\"together\":\"shop\"", "none with node or together"},
-                    {",\"sice\":1", "sice"}
-                }) {
+        for (String[] bad : new String[][] {
+            {",\"environment\":{\"A B\":\"x\"}", "environment"},
+            {",\"ports\":[{\"outside\":80,\"inside\":0}]", "ports.inside"},
+            {",\"ports\":[{\"outside\":80,\"inside\":1},{\"outside\":80,\"inside\":2}]", ""},
+            {",\"command\":[7]", "command"},
+            {",\"zone\":\"%s\"".formatted("z".repeat(129)), "zone"},
+            {",\"class\":\"twin\"", "keep, replica, singleton"},
+            {",\"prefer\":\"w\",\"together\":\"shop\"", "none with node or together"},
+            {",\"sice\":1", "sice"}
+        }) {
             TestApiClient.Answer answer = root.post(INSTANCES, instance(bad[0]));
             assertThat(answer.status()).as(bad[0]).isEqualTo(400);
             assertThat(answer.text()).contains(bad[1]);
         }
-        assertThat(root.post(INSTANCES, instance(",\"node\":\"nobody\"")).status()).isEqualTo(404);
+        assertThat(root.post(INSTANCES, instance(",\"node\":\"nobody\"")).status())
+                .isEqualTo(404);
         assertThat(root.post(FLAVORS, "{\"name\":\"none\"}").text()).contains("memoryBytes");
-        assertThat(
-                        root.post(
-                                        IMAGES,
-                                        "{\"name\":\"x\",\"digest\":\"x\",\"bytes\":1024,"
-                                                + " \"layout\":\"archive\"}")
-                                .text())
+        assertThat(root.post(IMAGES, "{\"name\":\"x\",\"digest\":\"x\",\"bytes\":1024," + " \"layout\":\"archive\"}")
+                        .text())
                 .contains("digest");
         assertThat(root.get(INSTANCES).json().path("items")).isEmpty();
     }

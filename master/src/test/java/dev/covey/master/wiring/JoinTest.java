@@ -89,8 +89,7 @@ final class JoinTest {
         assertThat(PeerName.of(certificate)).contains(PeerName.node(ApiFixture.CLUSTER, node));
         assertThat(certificate.getPublicKey()).isEqualTo(key.publicKey());
         JsonNode joined = root.get("/v1/clusters/self/nodes/" + node).json();
-        assertThat(joined.path("keyPin").asString())
-                .isEqualTo(X509Fingerprint.ofKey(key.publicKey()));
+        assertThat(joined.path("keyPin").asString()).isEqualTo(X509Fingerprint.ofKey(key.publicKey()));
 
         ObjectNode again = request(string, P256Key.generate(), "192.0.2.10", "worker");
         TestApiClient.Answer used = nobody.post("/v1/join", Json.text(again));
@@ -103,12 +102,10 @@ final class JoinTest {
         JoinString string = invite("{\"role\":\"worker\",\"uses\":5}");
         List<String> names = new ArrayList<>();
         for (int i = 1; i <= 3; i++) {
-            ObjectNode body =
-                    request(string, i == 2 ? key : P256Key.generate(), "192.0.2." + i, "worker");
-            names.add(
-                    join(body.put("name", "debian").put("defaultName", true))
-                            .path("name")
-                            .asString());
+            ObjectNode body = request(string, i == 2 ? key : P256Key.generate(), "192.0.2." + i, "worker");
+            names.add(join(body.put("name", "debian").put("defaultName", true))
+                    .path("name")
+                    .asString());
         }
         assertThat(names).containsExactly("debian", "debian-2", "debian-3");
 
@@ -116,8 +113,7 @@ final class JoinTest {
         assertThat(join(repeated.put("defaultName", true)).path("name").asString())
                 .isEqualTo("debian-2");
         ObjectNode chosen = request(string, P256Key.generate(), "192.0.2.4", "worker");
-        assertThat(join(chosen.put("name", "debian")).path("code").asString())
-                .isEqualTo("already_exists");
+        assertThat(join(chosen.put("name", "debian")).path("code").asString()).isEqualTo("already_exists");
     }
 
     @Test
@@ -133,13 +129,12 @@ final class JoinTest {
     @Test
     void aNewAddressThatANodeLacksIsTheOutsideOfItsNat() {
         JoinString string = invite("{\"role\":\"worker\"}");
-        String node = join(request(string, key, "10.0.0.1", "worker")).path("nodeId").asString();
+        String node =
+                join(request(string, key, "10.0.0.1", "worker")).path("nodeId").asString();
         observe(node, "10.0.0.1");
 
-        assertThat(change(node, "{\"publicAddress\":\"192.0.2.1\"}"))
-                .isEqualTo("--link0 192.0.2.1,local=10.0.0.1");
-        assertThat(change(node, "{\"publicAddress\":\"192.0.2.99\"}"))
-                .isEqualTo("--link0 192.0.2.1,local=10.0.0.1");
+        assertThat(change(node, "{\"publicAddress\":\"192.0.2.1\"}")).isEqualTo("--link0 192.0.2.1,local=10.0.0.1");
+        assertThat(change(node, "{\"publicAddress\":\"192.0.2.99\"}")).isEqualTo("--link0 192.0.2.1,local=10.0.0.1");
         assertThat(change(node, links("192.0.2.2"))).isEqualTo("--link0 192.0.2.2,local=10.0.0.1");
         assertThat(change(node, links("10.0.0.1"))).isEqualTo("--link0 10.0.0.1");
     }
@@ -147,9 +142,11 @@ final class JoinTest {
     @Test
     void aNodeMayTakeTheAddressOfAnotherOnceItHasIt() {
         JoinString string = invite("{\"role\":\"worker\",\"uses\":2}");
-        String node = join(request(string, key, "10.0.0.1", "worker")).path("nodeId").asString();
+        String node =
+                join(request(string, key, "10.0.0.1", "worker")).path("nodeId").asString();
         join(request(string, P256Key.generate(), "10.0.0.2", "worker"));
-        assertThat(root.patch("/v1/clusters/self/nodes/" + node, links("10.0.0.2")).code())
+        assertThat(root.patch("/v1/clusters/self/nodes/" + node, links("10.0.0.2"))
+                        .code())
                 .isEqualTo("address_taken");
 
         observe(node, "10.0.0.2");
@@ -159,15 +156,27 @@ final class JoinTest {
     @Test
     void aMasterThatSomeNodeCannotDialIsRefused() {
         JoinString workers = invite("{\"role\":\"worker\",\"uses\":2}");
-        String six = join(request(workers, key, "2001:db8::6", "worker")).path("nodeId").asString();
-        String four = join(request(workers, P256Key.generate(), "192.0.2.4", "worker")).path("nodeId").asString();
+        String six = join(request(workers, key, "2001:db8::6", "worker"))
+                .path("nodeId")
+                .asString();
+        String four = join(request(workers, P256Key.generate(), "192.0.2.4", "worker"))
+                .path("nodeId")
+                .asString();
         observe(six, "2001:db8::6");
-        new ResourceSeeder(fixture.store).status(Kind.NODE, four, new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", "", List.of()));
+        new ResourceSeeder(fixture.store)
+                .status(Kind.NODE, four, new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", "", List.of()));
 
-        assertThat(root.post("/v1/clusters/self/nodes/" + four + ":makeMaster", "{}").code()).isEqualTo("address_family");
-        assertThat(root.post("/v1/clusters/self/masters", "{\"node\":\"" + four + "\"}").code()).isEqualTo("address_family");
+        assertThat(root.post("/v1/clusters/self/nodes/" + four + ":makeMaster", "{}")
+                        .code())
+                .isEqualTo("address_family");
+        assertThat(root.post("/v1/clusters/self/masters", "{\"node\":\"" + four + "\"}")
+                        .code())
+                .isEqualTo("address_family");
         JoinString masters = invite("{\"role\":\"master\"}");
-        assertThat(join(request(masters, P256Key.generate(), "192.0.2.5", "master")).path("code").asString()).isEqualTo("address_family");
+        assertThat(join(request(masters, P256Key.generate(), "192.0.2.5", "master"))
+                        .path("code")
+                        .asString())
+                .isEqualTo("address_family");
     }
 
     @Test
@@ -197,9 +206,7 @@ final class JoinTest {
     private void observe(String node, String address) {
         byte[] row = Json.bytes(new ObservedAddresses(List.of(address)));
         new ResourceSeeder(fixture.store)
-                .commit(
-                        new TransactionBuilder(fixture.store.view())
-                                .put(ObservedAddresses.row(node), row));
+                .commit(new TransactionBuilder(fixture.store.view()).put(ObservedAddresses.row(node), row));
     }
 
     private static String links(String address) {
@@ -218,8 +225,7 @@ final class JoinTest {
         JsonNode papers = nobody.post("/v1/join", Json.text(body)).json();
         byte[] box = Base64.getDecoder().decode(papers.path("sealedKeys").asString());
         TrustBundle known = TrustBundle.of(fixture.keys.authority().certificate());
-        assertThat(MasterKeys.unwrap(box, key, known).authority().clusterId())
-                .isEqualTo(ApiFixture.CLUSTER);
+        assertThat(MasterKeys.unwrap(box, key, known).authority().clusterId()).isEqualTo(ApiFixture.CLUSTER);
     }
 
     @Test
@@ -240,12 +246,10 @@ final class JoinTest {
         assertThat(nobody.post("/v1/join", Json.text(broken)).status()).isEqualTo(400);
         fixture.time.advance(Duration.ofHours(2));
         ObjectNode expired = request(string, key, "192.0.2.9", "worker");
-        assertThat(nobody.post("/v1/join", Json.text(expired)).code())
-                .isEqualTo("join_string_expired");
+        assertThat(nobody.post("/v1/join", Json.text(expired)).code()).isEqualTo("join_string_expired");
         JoinString revoked = invite("{\"cidr\":\"10.0.0.0/8\"}");
         ObjectNode elsewhere = request(revoked, key, "192.0.2.9", "worker");
-        assertThat(nobody.post("/v1/join", Json.text(elsewhere)).code())
-                .isEqualTo("join_string_address");
+        assertThat(nobody.post("/v1/join", Json.text(elsewhere)).code()).isEqualTo("join_string_address");
         root.delete(STRINGS + "/" + revoked.secretId());
         assertThat(nobody.post("/v1/join", Json.text(elsewhere)).status()).isEqualTo(401);
     }
@@ -256,8 +260,7 @@ final class JoinTest {
         ObjectNode bad = request(string, key, "127.0.0.1", "worker");
         bad.put("clockMillis", 0);
         JsonNode faults = nobody.post("/v1/join:check", Json.text(bad)).json();
-        assertThat(faults.path("faults").findValuesAsString("code"))
-                .contains("address_taken", "clock_offset");
+        assertThat(faults.path("faults").findValuesAsString("code")).contains("address_taken", "clock_offset");
         assertThat(faults.path("masters").isEmpty()).isFalse();
 
         ObjectNode good = request(string, key, "192.0.2.9", "worker");
@@ -267,9 +270,10 @@ final class JoinTest {
 
         ObjectNode late = request(string, P256Key.generate(), "192.0.2.10", "worker");
         JsonNode used = nobody.post("/v1/join:check", Json.text(late)).json();
-        assertThat(used.path("faults").findValuesAsString("code"))
-                .containsExactly("join_string_used");
-        assertThat(used.path("masters").isEmpty()).as("a stranger learns no address").isTrue();
+        assertThat(used.path("faults").findValuesAsString("code")).containsExactly("join_string_used");
+        assertThat(used.path("masters").isEmpty())
+                .as("a stranger learns no address")
+                .isTrue();
     }
 
     @Test
@@ -286,7 +290,8 @@ final class JoinTest {
         assertThat(again.path("name").asString()).isEqualTo("renamed");
         JsonNode shown = root.get(STRINGS).json().path("items").get(0);
         assertThat(shown.at("/status/usedBy").size()).isEqualTo(1);
-        assertThat(root.get("/v1/clusters/self/nodes").json().path("items").size()).isEqualTo(2);
+        assertThat(root.get("/v1/clusters/self/nodes").json().path("items").size())
+                .isEqualTo(2);
 
         ObjectNode thief = request(string, P256Key.generate(), "192.0.2.9", "worker");
         assertThat(nobody.post("/v1/join", Json.text(thief)).code()).isEqualTo("join_string_used");
@@ -301,8 +306,7 @@ final class JoinTest {
 
         for (ObjectNode body : List.of(interrupted, other)) {
             JsonNode check = nobody.post("/v1/join:check", Json.text(body)).json();
-            assertThat(check.path("masters").findValuesAsString("address"))
-                    .containsOnly("127.0.0.1");
+            assertThat(check.path("masters").findValuesAsString("address")).containsOnly("127.0.0.1");
         }
     }
 
@@ -313,10 +317,10 @@ final class JoinTest {
         List<Integer> all = new ArrayList<>();
         try (TaskRunner tasks = new TaskRunner("joiners")) {
             for (int i = 0; i < 12; i++) {
-                String body =
-                        Json.text(request(string, P256Key.generate(), "192.0.2." + i, "worker"));
+                String body = Json.text(request(string, P256Key.generate(), "192.0.2." + i, "worker"));
                 CompletableFuture<Integer> answer = new CompletableFuture<>();
-                tasks.execute(() -> answer.complete(nobody.post("/v1/join", body).status()));
+                tasks.execute(
+                        () -> answer.complete(nobody.post("/v1/join", body).status()));
                 answers.add(answer);
             }
             for (CompletableFuture<Integer> answer : answers) {
@@ -324,7 +328,8 @@ final class JoinTest {
             }
         }
         assertThat(all).containsOnly(200, 403).filteredOn(s -> s == 200).hasSize(3);
-        assertThat(root.get("/v1/clusters/self/nodes").json().path("items").size()).isEqualTo(4);
+        assertThat(root.get("/v1/clusters/self/nodes").json().path("items").size())
+                .isEqualTo(4);
     }
 
     @Test
@@ -334,8 +339,7 @@ final class JoinTest {
         assertThat(nobody.post("/v1/join:check", Json.text(body)).json().path("approval"))
                 .isEqualTo(BooleanNode.TRUE);
         for (int i = 0; i < 3; i++) {
-            assertThat(nobody.post("/v1/join", Json.text(body)).code())
-                    .isEqualTo("approval_awaited");
+            assertThat(nobody.post("/v1/join", Json.text(body)).code()).isEqualTo("approval_awaited");
         }
         JsonNode request = requests(string).get(0);
         assertThat(requests(string).size()).isEqualTo(1);
@@ -366,7 +370,8 @@ final class JoinTest {
         assertThat(refused.code()).isEqualTo("join_rejected");
         JsonNode check = nobody.post("/v1/join:check", Json.text(body)).json();
         assertThat(check.path("masters").isEmpty()).isTrue();
-        assertThat(root.get("/v1/clusters/self/nodes").json().path("items").size()).isEqualTo(1);
+        assertThat(root.get("/v1/clusters/self/nodes").json().path("items").size())
+                .isEqualTo(1);
     }
 
     @Test
@@ -374,8 +379,7 @@ final class JoinTest {
         JoinString string = invite("{\"role\":\"worker\",\"approval\":true,\"ttlSeconds\":86400}");
         for (int i = 0; i < 16; i++) {
             ObjectNode one = request(string, P256Key.generate(), "192.0.2." + i, "worker");
-            assertThat(nobody.post("/v1/join", Json.text(one)).code())
-                    .isEqualTo("approval_awaited");
+            assertThat(nobody.post("/v1/join", Json.text(one)).code()).isEqualTo("approval_awaited");
         }
         ObjectNode more = request(string, key, "192.0.2.99", "worker");
         assertThat(nobody.post("/v1/join", Json.text(more)).code()).isEqualTo("too_many_requests");
@@ -413,7 +417,10 @@ final class JoinTest {
         assertThat(nobody.post("/v1/join:dial", Json.text(body)).status()).isEqualTo(401);
         JoinString other = invite("{\"role\":\"worker\"}");
         ObjectNode worker = request(other, key, "127.0.0.1", "worker").put("nonce", "A".repeat(43));
-        assertThat(nobody.post("/v1/join:dial", Json.text(worker)).json().path("results").isEmpty())
+        assertThat(nobody.post("/v1/join:dial", Json.text(worker))
+                        .json()
+                        .path("results")
+                        .isEmpty())
                 .as("nobody dials a worker")
                 .isTrue();
         assertThat(nobody.post("/v1/join:dial", Json.text(body)).status())
@@ -432,8 +439,7 @@ final class JoinTest {
                 .at("/status/requests");
     }
 
-    private static TestApiClient.Answer decide(
-            TestApiClient who, JoinString string, JsonNode request, String verb) {
+    private static TestApiClient.Answer decide(TestApiClient who, JoinString string, JsonNode request, String verb) {
         String body = Json.text(Json.object().put("request", request.path("id").asString("")));
         return who.post("%s/%s:%s".formatted(STRINGS, string.secretId(), verb), body);
     }

@@ -25,10 +25,8 @@ final class LinkedClusterFixture implements AutoCloseable {
 
     static final String ID = "0dd00000-0000-4000-8000-000000000002";
 
-    private final ApiFixture fixture =
-            new ApiFixture(MemoryStore.single("m1"), "m1", _ -> ActiveMasterForwarder.NONE);
-    private final ServerCertificates papers =
-            new ServerCertificates(ApiFixture.CLUSTER, fixture.keys, fixture.time);
+    private final ApiFixture fixture = new ApiFixture(MemoryStore.single("m1"), "m1", _ -> ActiveMasterForwarder.NONE);
+    private final ServerCertificates papers = new ServerCertificates(ApiFixture.CLUSTER, fixture.keys, fixture.time);
     private final List<MasterApi> masters = new ArrayList<>();
     private final int port;
     private int tokens;
@@ -39,9 +37,7 @@ final class LinkedClusterFixture implements AutoCloseable {
     }
 
     private int serve() {
-        var listen =
-                new EmbeddedHttpServer.Listen(
-                        "127.0.0.1", 0, Optional.of(papers.tls()), HttpLimits.PUBLIC);
+        var listen = new EmbeddedHttpServer.Listen("127.0.0.1", 0, Optional.of(papers.tls()), HttpLimits.PUBLIC);
         masters.add(new MasterApi(fixture.ports(), listen, Optional.empty()));
         return masters.getLast().port();
     }
@@ -71,9 +67,7 @@ final class LinkedClusterFixture implements AutoCloseable {
     /** The status of an anonymous request for the masters' addresses. */
     int locate(String credentialHash) {
         return stranger()
-                .post(
-                        ClusterAddresses.LOCATE_PATH,
-                        "{\"credentialHash\":\"%s\"}".formatted(credentialHash))
+                .post(ClusterAddresses.LOCATE_PATH, "{\"credentialHash\":\"%s\"}".formatted(credentialHash))
                 .status();
     }
 
@@ -83,15 +77,11 @@ final class LinkedClusterFixture implements AutoCloseable {
     }
 
     private TestApiClient stranger() {
-        HttpClient client =
-                HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .sslContext(
-                                TlsContexts.context(
-                                        null,
-                                        new PinnedTrustManager(papers.digest(), fixture.time)))
-                        .sslParameters(TlsContexts.clusterClient())
-                        .build();
+        HttpClient client = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .sslContext(TlsContexts.context(null, new PinnedTrustManager(papers.digest(), fixture.time)))
+                .sslParameters(TlsContexts.clusterClient())
+                .build();
         return new TestApiClient(client, "https://127.0.0.1:" + port, Map.of());
     }
 

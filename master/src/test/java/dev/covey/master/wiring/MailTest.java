@@ -28,8 +28,7 @@ final class MailTest {
         return """
         {"server":"127.0.0.1","port":%d,"security":"none","from":"covey@example.org",
          "to":["ops@example.org"]%s}\
-        """
-                .formatted(server.port(), more);
+        """.formatted(server.port(), more);
     }
 
     private String login(String password) {
@@ -77,15 +76,14 @@ final class MailTest {
     @Test
     void whatWouldSendSecretsInTheOpenOrMoreHeadersIsRefused() {
         String good = settings("");
-        for (String bad :
-                new String[] {
-                    good.replace("127.0.0.1", "mail.example.org"),
-                    good.replace("ops@example.org", "ops@example.org\\r\\nBcc: eve@example.org"),
-                    good.replace("ops@example.org", "<ops@example.org> SIZE=1"),
-                    good.replace("covey@example.org", "covey"),
-                    good.replace("[\"ops@example.org\"]", "[]"),
-                    login(password("a\\r\\nb"))
-                }) {
+        for (String bad : new String[] {
+            good.replace("127.0.0.1", "mail.example.org"),
+            good.replace("ops@example.org", "ops@example.org\\r\\nBcc: eve@example.org"),
+            good.replace("ops@example.org", "<ops@example.org> SIZE=1"),
+            good.replace("covey@example.org", "covey"),
+            good.replace("[\"ops@example.org\"]", "[]"),
+            login(password("a\\r\\nb"))
+        }) {
             assertThat(root.put(MAIL, bad).status()).as(bad).isEqualTo(400);
         }
         assertThat(root.get(CLUSTER).json().has("mail")).isFalse();
@@ -93,11 +91,10 @@ final class MailTest {
 
     @Test
     void aViewerSeesAndChangesNothing() {
-        String token =
-                root.post("/v1/tokens", "{\"name\":\"ci\",\"role\":\"viewer\"}")
-                        .json()
-                        .path("token")
-                        .asString();
+        String token = root.post("/v1/tokens", "{\"name\":\"ci\",\"role\":\"viewer\"}")
+                .json()
+                .path("token")
+                .asString();
         TestApiClient viewer = fixture.caller().with("Authorization", "Bearer " + token);
         assertThat(viewer.put(MAIL, settings("")).status()).isEqualTo(403);
         assertThat(viewer.post(MAIL + ":test", "").status()).isEqualTo(403);

@@ -32,8 +32,9 @@ final class OutdatedCopyTest {
     }
 
     private static TestApiClient withNewToken(TestApiClient issuer, TestApiClient client) {
-        JsonNode token =
-                issuer.root().post("/v1/tokens", "{\"name\":\"ci\",\"role\":\"admin\"}").json();
+        JsonNode token = issuer.root()
+                .post("/v1/tokens", "{\"name\":\"ci\",\"role\":\"admin\"}")
+                .json();
         return client.with("Authorization", "Bearer " + token.path("token").asString());
     }
 
@@ -48,8 +49,7 @@ final class OutdatedCopyTest {
         TestApiClient active = first.found().start();
         TestApiClient joining = second.start();
         TestApiClient ci = withNewToken(active, joining);
-        for (String path :
-                List.of(USERS, USERS + "?watch=true", "/v1/clusters", "/v1/status", "/readyz")) {
+        for (String path : List.of(USERS, USERS + "?watch=true", "/v1/clusters", "/v1/status", "/readyz")) {
             assertThat(ci.get(path).status()).as(path).isEqualTo(503);
             assertThat(joining.root().get(path).status()).as(path).isEqualTo(503);
         }
@@ -70,43 +70,40 @@ final class OutdatedCopyTest {
         cluster.elect("m2");
         TestApiClient ci = withNewToken(active, behind);
         active.root().post(USERS, "{\"name\":\"ann\"}");
-        String url =
-                active.root().get(USERS + "/ann/link").json().path("subscriptionUrl").asString();
+        String url = active.root()
+                .get(USERS + "/ann/link")
+                .json()
+                .path("subscriptionUrl")
+                .asString();
         String subscription = url.substring(url.indexOf("/sub/"));
-        String password =
-                active.root()
-                        .post("/v1/admins", "{\"name\":\"bea\",\"role\":\"admin\"}")
-                        .json()
-                        .path("password")
-                        .asString();
-        String cookie =
-                active.post("/v1/session", LOGIN.formatted(password))
-                        .header("Set-Cookie")
-                        .replaceFirst(";.*", "");
+        String password = active.root()
+                .post("/v1/admins", "{\"name\":\"bea\",\"role\":\"admin\"}")
+                .json()
+                .path("password")
+                .asString();
+        String cookie = active.post("/v1/session", LOGIN.formatted(password))
+                .header("Set-Cookie")
+                .replaceFirst(";.*", "");
         TestApiClient bea = behind.with("Cookie", cookie);
 
-        assertThat(
-                        List.of(
-                                ci.get(USERS),
-                                bea.get("/v1/session"),
-                                behind.root().get(USERS + "/ann"),
-                                behind.get(subscription),
-                                behind.post("/v1/session", LOGIN.formatted(password)),
-                                behind.root().delete(USERS + "/ann")))
+        assertThat(List.of(
+                        ci.get(USERS),
+                        bea.get("/v1/session"),
+                        behind.root().get(USERS + "/ann"),
+                        behind.get(subscription),
+                        behind.post("/v1/session", LOGIN.formatted(password)),
+                        behind.root().delete(USERS + "/ann")))
                 .extracting(TestApiClient.Answer::status)
                 .containsOnly(503);
         assertThat(behind.root().get(USERS).header("Covey-Stale-Seconds")).isNotEmpty();
 
         cluster.heal("m1");
         awaitReady(behind);
-        assertThat(
-                        List.of(
-                                ci.get(USERS + "/ann"),
-                                bea.get("/v1/session"),
-                                behind.get(subscription)))
+        assertThat(List.of(ci.get(USERS + "/ann"), bea.get("/v1/session"), behind.get(subscription)))
                 .extracting(TestApiClient.Answer::status)
                 .containsOnly(200);
         assertThat(ci.get(USERS + "/nobody").status()).isEqualTo(404);
-        assertThat(behind.with("Authorization", "Bearer wrong").get(USERS).status()).isEqualTo(401);
+        assertThat(behind.with("Authorization", "Bearer wrong").get(USERS).status())
+                .isEqualTo(401);
     }
 }

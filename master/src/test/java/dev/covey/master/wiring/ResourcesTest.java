@@ -2,7 +2,6 @@ package dev.covey.master.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.vpn.SiteProbe;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeRole;
@@ -11,7 +10,6 @@ import dev.covey.model.Type;
 import dev.covey.runtime.resource.ResourceSeeder;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -32,25 +30,20 @@ final class ResourcesTest {
 
     @Test
     void aUserIsMadeChangedAndDeleted() {
-        TestApiClient.Answer made =
-                root.post(SELF + "/users", "{\"name\":\"ann\",\"dataLimitBytes\":1000}");
+        TestApiClient.Answer made = root.post(SELF + "/users", "{\"name\":\"ann\",\"dataLimitBytes\":1000}");
         assertThat(made.status()).isEqualTo(201);
         assertThat(made.json().path("number").asLong()).isEqualTo(1);
         String etag = made.header("ETag");
         assertThat(etag).isEqualTo("\"" + made.json().path("revision").asLong() + "\"");
 
-        TestApiClient.Answer changed =
-                root.with("If-Match", etag)
-                        .patch(
-                                SELF + "/users/ann",
-                                "{\"name\":\"anne\",\"expiresAt\":\"2031-01-01T00:00:00Z\"}");
+        TestApiClient.Answer changed = root.with("If-Match", etag)
+                .patch(SELF + "/users/ann", "{\"name\":\"anne\",\"expiresAt\":\"2031-01-01T00:00:00Z\"}");
         assertThat(changed.status()).isEqualTo(200);
         assertThat(changed.json().path("expiresAt").asString()).startsWith("2031");
 
-        assertThat(
-                        root.with("If-Match", etag)
-                                .patch(SELF + "/users/anne", "{\"note\":\"x\"}")
-                                .status())
+        assertThat(root.with("If-Match", etag)
+                        .patch(SELF + "/users/anne", "{\"note\":\"x\"}")
+                        .status())
                 .isEqualTo(412);
         TestApiClient.Answer never = root.patch(SELF + "/users/anne", "{\"expiresAt\":null}");
         assertThat(never.json().has("expiresAt")).isFalse();
@@ -79,12 +72,13 @@ final class ResourcesTest {
         assertThat(first.path("routeName").asString()).isEqualTo("west");
         assertThat(first.toString()).doesNotContain("privateKey", "sealed");
         int taken = first.path("port").asInt();
-        TestApiClient.Answer clash =
-                root.patch(SELF + "/inbounds/in-2", "{\"port\":" + taken + "}");
+        TestApiClient.Answer clash = root.patch(SELF + "/inbounds/in-2", "{\"port\":" + taken + "}");
         assertThat(clash.code()).isEqualTo("port_taken");
         assertThat(root.patch(SELF + "/inbounds/in-2", "{\"port\":8443}").code())
                 .isEqualTo("port_taken");
-        assertThat(root.patch(SELF + "/inbounds/in-2", "{\"route\":\"\"}").json().path("route"))
+        assertThat(root.patch(SELF + "/inbounds/in-2", "{\"route\":\"\"}")
+                        .json()
+                        .path("route"))
                 .hasToString("\"\"");
     }
 
@@ -106,8 +100,7 @@ final class ResourcesTest {
     private TestApiClient.Answer inbound(String name) {
         return root.post(
                 SELF + "/inbounds",
-                ("{\"name\":\"%s\",\"node\":\"master-1\",\"masquerade\":\"a.example\","
-                                + "\"route\":\"west\"}")
+                ("{\"name\":\"%s\",\"node\":\"master-1\",\"masquerade\":\"a.example\"," + "\"route\":\"west\"}")
                         .formatted(name));
     }
 
@@ -118,11 +111,8 @@ final class ResourcesTest {
         assertThat(inbound("in-1").code()).isEqualTo("masquerade_no_tls13");
         fixture.site = SiteProbe.Finding.UNREACHABLE;
         assertThat(inbound("in-1").code()).isEqualTo("masquerade_unreachable");
-        assertThat(
-                        root.post(
-                                        SELF + "/inbounds?force=true",
-                                        "{\"name\":\"x\",\"node\":\"m1\",\"masquerade\":\"a.b\"}")
-                                .status())
+        assertThat(root.post(SELF + "/inbounds?force=true", "{\"name\":\"x\",\"node\":\"m1\",\"masquerade\":\"a.b\"}")
+                        .status())
                 .isEqualTo(201);
     }
 
@@ -130,12 +120,14 @@ final class ResourcesTest {
     void deletingARouteLeavesItsInboundsWithoutOne() {
         root.post(SELF + "/routes", "{\"name\":\"west\"}");
         inbound("in-1");
-        assertThat(root.get(SELF + "/routes/west").json().path("inbounds").size()).isEqualTo(1);
+        assertThat(root.get(SELF + "/routes/west").json().path("inbounds").size())
+                .isEqualTo(1);
         JsonNode plan = root.delete(SELF + "/routes/west?plan=true").json();
         assertThat(plan.path("removes").get(0).path("name").asString()).isEqualTo("west");
         assertThat(plan.path("effects").size()).isEqualTo(1);
         assertThat(root.delete(SELF + "/routes/west").status()).isEqualTo(204);
-        assertThat(root.get(SELF + "/inbounds/in-1").json().path("route").asString()).isEmpty();
+        assertThat(root.get(SELF + "/inbounds/in-1").json().path("route").asString())
+                .isEmpty();
     }
 
     @Test
@@ -143,33 +135,33 @@ final class ResourcesTest {
         TestApiClient.Answer refused = root.delete(SELF + "/nodes/master-1");
         assertThat(refused.status()).isEqualTo(409);
         assertThat(refused.code()).isEqualTo("last_master");
-        assertThat(
-                        root.delete(SELF + "/nodes/m1?plan=true")
-                                .json()
-                                .path("refusal")
-                                .path("code")
-                                .asString())
+        assertThat(root.delete(SELF + "/nodes/m1?plan=true")
+                        .json()
+                        .path("refusal")
+                        .path("code")
+                        .asString())
                 .isEqualTo("last_master");
     }
 
     @Test
     void aNodeIsDrainedAndResumed() {
-        assertThat(root.post(SELF + "/nodes/m1:drain", "{}").json().path("availability").asString())
+        assertThat(root.post(SELF + "/nodes/m1:drain", "{}")
+                        .json()
+                        .path("availability")
+                        .asString())
                 .isEqualTo("drained");
         assertThat(root.post(SELF + "/nodes/m1:resume", "").status()).isEqualTo(200);
-        assertThat(
-                        root.patch(SELF + "/nodes/m1", "{\"labels\":{\"rack\":\"3\"}}")
-                                .json()
-                                .path("labels")
-                                .path("rack")
-                                .asString())
+        assertThat(root.patch(SELF + "/nodes/m1", "{\"labels\":{\"rack\":\"3\"}}")
+                        .json()
+                        .path("labels")
+                        .path("rack")
+                        .asString())
                 .isEqualTo("3");
     }
 
     @Test
     void connectingNeedsAConfirmedHostKey() {
-        String server =
-                "{\"name\":\"w\",\"server\":{\"host\":\"h.example\",\"password\":\"pw\"%s}}";
+        String server = "{\"name\":\"w\",\"server\":{\"host\":\"h.example\",\"password\":\"pw\"%s}}";
         TestApiClient.Answer unknown = root.post(SELF + "/nodes", server.formatted(""));
         assertThat(unknown.status()).isEqualTo(409);
         assertThat(unknown.code()).isEqualTo("host_key_unconfirmed");
@@ -179,26 +171,26 @@ final class ResourcesTest {
         TestApiClient.Answer started = once.post(SELF + "/nodes", confirmed);
         assertThat(started.status()).isEqualTo(202);
         assertThat(started.json().path("type").asString()).isEqualTo("node-connect");
-        assertThat(started.header("Location")).contains(started.json().path("id").asString());
+        assertThat(started.header("Location"))
+                .contains(started.json().path("id").asString());
         assertThat(started.text()).doesNotContain("pw\"");
         assertThat(fixture.remembered).hasSize(1);
-        assertThat(once.post(SELF + "/nodes", confirmed).header("Location"))
-                .isEqualTo(started.header("Location"));
+        assertThat(once.post(SELF + "/nodes", confirmed).header("Location")).isEqualTo(started.header("Location"));
     }
 
     @Test
     void theClusterIsNamedAndKnownByIdUnderAnyName() {
-        JsonNode changed =
-                root.patch(SELF, "{\"name\":\"flock\",\"profileTitle\":\"My VPN\"}").json();
+        JsonNode changed = root.patch(SELF, "{\"name\":\"flock\",\"profileTitle\":\"My VPN\"}")
+                .json();
         assertThat(changed.path("name").asString()).isEqualTo("flock");
         assertThat(changed.path("counts").path("masters").asInt()).isEqualTo(1);
-        assertThat(root.get("/v1/clusters/former/" + ApiFixture.CLUSTER + "/nodes").status())
+        assertThat(root.get("/v1/clusters/former/" + ApiFixture.CLUSTER + "/nodes")
+                        .status())
                 .isEqualTo(200);
-        assertThat(
-                        root.get("/v1/clusters/flock/" + ApiFixture.CLUSTER)
-                                .json()
-                                .path("self")
-                                .asBoolean())
+        assertThat(root.get("/v1/clusters/flock/" + ApiFixture.CLUSTER)
+                        .json()
+                        .path("self")
+                        .asBoolean())
                 .isTrue();
         assertThat(root.get("/v1/clusters/flock/other-id/nodes").status()).isEqualTo(404);
         assertThat(root.get("/v1/clusters").json().path("items").size()).isEqualTo(1);
@@ -249,10 +241,7 @@ final class ResourcesTest {
     void aNodeIsReachedElsewhere() {
         String path = SELF + "/nodes/m1";
         JsonNode before = root.patch(path, "{\"publicAddress\":\"127.0.0.1\"}").json();
-        TestApiClient.Answer moved =
-                root.patch(
-                        path,
-                        """
+        TestApiClient.Answer moved = root.patch(path, """
                         {"links":[{"number":0,"address":"10.9.9.1","priority":10},
                         {"number":1,"address":"10.9.8.1","priority":20}]}\
                         """);
@@ -285,8 +274,7 @@ final class ResourcesTest {
         JsonNode before = root.get(SELF + "/nodes/m1").json();
         TestApiClient.Answer answer = root.patch(SELF + "/nodes/m1", "{\"links\":" + links + "}");
         assertThat(answer.status()).as(answer.toString()).isEqualTo(status);
-        assertThat(root.get(SELF + "/nodes/m1").json().path("links"))
-                .isEqualTo(before.path("links"));
+        assertThat(root.get(SELF + "/nodes/m1").json().path("links")).isEqualTo(before.path("links"));
     }
 
     @Test
@@ -320,10 +308,11 @@ final class ResourcesTest {
         seed.status(Kind.NODE, "w1", ready());
         JsonNode made = root.post(SELF + "/masters", body).json();
         assertThat(made.path("roles").toString()).isEqualTo("[\"master\",\"worker\"]");
-        assertThat(root.post(SELF + "/masters", body).json().path("generation"))
-                .isEqualTo(made.path("generation"));
-        assertThat(root.post(SELF + "/masters", "{\"node\":\"nobody\"}").status()).isEqualTo(404);
-        assertThat(root.post(SELF + "/masters", "{\"role\":\"master\"}").status()).isEqualTo(400);
+        assertThat(root.post(SELF + "/masters", body).json().path("generation")).isEqualTo(made.path("generation"));
+        assertThat(root.post(SELF + "/masters", "{\"node\":\"nobody\"}").status())
+                .isEqualTo(404);
+        assertThat(root.post(SELF + "/masters", "{\"role\":\"master\"}").status())
+                .isEqualTo(400);
     }
 
     @Test
@@ -342,8 +331,7 @@ final class ResourcesTest {
             assertThat(root.delete(SELF + path).code()).isEqualTo("less_tolerant");
         }
         assertThat(root.delete(SELF + "/masters/m2?force=true").status()).isEqualTo(204);
-        assertThat(root.get(SELF + "/nodes/m2").json().path("roles").toString())
-                .isEqualTo("[\"worker\"]");
+        assertThat(root.get(SELF + "/nodes/m2").json().path("roles").toString()).isEqualTo("[\"worker\"]");
         assertThat(root.delete(SELF + "/masters/m2?force=true").status()).isEqualTo(204);
         assertThat(root.delete(SELF + "/nodes/m3?force=true").status()).isEqualTo(204);
     }
@@ -353,28 +341,21 @@ final class ResourcesTest {
         TestApiClient.Answer made = root.post(SELF + "/join-strings", "{\"role\":\"observer\"}");
         assertThat(made.json().path("roles").toString()).contains("master", "observer");
         ResourceSeeder seed = new ResourceSeeder(fixture.store).node("m2", NodeRole.MASTER);
-        seed.change(
-                Type.NODE,
-                "m2",
-                spec -> spec.withRoles(Set.of(NodeRole.MASTER, NodeRole.OBSERVER)));
+        seed.change(Type.NODE, "m2", spec -> spec.withRoles(Set.of(NodeRole.MASTER, NodeRole.OBSERVER)));
         seed.status(Kind.NODE, "m2", ready());
         fixture.quorum.standby("m2");
-        assertThat(root.get(SELF + "/masters").json().path("items").toString())
-                .contains("\"observer\":true");
-        assertThat(
-                        root.post(SELF + "/masters", "{\"node\":\"m2\"}")
-                                .json()
-                                .path("roles")
-                                .toString())
+        assertThat(root.get(SELF + "/masters").json().path("items").toString()).contains("\"observer\":true");
+        assertThat(root.post(SELF + "/masters", "{\"node\":\"m2\"}")
+                        .json()
+                        .path("roles")
+                        .toString())
                 .isEqualTo("[\"master\"]");
     }
 
     @Test
     void aWitnessVotesAndIsNeverAMaster() {
         ResourceSeeder seed =
-                new ResourceSeeder(fixture.store)
-                        .node("m2", NodeRole.MASTER)
-                        .node("v1", NodeRole.WITNESS);
+                new ResourceSeeder(fixture.store).node("m2", NodeRole.MASTER).node("v1", NodeRole.WITNESS);
         seed.status(Kind.NODE, "v1", ready());
         fixture.quorum.standby("m2").standby("v1");
         JsonNode masters = root.get(SELF + "/masters").json();

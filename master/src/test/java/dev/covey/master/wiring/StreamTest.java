@@ -58,47 +58,44 @@ final class StreamTest {
             assertThat(missed.name()).isEqualTo("put");
             assertThat(missed.data().path("name").asString()).isEqualTo("west");
         }
-        try (EventReader ahead =
-                root.with("Last-Event-ID", "999999").events(SELF + "/routes?watch=true")) {
+        try (EventReader ahead = root.with("Last-Event-ID", "999999").events(SELF + "/routes?watch=true")) {
             assertThat(ahead.next().name()).isEqualTo("resync");
         }
-        assertThat(root.with("Last-Event-ID", "x").get(SELF + "/routes?watch=true").status())
+        assertThat(root.with("Last-Event-ID", "x")
+                        .get(SELF + "/routes?watch=true")
+                        .status())
                 .isEqualTo(400);
     }
 
     @Test
     void severalKindsComeInOneStream() throws IOException {
         root.post(SELF + "/routes", "{\"name\":\"west\"}");
-        try (EventReader events =
-                root.events(SELF + "/watch?kinds=clusters,nodes,routes,inbounds,metrics")) {
+        try (EventReader events = root.events(SELF + "/watch?kinds=clusters,nodes,routes,inbounds,metrics")) {
             events.next(e -> e.name().equals("synced"));
-            root.post(
-                    SELF + "/inbounds",
-                    "{\"name\":\"i\",\"node\":\"m1\",\"masquerade\":\"a.b\",\"route\":\"west\"}");
+            root.post(SELF + "/inbounds", "{\"name\":\"i\",\"node\":\"m1\",\"masquerade\":\"a.b\",\"route\":\"west\"}");
             Set<String> wanted = Set.of("inbounds.put", "routes.put", "clusters.put");
             EventReader.Event one = events.next(e -> wanted.contains(e.name()));
             assertThat(one.name()).isIn(wanted);
             EventReader.Event route = events.next(e -> e.name().equals("routes.put"));
             assertThat(route.data().path("inbounds").size()).isEqualTo(1);
-            fixture.telemetry.update(
-                    new NodeMetrics.Beat(
-                            new NodeMetrics(
-                                    "m1",
-                                    0.5,
-                                    1,
-                                    2,
-                                    3,
-                                    4,
-                                    5,
-                                    6,
-                                    7,
-                                    fixture.time.instant(),
-                                    Optional.empty(),
-                                    List.of(),
-                                    List.of(),
-                                    List.of(),
-                                    List.of()),
-                            Set.of()));
+            fixture.telemetry.update(new NodeMetrics.Beat(
+                    new NodeMetrics(
+                            "m1",
+                            0.5,
+                            1,
+                            2,
+                            3,
+                            4,
+                            5,
+                            6,
+                            7,
+                            fixture.time.instant(),
+                            Optional.empty(),
+                            List.of(),
+                            List.of(),
+                            List.of(),
+                            List.of()),
+                    Set.of()));
             EventReader.Event figures = events.next(e -> e.name().equals("metrics.put"));
             assertThat(figures.data().path("node").asString()).isEqualTo("m1");
             assertThat(figures.data().path("online").asInt()).isEqualTo(7);
@@ -107,11 +104,10 @@ final class StreamTest {
 
     @Test
     void aStreamEndsWithTheTokenItWasOpenedWith() throws IOException {
-        String token =
-                root.post("/v1/tokens", "{\"name\":\"t\",\"role\":\"viewer\"}")
-                        .json()
-                        .path("token")
-                        .asString();
+        String token = root.post("/v1/tokens", "{\"name\":\"t\",\"role\":\"viewer\"}")
+                .json()
+                .path("token")
+                .asString();
         TestApiClient viewer = root.with("Authorization", "Bearer " + token);
         try (EventReader events = viewer.events(SELF + "/routes?watch=true")) {
             events.next(e -> e.name().equals("synced"));
@@ -125,9 +121,7 @@ final class StreamTest {
     void aNewNameIsToldOfAllThatShowIt() throws IOException {
         root.post(SELF + "/routes", "{\"name\":\"west\"}");
         root.post(SELF + "/users", "{\"name\":\"ann\",\"routes\":[\"west\"]}");
-        root.post(
-                SELF + "/inbounds",
-                "{\"name\":\"i\",\"node\":\"m1\",\"masquerade\":\"a.b\",\"route\":\"west\"}");
+        root.post(SELF + "/inbounds", "{\"name\":\"i\",\"node\":\"m1\",\"masquerade\":\"a.b\",\"route\":\"west\"}");
         try (EventReader events = root.events(SELF + "/watch?kinds=inbounds,users")) {
             events.next(e -> e.name().equals("synced"));
             root.patch(SELF + "/nodes/m1", "{\"name\":\"london\"}");

@@ -27,15 +27,14 @@ final class SubscriptionHttpTest {
     @BeforeEach
     void aWorkingInbound() {
         root.post(SELF + "/routes", "{\"name\":\"west\"}");
-        String inbound =
-                root.post(
-                                SELF + "/inbounds",
-                                "{\"name\":\"🇩🇪"
-                                        + " Berlin\",\"node\":\"master-1\",\"route\":\"west\","
-                                        + "\"masquerade\":\"www.example.org\"}")
-                        .json()
-                        .path("id")
-                        .asString();
+        String inbound = root.post(
+                        SELF + "/inbounds",
+                        "{\"name\":\"🇩🇪"
+                                + " Berlin\",\"node\":\"master-1\",\"route\":\"west\","
+                                + "\"masquerade\":\"www.example.org\"}")
+                .json()
+                .path("id")
+                .asString();
         ResourceSeeder seed = new ResourceSeeder(fixture.store);
         seed.status(Kind.INBOUND, inbound, new InboundStatus(InboundStatus.State.ACTIVE, "", 1));
         seed.status(
@@ -63,11 +62,9 @@ final class SubscriptionHttpTest {
         JsonNode links = links();
         TestApiClient.Answer answer = nobody.get(path(links));
 
-        assertThat(links.path("subscriptionUrl").asString())
-                .startsWith("https://203.0.113.7:8443/sub/");
+        assertThat(links.path("subscriptionUrl").asString()).startsWith("https://203.0.113.7:8443/sub/");
         assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.header("Subscription-Userinfo"))
-                .isEqualTo("upload=0; download=0; total=0; expire=0");
+        assertThat(answer.header("Subscription-Userinfo")).isEqualTo("upload=0; download=0; total=0; expire=0");
         assertThat(new String(Base64.getDecoder().decode(answer.text()), StandardCharsets.UTF_8))
                 .isEqualTo(links.at("/links/0/link").asString() + "\n");
         assertThat(links.at("/links/0/route").asString()).isEqualTo("west");
@@ -111,8 +108,7 @@ final class SubscriptionHttpTest {
 
     @Test
     void theRelayEndpointsAreForNodesOnly() {
-        for (String path :
-                List.of(RelayProtocol.LOOKUP, RelayProtocol.CHECK, RelayProtocol.CERTIFICATE)) {
+        for (String path : List.of(RelayProtocol.LOOKUP, RelayProtocol.CHECK, RelayProtocol.CERTIFICATE)) {
             assertThat(nobody.post(path, "{}").code()).isEqualTo("not_a_member");
             assertThat(root.post(path, "{}").code()).isEqualTo("not_a_member");
         }
@@ -122,7 +118,6 @@ final class SubscriptionHttpTest {
     void anExpiredUserIsTold() {
         root.patch(SELF + "/users/ann", "{\"expiresAt\":\"2030-01-01T00:00:00Z\"}");
 
-        assertThat(nobody.get(path(links()) + "?format=links").text())
-                .contains("#Expired%20on%202030-01-01");
+        assertThat(nobody.get(path(links()) + "?format=links").text()).contains("#Expired%20on%202030-01-01");
     }
 }

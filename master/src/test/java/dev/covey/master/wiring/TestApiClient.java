@@ -100,9 +100,7 @@ public final class TestApiClient {
     /** Any method. */
     public Answer send(String method, String path, Optional<String> json) {
         try {
-            return new Answer(
-                    client.send(
-                            request(method, path, json), HttpResponse.BodyHandlers.ofByteArray()));
+            return new Answer(client.send(request(method, path, json), HttpResponse.BodyHandlers.ofByteArray()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -114,9 +112,7 @@ public final class TestApiClient {
     public EventReader events(String path) {
         try {
             return new EventReader(
-                    client.send(
-                                    request("GET", path, Optional.empty()),
-                                    HttpResponse.BodyHandlers.ofInputStream())
+                    client.send(request("GET", path, Optional.empty()), HttpResponse.BodyHandlers.ofInputStream())
                             .body());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -133,8 +129,7 @@ public final class TestApiClient {
                 .ifPresent(_ -> request.header("Content-Type", "application/json"));
         return request.method(
                         method,
-                        json.map(HttpRequest.BodyPublishers::ofString)
-                                .orElseGet(HttpRequest.BodyPublishers::noBody))
+                        json.map(HttpRequest.BodyPublishers::ofString).orElseGet(HttpRequest.BodyPublishers::noBody))
                 .build();
     }
 }

@@ -50,51 +50,44 @@ final class TimeApiTest {
     void settingTheTimeBackUndoesExpiriesAndLeavesNoDateInTheFuture() {
         Instant expiry = right.plus(Duration.ofDays(30));
         post(SELF + "/users", "{\"name\":\"ann\",\"expiresAt\":\"%s\"}".formatted(expiry));
-        String token =
-                post(
-                                "/v1/tokens",
-                                "{\"name\":\"ci\",\"role\":\"admin\",\"expiresAt\":\"%s\"}"
-                                        .formatted(expiry))
-                        .path("token")
-                        .asString();
+        String token = post("/v1/tokens", "{\"name\":\"ci\",\"role\":\"admin\",\"expiresAt\":\"%s\"}".formatted(expiry))
+                .path("token")
+                .asString();
         TestApiClient ci = nobody.with("Authorization", "Bearer " + token);
 
         fixture.time.step(YEAR);
         JsonNode held = ci.get(SELF + "/time").json();
         assertThat(held.path("held").asString()).contains("365 d");
         assertThat(held.path("usersToExpire").asInt()).isEqualTo(1);
-        assertThat(ci.post(SELF + "/time:set", "{\"time\":\"%s\"}".formatted(right)).code())
+        assertThat(ci.post(SELF + "/time:set", "{\"time\":\"%s\"}".formatted(right))
+                        .code())
                 .isEqualTo("clock_differs");
         post(SELF + "/time:set", "{}");
         assertThat(ci.get(SELF + "/time").status()).isEqualTo(401);
 
-        post(
-                "/v1/session",
-                "{\"name\":\"anna\",\"password\":\"%s\"}".formatted(ApiFixture.PASSWORD));
-        Duration sessionLeft =
-                Duration.between(
-                        right.plus(YEAR),
-                        stored().list(Type.SESSION).getFirst().spec().expiresAt());
+        post("/v1/session", "{\"name\":\"anna\",\"password\":\"%s\"}".formatted(ApiFixture.PASSWORD));
+        Duration sessionLeft = Duration.between(
+                right.plus(YEAR), stored().list(Type.SESSION).getFirst().spec().expiresAt());
         String note = right.plus(YEAR).toString();
         for (int i = 0; i < 120; i++) {
             post(SELF + "/users", "{\"name\":\"u%d\",\"note\":\"%s\"}".formatted(i, note));
         }
         String newest = stored().list(Type.EVENT).getLast().key().specRow();
         new ResourceSeeder(fixture.store)
-                .commit(
-                        new TransactionBuilder(fixture.store.view())
-                                .put(
-                                        "e/alarms",
-                                        Json.bytes(
-                                                Json.object()
-                                                        .put("mailed", newest)
-                                                        .put("restsUntil", note))));
+                .commit(new TransactionBuilder(fixture.store.view())
+                        .put(
+                                "e/alarms",
+                                Json.bytes(Json.object().put("mailed", newest).put("restsUntil", note))));
         int audited = stored().list(Type.AUDIT).size();
 
         fixture.time.step(YEAR.negated());
         fixture.time.advance(Duration.ofMinutes(1));
         Instant now = fixture.time.instant();
-        assertThat(nobody.root().get(SELF + "/time").json().path("usersToRestore").asInt())
+        assertThat(nobody.root()
+                        .get(SELF + "/time")
+                        .json()
+                        .path("usersToRestore")
+                        .asInt())
                 .isEqualTo(1);
         assertThat(post(SELF + "/time:set", "{}").path("held").isString()).isFalse();
 
@@ -102,15 +95,15 @@ final class TimeApiTest {
         assertThat(ClusterTime.read(fixture.store.view())).contains(now);
         assertThat(stored().find(Type.USER, "ann").spec().expiresAt()).contains(expiry);
         assertThat(stored().find(Type.USER, "u7").spec().note()).isEqualTo(note);
-        assertThat(stored().list(Type.SESSION).getFirst().spec().expiresAt())
-                .isEqualTo(right.plus(sessionLeft));
+        assertThat(stored().list(Type.SESSION).getFirst().spec().expiresAt()).isEqualTo(right.plus(sessionLeft));
         assertThat(stored().list(Type.AUDIT)).hasSize(audited + 1);
-        assertThat(stored().list(Type.AUDIT).getLast().spec().action())
-                .isEqualTo("cluster.set-time");
+        assertThat(stored().list(Type.AUDIT).getLast().spec().action()).isEqualTo("cluster.set-time");
         for (var type : List.of(Type.AUDIT, Type.EVENT, Type.USER)) {
-            assertThat(stored().list(type)).allMatch(each -> !each.meta().createdAt().isAfter(now));
+            assertThat(stored().list(type))
+                    .allMatch(each -> !each.meta().createdAt().isAfter(now));
         }
-        JsonNode cursor = Json.readTree(fixture.store.view().get("e/alarms").orElseThrow().value());
+        JsonNode cursor =
+                Json.readTree(fixture.store.view().get("e/alarms").orElseThrow().value());
         assertThat(stored().list(Type.EVENT).stream().map(event -> event.key().specRow()))
                 .as("the cursor still names the old event, and the new one follows it")
                 .containsExactly(

@@ -48,16 +48,9 @@ final class UpgradeApiTest {
     }
 
     private void runs(String node, String version) {
-        seed.status(
-                Kind.NODE,
-                node,
-                new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", version, List.of()));
-        seed.commit(
-                new TransactionBuilder(fixture.store.view())
-                        .put(
-                                ObservedNode.row(node),
-                                Json.bytes(
-                                        new ObservedNode(version, List.of(), Optional.empty()))));
+        seed.status(Kind.NODE, node, new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", version, List.of()));
+        seed.commit(new TransactionBuilder(fixture.store.view())
+                .put(ObservedNode.row(node), Json.bytes(new ObservedNode(version, List.of(), Optional.empty()))));
     }
 
     private TestApiClient.Answer post(String verb, String json) {
@@ -117,12 +110,11 @@ final class UpgradeApiTest {
         String self = "/v1/clusters/self";
         String rule = "{\"path\": \"motd\", \"writers\": \"masters\"}";
         assertThat(root.get(self + "/firewall").status()).isEqualTo(200);
-        assertThat(
-                        List.of(
-                                root.put(self + "/firewall", "{}"),
-                                root.post(self + "/config-files:write", "{}"),
-                                root.post(self + "/config-rules", rule),
-                                root.delete(self)))
+        assertThat(List.of(
+                        root.put(self + "/firewall", "{}"),
+                        root.post(self + "/config-files:write", "{}"),
+                        root.post(self + "/config-rules", rule),
+                        root.delete(self)))
                 .extracting(TestApiClient.Answer::code)
                 .containsOnly("feature_level");
 

@@ -25,8 +25,7 @@ import org.junit.jupiter.api.Timeout;
 final class WebhookTest {
     private static final String CLUSTER = "/v1/clusters/self";
     private static final String WEBHOOK = CLUSTER + "/webhook";
-    private static final byte[] KEY =
-            "thirty-two bytes are long enough".getBytes(StandardCharsets.UTF_8);
+    private static final byte[] KEY = "thirty-two bytes are long enough".getBytes(StandardCharsets.UTF_8);
     private static final String SECRET = "whsec_" + Base64.getEncoder().encodeToString(KEY);
 
     private final ApiFixture fixture = new ApiFixture();
@@ -53,14 +52,12 @@ final class WebhookTest {
 
     @BeforeEach
     void serve() {
-        server.createContext(
-                "/",
-                exchange -> {
-                    taken.add(Taken.of(exchange));
-                    exchange.getResponseHeaders().add("Location", "http://127.0.0.1:9/");
-                    exchange.sendResponseHeaders(answer, -1);
-                    exchange.close();
-                });
+        server.createContext("/", exchange -> {
+            taken.add(Taken.of(exchange));
+            exchange.getResponseHeaders().add("Location", "http://127.0.0.1:9/");
+            exchange.sendResponseHeaders(answer, -1);
+            exchange.close();
+        });
         server.start();
     }
 
@@ -73,8 +70,7 @@ final class WebhookTest {
     private String settings() {
         return """
         {"url":"http://127.0.0.1:%d/hidden-path","secret":"%s"}\
-        """
-                .formatted(server.getAddress().getPort(), SECRET);
+        """.formatted(server.getAddress().getPort(), SECRET);
     }
 
     @Test
@@ -90,12 +86,8 @@ final class WebhookTest {
         mac.init(new SecretKeySpec(KEY, "HmacSHA256"));
         String signed = message.id() + "." + message.time() + "." + message.body();
         assertThat(message.signature())
-                .isEqualTo(
-                        "v1,"
-                                + Base64.getEncoder()
-                                        .encodeToString(
-                                                mac.doFinal(
-                                                        signed.getBytes(StandardCharsets.UTF_8))));
+                .isEqualTo("v1,"
+                        + Base64.getEncoder().encodeToString(mac.doFinal(signed.getBytes(StandardCharsets.UTF_8))));
         assertThat(Json.readTree(Json.utf8(message.body())).path("text").asString())
                 .isEqualTo("root@m1 asked for this test.");
 
@@ -106,17 +98,15 @@ final class WebhookTest {
     @Test
     void neitherAddressNorSecretIsShown() {
         assertThat(root.put(WEBHOOK, settings()).text()).doesNotContain("hidden-path", SECRET);
-        assertThat(root.get(CLUSTER).text() + root.get("/v1/audit").text())
-                .doesNotContain("hidden-path", SECRET);
-        for (String bad :
-                new String[] {
-                    settings().replace("127.0.0.1", "example.org"),
-                    settings().replace("http://", "file://"),
-                    settings().replace("http://", "http://user@"),
-                    settings().replace("whsec_", ""),
-                    settings().replace(SECRET, "whsec_c2hvcnQ="),
-                    settings().replace("}", ",\"severity\":\"loud\"}"),
-                }) {
+        assertThat(root.get(CLUSTER).text() + root.get("/v1/audit").text()).doesNotContain("hidden-path", SECRET);
+        for (String bad : new String[] {
+            settings().replace("127.0.0.1", "example.org"),
+            settings().replace("http://", "file://"),
+            settings().replace("http://", "http://user@"),
+            settings().replace("whsec_", ""),
+            settings().replace(SECRET, "whsec_c2hvcnQ="),
+            settings().replace("}", ",\"severity\":\"loud\"}"),
+        }) {
             TestApiClient.Answer refused = root.put(WEBHOOK, bad);
             assertThat(refused.status()).as(bad).isEqualTo(400);
             assertThat(refused.text()).doesNotContain("hidden-path", "c2hvcnQ");

@@ -25,9 +25,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Writes, renames and deletes files durably. Each method returns once its change is on the disk,
- * directory entries included. Thread-safe; blocks on disk I/O. Two processes must not write the
- * same file at once.
+ * Writes, renames and deletes files durably. Each method returns once its change is on the disk, directory entries
+ * included. Thread-safe; blocks on disk I/O. Two processes must not write the same file at once.
  */
 public final class DurableFiles {
 
@@ -61,10 +60,7 @@ public final class DurableFiles {
      * @param mode such as {@code rw-r--r--}; the umask does not apply
      */
     public static void write(Path file, String text, String mode) throws IOException {
-        replace(
-                file.toAbsolutePath(),
-                mode,
-                out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+        replace(file.toAbsolutePath(), mode, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Atomically replaces {@code to} with a copy of {@code from}, with mode 0600. */
@@ -77,11 +73,8 @@ public final class DurableFiles {
         acquire(file);
         try {
             Files.deleteIfExists(next);
-            try (FileChannel channel =
-                    FileChannel.open(
-                            next,
-                            Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                            permissions(OWNER_FILE))) {
+            try (FileChannel channel = FileChannel.open(
+                    next, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), permissions(OWNER_FILE))) {
                 OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel));
                 content.writeTo(out);
                 out.flush();
@@ -128,8 +121,8 @@ public final class DurableFiles {
     }
 
     /**
-     * Atomically renames a file or directory within a file system, replacing a file at {@code to}.
-     * A regular file's content is synced first; for a directory's, call {@link #syncTree}.
+     * Atomically renames a file or directory within a file system, replacing a file at {@code to}. A regular file's
+     * content is synced first; for a directory's, call {@link #syncTree}.
      */
     public static Path move(Path from, Path to) throws IOException {
         if (Files.isRegularFile(from, NOFOLLOW_LINKS)) {
@@ -206,8 +199,7 @@ public final class DurableFiles {
     /** Syncs a directory tree that another program wrote, and its entry in its parent. */
     public static void syncTree(Path top) throws IOException {
         for (Path path : childrenFirst(top)) {
-            if (Files.isRegularFile(path, NOFOLLOW_LINKS)
-                    || Files.isDirectory(path, NOFOLLOW_LINKS)) {
+            if (Files.isRegularFile(path, NOFOLLOW_LINKS) || Files.isDirectory(path, NOFOLLOW_LINKS)) {
                 sync(path);
             }
         }
@@ -234,8 +226,7 @@ public final class DurableFiles {
         } catch (IOException e) {
             // As in PostgreSQL: a directory may be unreadable, and some network file systems
             // cannot sync one (EINVAL).
-            if (!(e instanceof AccessDeniedException)
-                    && !"Invalid argument".equals(e.getMessage())) {
+            if (!(e instanceof AccessDeniedException) && !"Invalid argument".equals(e.getMessage())) {
                 throw e;
             }
         }

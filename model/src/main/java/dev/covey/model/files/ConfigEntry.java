@@ -9,13 +9,7 @@ import java.time.Instant;
  * @param version Number of the change that wrote this entry. All files share one sequence.
  */
 public record ConfigEntry(
-        String path,
-        EntryType type,
-        int sizeBytes,
-        String digest,
-        Attributes attributes,
-        long version,
-        Author author) {
+        String path, EntryType type, int sizeBytes, String digest, Attributes attributes, long version, Author author) {
     /** The maximum size of one file. */
     public static final int MAX_FILE_BYTES = 1 << 20;
 

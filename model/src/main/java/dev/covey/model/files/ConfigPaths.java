@@ -6,9 +6,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import java.util.List;
 
-/**
- * Validates and compares the paths of configuration files. They are relative; the root is empty.
- */
+/** Validates and compares the paths of configuration files. They are relative; the root is empty. */
 public final class ConfigPaths {
     /** Where the installed service mounts the files. */
     public static final String MOUNT_POINT = "/etc/covey/cluster";
@@ -25,11 +23,10 @@ public final class ConfigPaths {
         if (Json.utf8(path).length > MAX_PATH_BYTES
                 || names.size() > MAX_DEPTH
                 || names.stream().anyMatch(name -> Json.utf8(name).length > MAX_NAME_BYTES)) {
-            throw new ProblemException(
-                    new Problem.Malformed(
-                            "path_too_long",
-                            "Expected a path of at most %d bytes and %d levels, with names of at most %d bytes."
-                                    .formatted(MAX_PATH_BYTES, MAX_DEPTH, MAX_NAME_BYTES)));
+            throw new ProblemException(new Problem.Malformed(
+                    "path_too_long",
+                    "Expected a path of at most %d bytes and %d levels, with names of at most %d bytes."
+                            .formatted(MAX_PATH_BYTES, MAX_DEPTH, MAX_NAME_BYTES)));
         }
         FieldChecks.that(
                 names.stream().noneMatch(List.of("", ".", "..")::contains)

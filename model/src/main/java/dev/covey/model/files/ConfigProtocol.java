@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The requests with which nodes replicate and change configuration files. Each is a POST to the
- * active master with the node's client certificate.
+ * The requests with which nodes replicate and change configuration files. Each is a POST to the active master with the
+ * node's client certificate.
  */
 public final class ConfigProtocol {
     /** Takes a {@link Sync}. Returns JSON lines: one {@link Update}, then each {@link Change}. */
@@ -45,11 +45,7 @@ public final class ConfigProtocol {
      * @param hooks all commands that this node runs after changes
      */
     public record Update(
-            Position position,
-            boolean full,
-            int changeCount,
-            List<ConfigCommand> hooks,
-            long capacityBytes) {}
+            Position position, boolean full, int changeCount, List<ConfigCommand> hooks, long capacityBytes) {}
 
     /** The current entry of a path; empty if the path was deleted. */
     public record Change(String path, Optional<ConfigEntry> entry) {}
@@ -63,8 +59,8 @@ public final class ConfigProtocol {
     /**
      * A change that a local user made through a mount.
      *
-     * @param placeholder whether it only claims a name with an empty file. That is declined where a
-     *     check or an on-change command would take the empty file for the real one.
+     * @param placeholder whether it only claims a name with an empty file. That is declined where a check or an
+     *     on-change command would take the empty file for the real one.
      */
     public record Write(String user, ConfigWriteRequest change, Optional<Boolean> placeholder) {
         public Write {
@@ -81,8 +77,7 @@ public final class ConfigProtocol {
      * @param path the rule's path
      * @param fingerprint the {@link ConfigCommand#fingerprint} that it ran for
      */
-    public record HookResult(
-            String path, String fingerprint, int exitCode, String output, Instant finishedAt) {
+    public record HookResult(String path, String fingerprint, int exitCode, String output, Instant finishedAt) {
         public HookResult {
             FieldChecks.maxCount("fingerprint", fingerprint.length(), 64);
             FieldChecks.maxCount("output", output.length(), 1200);

@@ -12,8 +12,10 @@ import java.util.Optional;
  *
  * @param action The kind of change.
  * @param path Relative to the root of the configuration files.
- * @param content For put: the whole file in base64, at most 1 MiB before encoding. For append: what is added to its current end.
- * @param expectedDigest Refuses the change unless the file has this SHA-256. An empty string requires that the path does not exist. For rename, it applies to the target.
+ * @param content For put: the whole file in base64, at most 1 MiB before encoding. For append: what is added to its
+ *     current end.
+ * @param expectedDigest Refuses the change unless the file has this SHA-256. An empty string requires that the path
+ *     does not exist. For rename, it applies to the target.
  * @param target For rename: the new path.
  * @param version For revert: the version to restore. Defaults to the last different content.
  * @param mode Permission bits, at most octal 777.
@@ -33,8 +35,8 @@ public record ConfigWriteRequest(
         Optional<ConfigEntry.Account> group,
         Optional<Instant> modifiedAt) {
     /**
-     * The kind of change. {@code UPDATE} changes only attributes. {@code APPEND} creates a missing
-     * file, and uses the attributes only then.
+     * The kind of change. {@code UPDATE} changes only attributes. {@code APPEND} creates a missing file, and uses the
+     * attributes only then.
      */
     public enum Action {
         PUT,
@@ -66,20 +68,16 @@ public record ConfigWriteRequest(
                 "expectedDigest",
                 "absent if the action is append",
                 "set");
-        mode.ifPresent(
-                bits ->
-                        FieldChecks.that(
-                                (bits & ~0777) == 0,
-                                "mode",
-                                "at most octal 777, without setuid, setgid or sticky bits",
-                                Integer.toOctalString(bits)));
-        modifiedAt.ifPresent(
-                at ->
-                        FieldChecks.that(
-                                at.getEpochSecond() >= 0 && at.getEpochSecond() <= LAST_SECOND,
-                                "modifiedAt",
-                                "between the years 1970 and 9999",
-                                at));
+        mode.ifPresent(bits -> FieldChecks.that(
+                (bits & ~0777) == 0,
+                "mode",
+                "at most octal 777, without setuid, setgid or sticky bits",
+                Integer.toOctalString(bits)));
+        modifiedAt.ifPresent(at -> FieldChecks.that(
+                at.getEpochSecond() >= 0 && at.getEpochSecond() <= LAST_SECOND,
+                "modifiedAt",
+                "between the years 1970 and 9999",
+                at));
     }
 
     /** Decodes the content; throws if it is malformed or too large. */
@@ -87,18 +85,15 @@ public record ConfigWriteRequest(
         try {
             return checkSize(Base64.getDecoder().decode(content.orElse("")));
         } catch (IllegalArgumentException e) {
-            throw new ProblemException(
-                    new Problem.Malformed("malformed_content", "Expected content in base64."));
+            throw new ProblemException(new Problem.Malformed("malformed_content", "Expected content in base64."));
         }
     }
 
     /** Returns the content, or throws if it exceeds the limit for one file. */
     public static byte[] checkSize(byte[] content) {
         if (content.length > ConfigEntry.MAX_FILE_BYTES) {
-            throw new ProblemException(
-                    new Problem.Malformed(
-                            "too_large",
-                            "Expected a file of at most 1 MiB, but it is larger. Split it."));
+            throw new ProblemException(new Problem.Malformed(
+                    "too_large", "Expected a file of at most 1 MiB, but it is larger. Split it."));
         }
         return content;
     }

@@ -1,7 +1,4 @@
-/**
- * The records and limits of replicated configuration files, shared by masters, agents and the
- * command line.
- */
+/** The records and limits of replicated configuration files, shared by masters, agents and the command line. */
 @NullMarked
 package dev.covey.model.files;
 

@@ -7,17 +7,14 @@ import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 
-/**
- * Tells Jackson how to name enum constants: upper camel case for states, lower camel case
- * otherwise.
- */
+/** Tells Jackson how to name enum constants: upper camel case for states, lower camel case otherwise. */
 final class EnumNameIntrospector extends JacksonAnnotationIntrospector {
 
-    @Serial private static final long serialVersionUID = 1;
+    @Serial
+    private static final long serialVersionUID = 1;
 
     @Override
-    public String[] findEnumValues(
-            MapperConfig<?> config, AnnotatedClass type, Enum<?>[] values, String[] names) {
+    public String[] findEnumValues(MapperConfig<?> config, AnnotatedClass type, Enum<?>[] values, String[] names) {
         for (int i = 0; i < values.length; i++) {
             names[i] = word(values[i]);
         }

@@ -20,11 +20,10 @@ public final class EnumNames {
         return Arrays.stream(all)
                 .filter(e -> of(e).equalsIgnoreCase(word.replace("-", "")))
                 .findFirst()
-                .orElseGet(
-                        () -> {
-                            FieldChecks.that(false, field, "one of " + all(all), word);
-                            throw new IllegalStateException();
-                        });
+                .orElseGet(() -> {
+                    FieldChecks.that(false, field, "one of " + all(all), word);
+                    throw new IllegalStateException();
+                });
     }
 
     private static String all(Enum<?>[] values) {

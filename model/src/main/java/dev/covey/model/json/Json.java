@@ -19,8 +19,8 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The one JSON mapper of Covey. Immutable; safe from any thread.
  *
- * <p>Maps and sets are written sorted, so equal records give equal bytes in every JVM, and the
- * bytes can be hashed or compared. A tree keeps the order in which it was built.
+ * <p>Maps and sets are written sorted, so equal records give equal bytes in every JVM, and the bytes can be hashed or
+ * compared. A tree keeps the order in which it was built.
  */
 public final class Json {
 
@@ -29,27 +29,24 @@ public final class Json {
     /** Holds 1 MiB in base64. */
     private static final int MAX_TEXT = 1536 * 1024;
 
-    private static final JsonFactory FACTORY =
-            JsonFactory.builder()
-                    .recyclerPool(JsonRecyclerPools.sharedConcurrentDequePool())
-                    .streamReadConstraints(
-                            StreamReadConstraints.builder()
-                                    .maxNestingDepth(MAX_DEPTH)
-                                    .maxStringLength(MAX_TEXT)
-                                    .build())
-                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                    .build();
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .recyclerPool(JsonRecyclerPools.sharedConcurrentDequePool())
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(MAX_DEPTH)
+                    .maxStringLength(MAX_TEXT)
+                    .build())
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .build();
 
     /** Initialized at first use, so that a command that only reads trees does not pay for them. */
     private static final class Mappers {
         static final JsonMapper LENIENT = builder().build();
-        static final JsonMapper STRICT =
-                builder()
-                        .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                        .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-                        .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-                        .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                        .build();
+        static final JsonMapper STRICT = builder()
+                .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+                .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .build();
 
         private static JsonMapper.Builder builder() {
             return JsonMapper.builder(FACTORY)
@@ -98,9 +95,7 @@ public final class Json {
         return unwrap(() -> TreeParser.parse(FACTORY, json));
     }
 
-    /**
-     * Parses untrusted JSON, rejecting unknown, missing or duplicate fields and trailing content.
-     */
+    /** Parses untrusted JSON, rejecting unknown, missing or duplicate fields and trailing content. */
     public static <T> T readStrict(byte[] json, Class<T> type) {
         return unwrap(() -> Mappers.STRICT.readValue(json, type));
     }
@@ -149,9 +144,7 @@ public final class Json {
                                             e.getLocation().getLineNr(),
                                             e.getLocation().getColumnNr()));
         }
-        return "Expected JSON in the documented format, but '"
-                + field
-                + "' is unknown, missing or of the wrong type.";
+        return "Expected JSON in the documented format, but '" + field + "' is unknown, missing or of the wrong type.";
     }
 
     private static ProblemException malformed(String message) {

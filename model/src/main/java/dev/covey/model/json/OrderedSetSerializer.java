@@ -6,9 +6,7 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
 
-/**
- * Writes a set in the order of its elements' JSON texts, so the elements need not be comparable.
- */
+/** Writes a set in the order of its elements' JSON texts, so the elements need not be comparable. */
 final class OrderedSetSerializer extends ValueSerializer<Set<?>> {
 
     @Override

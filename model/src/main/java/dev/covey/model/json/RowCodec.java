@@ -10,9 +10,7 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Encodes and decodes resources as store rows: one row for metadata and spec, one for the status.
- */
+/** Encodes and decodes resources as store rows: one row for metadata and spec, one for the status. */
 public final class RowCodec {
 
     /** The content of a specification row. */
@@ -25,8 +23,7 @@ public final class RowCodec {
         ObjectNode row = Json.object();
         row.set("meta", Json.tree(meta));
         row.set("spec", Json.tree(spec));
-        replaced.map(Json::readTree)
-                .ifPresent(old -> keepUnknown(row, old, known(Kind.of(spec), old)));
+        replaced.map(Json::readTree).ifPresent(old -> keepUnknown(row, old, known(Kind.of(spec), old)));
         return Json.bytes(row);
     }
 
@@ -34,8 +31,7 @@ public final class RowCodec {
     public static byte[] status(ResourceStatus status, Optional<byte[]> replaced) {
         ObjectNode row = Json.tree(status);
         replaced.map(Json::readTree)
-                .ifPresent(
-                        old -> keepUnknown(row, old, Json.tree(Json.read(old, status.getClass()))));
+                .ifPresent(old -> keepUnknown(row, old, Json.tree(Json.read(old, status.getClass()))));
         return Json.bytes(row);
     }
 

@@ -46,17 +46,15 @@ record StoredCluster(
         }
 
         ElasticSpec.Bastion toSpec() {
-            return new ElasticSpec.Bastion(
-                    image, port == ANY_PORT ? OptionalInt.empty() : OptionalInt.of(port));
+            return new ElasticSpec.Bastion(image, port == ANY_PORT ? OptionalInt.empty() : OptionalInt.of(port));
         }
     }
 
     static StoredCluster of(ClusterSpec spec) {
-        OwnClusterSpec settings =
-                switch (spec) {
-                    case OwnClusterSpec own -> own;
-                    case LinkedClusterSpec _, ElasticClusterSpec _ -> OwnClusterSpec.initial("");
-                };
+        OwnClusterSpec settings = switch (spec) {
+            case OwnClusterSpec own -> own;
+            case LinkedClusterSpec _, ElasticClusterSpec _ -> OwnClusterSpec.initial("");
+        };
         return new StoredCluster(
                 spec instanceof OwnClusterSpec,
                 settings.profileTitle(),
@@ -68,24 +66,22 @@ record StoredCluster(
                 settings.address(),
                 settings.acme(),
                 spec.remote(),
-                spec.elastic()
-                        .map(e -> mapVpnPorts(e, port -> port.isEmpty() ? ABSENT_PORT : port)),
+                spec.elastic().map(e -> mapVpnPorts(e, port -> port.isEmpty() ? ABSENT_PORT : port)),
                 settings.electionTimeoutMillis(),
                 settings.nodeTimeoutMillis());
     }
 
     ClusterSpec toSpec() {
-        long kinds =
-                Stream.of(self, remote.isPresent(), elastic.isPresent()).filter(is -> is).count();
+        long kinds = Stream.of(self, remote.isPresent(), elastic.isPresent())
+                .filter(is -> is)
+                .count();
         FieldChecks.that(kinds == 1, "self", "exactly one of self, remote and elastic", kinds);
         if (remote.isPresent()) {
             return new LinkedClusterSpec(remote.get());
         }
         if (elastic.isPresent()) {
             return new ElasticClusterSpec(
-                    mapVpnPorts(
-                            elastic.get(),
-                            port -> port.equals(ABSENT_PORT) ? OptionalInt.empty() : port));
+                    mapVpnPorts(elastic.get(), port -> port.equals(ABSENT_PORT) ? OptionalInt.empty() : port));
         }
         return new OwnClusterSpec(
                 profileTitle,
@@ -105,16 +101,15 @@ record StoredCluster(
             return spec;
         }
         ElasticSpec.ListenerSpec old = spec.entrance();
-        ElasticSpec.ListenerSpec mapped =
-                new ElasticSpec.ListenerSpec(
-                        mapping.apply(old.port()),
-                        mapping.apply(old.inside()),
-                        old.protocol(),
-                        old.healthPath(),
-                        old.tlsPort(),
-                        old.onlyTls(),
-                        old.drainSeconds(),
-                        old.clients());
+        ElasticSpec.ListenerSpec mapped = new ElasticSpec.ListenerSpec(
+                mapping.apply(old.port()),
+                mapping.apply(old.inside()),
+                old.protocol(),
+                old.healthPath(),
+                old.tlsPort(),
+                old.onlyTls(),
+                old.drainSeconds(),
+                old.clients());
         return new ElasticSpec(
                 spec.member(),
                 spec.version(),

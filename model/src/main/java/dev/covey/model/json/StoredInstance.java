@@ -45,32 +45,31 @@ record StoredInstance(
         Optional<StoredOwner> owner = spec.owner().map(StoredOwner::of);
         return switch (spec) {
             case WorkerInstanceSpec container ->
-                    new StoredInstance(
-                            spec.image(),
-                            spec.flavor(),
-                            spec.running(),
-                            container.command(),
-                            container.environment(),
-                            spec.ports(),
-                            container.wish(),
-                            container.kind(),
-                            owner,
-                            spec.setting(),
-                            Optional.of(container.options())
-                                    .filter(options -> !options.equals(InstanceOptions.DEFAULT)));
+                new StoredInstance(
+                        spec.image(),
+                        spec.flavor(),
+                        spec.running(),
+                        container.command(),
+                        container.environment(),
+                        spec.ports(),
+                        container.wish(),
+                        container.kind(),
+                        owner,
+                        spec.setting(),
+                        Optional.of(container.options()).filter(options -> !options.equals(InstanceOptions.DEFAULT)));
             case CloudServerSpec _ ->
-                    new StoredInstance(
-                            spec.image(),
-                            spec.flavor(),
-                            spec.running(),
-                            List.of(),
-                            Map.of(),
-                            spec.ports(),
-                            InstanceSpec.Placement.NONE,
-                            InstanceClass.REPLICA,
-                            owner,
-                            spec.setting(),
-                            Optional.empty());
+                new StoredInstance(
+                        spec.image(),
+                        spec.flavor(),
+                        spec.running(),
+                        List.of(),
+                        Map.of(),
+                        spec.ports(),
+                        InstanceSpec.Placement.NONE,
+                        InstanceClass.REPLICA,
+                        owner,
+                        spec.setting(),
+                        Optional.empty());
         };
     }
 

@@ -27,13 +27,7 @@ record StoredLink(
         @Override
         public void serialize(NodeLink link, JsonGenerator out, SerializationContext context) {
             context.writeValue(
-                    out,
-                    new StoredLink(
-                            link.number(),
-                            link.address(),
-                            link.priority(),
-                            link.local(),
-                            link.ipv6()));
+                    out, new StoredLink(link.number(), link.address(), link.priority(), link.local(), link.ipv6()));
         }
     }
 }

@@ -11,8 +11,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Parses JSON into the tree that a mapper would return, with the streaming parser alone. Setting up
- * a mapper would add a third to the run time of a short command.
+ * Parses JSON into the tree that a mapper would return, with the streaming parser alone. Setting up a mapper would add
+ * a third to the run time of a short command.
  */
 final class TreeParser {
 

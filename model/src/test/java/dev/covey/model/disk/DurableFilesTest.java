@@ -12,21 +12,20 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class DurableFilesTest {
 
-    @TempDir Path temp;
+    @TempDir
+    Path temp;
 
     @Test
     void aFailedWriteLeavesTheOldContentAndNoOtherFile() throws IOException {
         Path file = temp.resolve("unit");
         DurableFiles.write(file, "old", "rw-r--r--");
-        DurableFiles.Content failing =
-                out -> {
-                    out.write(new byte[100_000]);
-                    throw new IOException("No space left on device");
-                };
+        DurableFiles.Content failing = out -> {
+            out.write(new byte[100_000]);
+            throw new IOException("No space left on device");
+        };
         assertThatThrownBy(() -> DurableFiles.write(file, failing)).hasMessageContaining("space");
         assertThat(file).hasContent("old");
-        assertThat(Files.getPosixFilePermissions(file))
-                .isEqualTo(PosixFilePermissions.fromString("rw-r--r--"));
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-r--r--"));
         assertThat(temp.toFile().list()).containsExactly("unit");
     }
 

@@ -19,8 +19,7 @@ import org.junit.jupiter.api.Test;
 /** The order of {@code Map.of} changes with each JVM; shuffled collections stand in for that. */
 final class JsonOrderTest {
 
-    record Nested(
-            Map<String, Object> map, Optional<Set<NodeRole>> roles, Set<HostPort> endpoints) {}
+    record Nested(Map<String, Object> map, Optional<Set<NodeRole>> roles, Set<HostPort> endpoints) {}
 
     @Test
     void equalValuesGiveEqualBytesInEveryIterationOrder() {
@@ -35,16 +34,9 @@ final class JsonOrderTest {
     @Test
     void mapsAndSetsAreSortedAndListsAreNot() {
         Object value =
-                Map.of(
-                        "c",
-                        List.of(2, 1),
-                        "b",
-                        Set.of(3, 1, 2),
-                        "a",
-                        EnumSet.of(NodeRole.WORKER, NodeRole.WITNESS));
+                Map.of("c", List.of(2, 1), "b", Set.of(3, 1, 2), "a", EnumSet.of(NodeRole.WORKER, NodeRole.WITNESS));
 
-        assertThat(Json.text(value).replace('"', '\''))
-                .isEqualTo("{'a':['witness','worker'],'b':[1,2,3],'c':[2,1]}");
+        assertThat(Json.text(value).replace('"', '\'')).isEqualTo("{'a':['witness','worker'],'b':[1,2,3],'c':[2,1]}");
     }
 
     private static Nested nested(Random random) {

@@ -45,12 +45,9 @@ final class RowCodecTest {
 
     @Test
     void aRowReadsBackAsWhatWasWritten() {
-        NodeStatus status =
-                new NodeStatus(NodeStatus.State.READY, AT, "reports", "0.1", List.of("clock"));
+        NodeStatus status = new NodeStatus(NodeStatus.State.READY, AT, "reports", "0.1", List.of("clock"));
         byte[] spec = RowCodec.spec(META, node(), Optional.empty());
-        var read =
-                RowCodec.read(
-                        Kind.NODE, spec, 7, Optional.of(RowCodec.status(status, Optional.empty())));
+        var read = RowCodec.read(Kind.NODE, spec, 7, Optional.of(RowCodec.status(status, Optional.empty())));
         assertThat(read.meta()).isEqualTo(META);
         assertThat(read.spec()).isEqualTo(node());
         assertThat(read.status()).contains(status);
@@ -59,8 +56,7 @@ final class RowCodecTest {
 
     @Test
     void wordsAreCamelCaseAndStatesHaveCapitals() {
-        String spec =
-                new String(RowCodec.spec(META, node(), Optional.empty()), StandardCharsets.UTF_8);
+        String spec = new String(RowCodec.spec(META, node(), Optional.empty()), StandardCharsets.UTF_8);
         assertThat(spec).contains("\"availability\":\"active\"").contains("\"createdAt\":\"2030-");
         NodeStatus status = new NodeStatus(NodeStatus.State.READY, AT, "", "", List.of());
         assertThat(new String(RowCodec.status(status, Optional.empty()), StandardCharsets.UTF_8))
@@ -70,24 +66,18 @@ final class RowCodecTest {
     @Test
     void anAbsentExpiryStaysAbsent() {
         byte[] row = RowCodec.spec(META, user(Optional.empty()), Optional.empty());
-        assertThat(RowCodec.read(Kind.USER, row, 1, Optional.empty()).spec())
-                .isEqualTo(user(Optional.empty()));
+        assertThat(RowCodec.read(Kind.USER, row, 1, Optional.empty()).spec()).isEqualTo(user(Optional.empty()));
         byte[] dated = RowCodec.spec(META, user(Optional.of(AT)), Optional.empty());
-        assertThat(RowCodec.read(Kind.USER, dated, 1, Optional.empty()).spec())
-                .isEqualTo(user(Optional.of(AT)));
+        assertThat(RowCodec.read(Kind.USER, dated, 1, Optional.empty()).spec()).isEqualTo(user(Optional.of(AT)));
     }
 
     @Test
     void fieldsOfANewerVersionSurviveARewriteByThisOne() {
-        byte[] newer =
-                Json.utf8(
-                        "{\"meta\":{\"id\":\"a-1\",\"name\":\"r\",\"generation\":1,\"createdAt\":"
-                                + "\"2030-01-01T00:00:00Z\",\"labels\":{},\"colour\":\"red\"},"
-                                + "\"spec\":{\"algorithm\":\"roundRobin\",\"weight\":7},"
-                                + "\"owner\":{\"team\":\"x\"}}");
-        byte[] rewritten =
-                RowCodec.spec(
-                        META, new RouteSpec(RouteSpec.Algorithm.LEAST_LOADED), Optional.of(newer));
+        byte[] newer = Json.utf8("{\"meta\":{\"id\":\"a-1\",\"name\":\"r\",\"generation\":1,\"createdAt\":"
+                + "\"2030-01-01T00:00:00Z\",\"labels\":{},\"colour\":\"red\"},"
+                + "\"spec\":{\"algorithm\":\"roundRobin\",\"weight\":7},"
+                + "\"owner\":{\"team\":\"x\"}}");
+        byte[] rewritten = RowCodec.spec(META, new RouteSpec(RouteSpec.Algorithm.LEAST_LOADED), Optional.of(newer));
         var tree = Json.readTree(rewritten);
         assertThat(tree.at("/meta/colour").asString()).isEqualTo("red");
         assertThat(tree.at("/meta/name").asString()).isEqualTo("Anna");
@@ -98,8 +88,7 @@ final class RowCodecTest {
 
     @Test
     void aStrangersJsonIsRefusedWithoutQuotingIt() {
-        for (String bad :
-                List.of("", "{", "[]", "{\"algorithm\":\"topsecret\"}", "{\"x\":\"topsecret\"}")) {
+        for (String bad : List.of("", "{", "[]", "{\"algorithm\":\"topsecret\"}", "{\"x\":\"topsecret\"}")) {
             assertThatThrownBy(() -> Json.readStrict(Json.utf8(bad), RouteSpec.class))
                     .isInstanceOf(ProblemException.class)
                     .hasMessageNotContaining("topsecret");
@@ -109,7 +98,6 @@ final class RowCodecTest {
     @Test
     void deepNestingIsRefused() {
         String deep = "[".repeat(5000);
-        assertThatThrownBy(() -> Json.readObject(Json.utf8(deep)))
-                .isInstanceOf(ProblemException.class);
+        assertThatThrownBy(() -> Json.readObject(Json.utf8(deep))).isInstanceOf(ProblemException.class);
     }
 }

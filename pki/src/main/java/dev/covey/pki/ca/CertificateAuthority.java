@@ -22,8 +22,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * The cluster's certificate authority (CA), which masters use to issue certificates. Immutable;
- * {@code toString} omits the key.
+ * The cluster's certificate authority (CA), which masters use to issue certificates. Immutable; {@code toString} omits
+ * the key.
  */
 public final class CertificateAuthority {
 
@@ -41,8 +41,7 @@ public final class CertificateAuthority {
     private final PeerName name;
     private final List<X509Certificate> crossCertificates;
 
-    private CertificateAuthority(
-            X509Certificate certificate, P256Key key, List<X509Certificate> vouchers) {
+    private CertificateAuthority(X509Certificate certificate, P256Key key, List<X509Certificate> vouchers) {
         this.certificate = certificate;
         this.key = key;
         this.crossCertificates = List.copyOf(vouchers);
@@ -106,11 +105,9 @@ public final class CertificateAuthority {
      * Issues a certificate.
      *
      * @param now cluster time
-     * @return the new certificate, the CA certificate and the cross-signed certificates, in this
-     *     order
+     * @return the new certificate, the CA certificate and the cross-signed certificates, in this order
      */
-    public List<X509Certificate> issue(
-            CertificateTemplate order, Instant now, RandomSource random) {
+    public List<X509Certificate> issue(CertificateTemplate order, Instant now, RandomSource random) {
         FieldChecks.that(
                 order.name().clusterId().equals(clusterId()),
                 "clusterId",
@@ -118,17 +115,14 @@ public final class CertificateAuthority {
                 order.name().clusterId());
         Instant end = certificate.getNotAfter().toInstant();
         if (!now.isBefore(end)) {
-            throw new ProblemException(
-                    new Problem.Conflict(
-                            "authority_expired",
-                            "Expected to issue a certificate, but the cluster's CA expired on "
-                                    + end
-                                    + ". Rotate it with 'covey cert rotate'."));
+            throw new ProblemException(new Problem.Conflict(
+                    "authority_expired",
+                    "Expected to issue a certificate, but the cluster's CA expired on "
+                            + end
+                            + ". Rotate it with 'covey cert rotate'."));
         }
         Instant until = truncated(now.plus(order.life()));
-        var form =
-                new CertificateBuilder(
-                        serial(random), from(now), until.isBefore(end) ? until : end);
+        var form = new CertificateBuilder(serial(random), from(now), until.isBefore(end) ? until : end);
         List<X509Certificate> chain = new ArrayList<>();
         chain.add(form.leaf(order, certificate, key));
         chain.add(certificate);
@@ -183,11 +177,10 @@ public final class CertificateAuthority {
     }
 
     private static ProblemException mismatch() {
-        return new ProblemException(
-                new Problem.Failed(
-                        "authority_mismatch",
-                        "Expected the CA key to match a trusted CA certificate, but it matches"
-                                + " none. Restore both from the same backup."));
+        return new ProblemException(new Problem.Failed(
+                "authority_mismatch",
+                "Expected the CA key to match a trusted CA certificate, but it matches"
+                        + " none. Restore both from the same backup."));
     }
 
     @Override

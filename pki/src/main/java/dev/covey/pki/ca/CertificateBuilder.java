@@ -45,14 +45,9 @@ record CertificateBuilder(BigInteger serial, Instant from, Instant until) {
     }
 
     /** Creates a certificate for the next CA, cross-signed by its predecessor. */
-    X509Certificate crossCertificate(
-            X509Certificate next, X509Certificate issuer, P256Key issuerKey) {
+    X509Certificate crossCertificate(X509Certificate next, X509Certificate issuer, P256Key issuerKey) {
         PeerName name = PeerName.of(next).orElseThrow();
-        return authority(
-                new Parties(subjectOf(issuer), subjectOf(next)),
-                name,
-                next.getPublicKey(),
-                issuerKey);
+        return authority(new Parties(subjectOf(issuer), subjectOf(next)), name, next.getPublicKey(), issuerKey);
     }
 
     private record Parties(X500Name issuer, X500Name subject) {}
@@ -61,26 +56,15 @@ record CertificateBuilder(BigInteger serial, Instant from, Instant until) {
         return X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
     }
 
-    private X509Certificate authority(
-            Parties parties, PeerName name, PublicKey holder, P256Key signer) {
+    private X509Certificate authority(Parties parties, PeerName name, PublicKey holder, P256Key signer) {
         try {
             var spki = SubjectPublicKeyInfo.getInstance(holder.getEncoded());
             var ids = new JcaX509ExtensionUtils();
-            var builder =
-                    builder(parties.issuer(), parties.subject(), spki)
-                            .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
-                            .addExtension(
-                                    Extension.keyUsage,
-                                    true,
-                                    new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign))
-                            .addExtension(
-                                    Extension.subjectAlternativeName,
-                                    false,
-                                    new GeneralNames(uri(name)))
-                            .addExtension(
-                                    Extension.subjectKeyIdentifier,
-                                    false,
-                                    ids.createSubjectKeyIdentifier(spki));
+            var builder = builder(parties.issuer(), parties.subject(), spki)
+                    .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
+                    .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign))
+                    .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(uri(name)))
+                    .addExtension(Extension.subjectKeyIdentifier, false, ids.createSubjectKeyIdentifier(spki));
             return signed(builder, signer);
         } catch (IOException | NoSuchAlgorithmException e) {
             throw impossible(e);
@@ -94,41 +78,30 @@ record CertificateBuilder(BigInteger serial, Instant from, Instant until) {
         try {
             var spki = SubjectPublicKeyInfo.getInstance(order.key().getEncoded());
             var ids = new JcaX509ExtensionUtils();
-            var builder =
-                    builder(by, subject, spki)
-                            .addExtension(
-                                    Extension.basicConstraints, true, new BasicConstraints(false))
-                            .addExtension(
-                                    Extension.keyUsage,
-                                    true,
-                                    new KeyUsage(KeyUsage.digitalSignature))
-                            .addExtension(
-                                    Extension.extendedKeyUsage,
-                                    false,
-                                    new ExtendedKeyUsage(purposes(order.name().kind())))
-                            .addExtension(Extension.subjectAlternativeName, false, names(order))
-                            .addExtension(
-                                    Extension.subjectKeyIdentifier,
-                                    false,
-                                    ids.createSubjectKeyIdentifier(spki))
-                            .addExtension(
-                                    Extension.authorityKeyIdentifier,
-                                    false,
-                                    ids.createAuthorityKeyIdentifier(issuerKey.publicKey()));
+            var builder = builder(by, subject, spki)
+                    .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
+                    .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
+                    .addExtension(
+                            Extension.extendedKeyUsage,
+                            false,
+                            new ExtendedKeyUsage(purposes(order.name().kind())))
+                    .addExtension(Extension.subjectAlternativeName, false, names(order))
+                    .addExtension(Extension.subjectKeyIdentifier, false, ids.createSubjectKeyIdentifier(spki))
+                    .addExtension(
+                            Extension.authorityKeyIdentifier,
+                            false,
+                            ids.createAuthorityKeyIdentifier(issuerKey.publicKey()));
             return signed(builder, issuerKey);
         } catch (IOException | NoSuchAlgorithmException e) {
             throw impossible(e);
         }
     }
 
-    private X509v3CertificateBuilder builder(
-            X500Name issuer, X500Name subject, SubjectPublicKeyInfo key) {
-        return new X509v3CertificateBuilder(
-                issuer, serial, Date.from(from), Date.from(until), subject, key);
+    private X509v3CertificateBuilder builder(X500Name issuer, X500Name subject, SubjectPublicKeyInfo key) {
+        return new X509v3CertificateBuilder(issuer, serial, Date.from(from), Date.from(until), subject, key);
     }
 
-    private static X500Name subject(
-            String commonName, org.bouncycastle.asn1.ASN1ObjectIdentifier kind, String value) {
+    private static X500Name subject(String commonName, org.bouncycastle.asn1.ASN1ObjectIdentifier kind, String value) {
         return new X500NameBuilder(BCStyle.INSTANCE)
                 .addRDN(kind, value)
                 .addRDN(BCStyle.CN, commonName)
@@ -137,14 +110,10 @@ record CertificateBuilder(BigInteger serial, Instant from, Instant until) {
 
     private static KeyPurposeId[] purposes(PeerName.Kind kind) {
         return switch (kind) {
-            case NODE ->
-                    new KeyPurposeId[] {
-                        KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth
-                    };
+            case NODE -> new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
             case SERVER, RELAY -> new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth};
             case READER, CLIENT -> new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth};
-            case AUTHORITY ->
-                    throw new IllegalArgumentException("a CA cannot have a leaf certificate");
+            case AUTHORITY -> throw new IllegalArgumentException("a CA cannot have a leaf certificate");
         };
     }
 
@@ -167,8 +136,7 @@ record CertificateBuilder(BigInteger serial, Instant from, Instant until) {
         return new GeneralName(GeneralName.uniformResourceIdentifier, name.uri());
     }
 
-    private static X509Certificate signed(X509v3CertificateBuilder builder, P256Key key)
-            throws IOException {
+    private static X509Certificate signed(X509v3CertificateBuilder builder, P256Key key) throws IOException {
         try {
             var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(key.privateKey());
             return PemCodec.certificate(builder.build(signer).getEncoded());

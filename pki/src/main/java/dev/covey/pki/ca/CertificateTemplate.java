@@ -25,9 +25,7 @@ public record CertificateTemplate(
 
     private static final int MAX_NAMES = 32;
     private static final Pattern DNS_NAME =
-            Pattern.compile(
-                    "(\\*\\.)?[A-Za-z0-9_]([A-Za-z0-9_-]{0,62})"
-                            + "(\\.[A-Za-z0-9_]([A-Za-z0-9_-]{0,62}))*");
+            Pattern.compile("(\\*\\.)?[A-Za-z0-9_]([A-Za-z0-9_-]{0,62})" + "(\\.[A-Za-z0-9_]([A-Za-z0-9_-]{0,62}))*");
 
     public CertificateTemplate {
         dnsNames = Set.copyOf(dnsNames);
@@ -35,36 +33,22 @@ public record CertificateTemplate(
         FieldChecks.maxCount("dnsNames", dnsNames.size(), MAX_NAMES);
         FieldChecks.maxCount("addresses", addresses.size(), MAX_NAMES);
         for (String each : dnsNames) {
-            FieldChecks.that(
-                    each.length() <= 253 && DNS_NAME.matcher(each).matches(),
-                    "dnsNames",
-                    "a host name",
-                    each);
+            FieldChecks.that(each.length() <= 253 && DNS_NAME.matcher(each).matches(), "dnsNames", "a host name", each);
         }
         for (String each : addresses) {
             FieldChecks.that(IpAddress.is(each), "addresses", "an IPv4 or IPv6 address", each);
         }
         FieldChecks.that(
-                life.compareTo(Duration.ofMinutes(1)) >= 0
-                        && life.compareTo(CertificateAuthority.LIFE) <= 0,
+                life.compareTo(Duration.ofMinutes(1)) >= 0 && life.compareTo(CertificateAuthority.LIFE) <= 0,
                 "life",
                 "between one minute and ten years",
                 life);
-        FieldChecks.that(
-                name.kind() != PeerName.Kind.AUTHORITY,
-                "name",
-                "a subject other than a CA",
-                name.uri());
+        FieldChecks.that(name.kind() != PeerName.Kind.AUTHORITY, "name", "a subject other than a CA", name.uri());
     }
 
     /** Describes a node certificate, which is valid for one day. */
     public static CertificateTemplate node(
-            String clusterId,
-            String nodeId,
-            PublicKey key,
-            Set<String> dnsNames,
-            Set<String> addresses) {
-        return new CertificateTemplate(
-                PeerName.node(clusterId, nodeId), key, dnsNames, addresses, NODE_LIFE);
+            String clusterId, String nodeId, PublicKey key, Set<String> dnsNames, Set<String> addresses) {
+        return new CertificateTemplate(PeerName.node(clusterId, nodeId), key, dnsNames, addresses, NODE_LIFE);
     }
 }

@@ -15,8 +15,8 @@ import org.bouncycastle.pkcs.PKCSException;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 
 /**
- * A certificate signing request (PKCS#10, RFC 2986) with verified proof of possession. Only the key
- * is used; requested names are ignored.
+ * A certificate signing request (PKCS#10, RFC 2986) with verified proof of possession. Only the key is used; requested
+ * names are ignored.
  *
  * @param key the sender's validated P-256 public key
  */
@@ -29,8 +29,7 @@ public record SigningRequest(ECPublicKey key) {
     public static byte[] create(P256Key key) {
         try {
             var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(key.privateKey());
-            return new JcaPKCS10CertificationRequestBuilder(
-                            new X500Principal("CN=covey"), key.publicKey())
+            return new JcaPKCS10CertificationRequestBuilder(new X500Principal("CN=covey"), key.publicKey())
                     .build(signer)
                     .getEncoded();
         } catch (OperatorCreationException | IOException e) {
@@ -60,11 +59,8 @@ public record SigningRequest(ECPublicKey key) {
     }
 
     private static ProblemException refused(String why) {
-        return new ProblemException(
-                new Problem.Malformed(
-                        "bad_signing_request",
-                        "Expected a PKCS#10 signing request, but "
-                                + why
-                                + ". Create a new one with this version of covey."));
+        return new ProblemException(new Problem.Malformed(
+                "bad_signing_request",
+                "Expected a PKCS#10 signing request, but " + why + ". Create a new one with this version of covey."));
     }
 }

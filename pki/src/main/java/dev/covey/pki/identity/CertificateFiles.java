@@ -21,8 +21,8 @@ import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 
 /**
- * Loads an externally issued certificate and key from PEM, as given by {@code --tls-cert} and
- * {@code --tls-key}. Accepts unencrypted RSA and EC keys in PKCS#8, PKCS#1 and SEC 1.
+ * Loads an externally issued certificate and key from PEM, as given by {@code --tls-cert} and {@code --tls-key}.
+ * Accepts unencrypted RSA and EC keys in PKCS#8, PKCS#1 and SEC 1.
  */
 public final class CertificateFiles {
 
@@ -42,8 +42,7 @@ public final class CertificateFiles {
         return read("the certificate", certificate, "the key", key);
     }
 
-    private static TlsCredentials read(
-            Object certificate, String certificateText, Object key, String keyText) {
+    private static TlsCredentials read(Object certificate, String certificateText, Object key, String keyText) {
         List<X509Certificate> chain = chain(certificate, certificateText);
         PrivateKey privateKey = key(key, keyText);
         if (!belongs(privateKey, chain.getFirst().getPublicKey())) {
@@ -95,12 +94,11 @@ public final class CertificateFiles {
     }
 
     private static boolean belongs(PrivateKey own, PublicKey other) {
-        String algorithm =
-                switch (own.getAlgorithm()) {
-                    case "EC" -> "SHA256withECDSA";
-                    case "RSA" -> "SHA256withRSA";
-                    default -> own.getAlgorithm();
-                };
+        String algorithm = switch (own.getAlgorithm()) {
+            case "EC" -> "SHA256withECDSA";
+            case "RSA" -> "SHA256withRSA";
+            default -> own.getAlgorithm();
+        };
         byte[] message = {'c', 'o', 'v', 'e', 'y'};
         try {
             Signature signer = Signature.getInstance(algorithm);
@@ -116,10 +114,9 @@ public final class CertificateFiles {
     }
 
     private static ProblemException refused(Object file, String why) {
-        return new ProblemException(
-                new Problem.Malformed(
-                        "certificate_file",
-                        "Expected to use %s for TLS, but %s. Provide a certificate and its unencrypted key in PEM format."
-                                .formatted(file, why)));
+        return new ProblemException(new Problem.Malformed(
+                "certificate_file",
+                "Expected to use %s for TLS, but %s. Provide a certificate and its unencrypted key in PEM format."
+                        .formatted(file, why)));
     }
 }

@@ -11,10 +11,9 @@ import java.security.cert.X509Certificate;
 import java.util.Optional;
 
 /**
- * The directory {@code pki} of a node: {@code node.key}, {@code node.crt}, {@code authorities.crt},
- * and {@code server.key}, mode 0700 with files of mode 0600; {@code node.key.next} while the key is
- * being replaced. Each file is replaced as a whole; a crash between two leaves a set that fits
- * together. One process uses a directory.
+ * The directory {@code pki} of a node: {@code node.key}, {@code node.crt}, {@code authorities.crt}, and
+ * {@code server.key}, mode 0700 with files of mode 0600; {@code node.key.next} while the key is being replaced. Each
+ * file is replaced as a whole; a crash between two leaves a set that fits together. One process uses a directory.
  */
 public final class IdentityDirectory {
 
@@ -50,21 +49,19 @@ public final class IdentityDirectory {
     }
 
     /**
-     * Returns the HTTPS server key, generating and storing it on first use. It is never rotated,
-     * because commands that users paste pin it.
+     * Returns the HTTPS server key, generating and storing it on first use. It is never rotated, because commands that
+     * users paste pin it.
      */
     public P256Key serverKey() {
         return loadOrGenerate(serverKey);
     }
 
     private static P256Key loadOrGenerate(Path file) {
-        return stored(file)
-                .orElseGet(
-                        () -> {
-                            P256Key made = P256Key.generate();
-                            SecretFile.write(file, made.pem());
-                            return made;
-                        });
+        return stored(file).orElseGet(() -> {
+            P256Key made = P256Key.generate();
+            SecretFile.write(file, made.pem());
+            return made;
+        });
     }
 
     /** Returns the identity, or empty if the node is in no cluster. Throws if it is corrupt. */
@@ -74,30 +71,28 @@ public final class IdentityDirectory {
             return Optional.empty();
         }
         promoteNextKey(PemCodec.certificates(chain.get()).getFirst());
-        return Optional.of(
-                new NodeIdentity(
-                        stored(key).orElseThrow(() -> missing(key)),
-                        PemCodec.certificates(chain.get()),
-                        TrustBundle.parse(
-                                SecretFile.readText(authorities, PemCodec.MAX_LENGTH)
-                                        .orElseThrow(() -> missing(authorities)))));
+        return Optional.of(new NodeIdentity(
+                stored(key).orElseThrow(() -> missing(key)),
+                PemCodec.certificates(chain.get()),
+                TrustBundle.parse(SecretFile.readText(authorities, PemCodec.MAX_LENGTH)
+                        .orElseThrow(() -> missing(authorities)))));
     }
 
     /** Promotes the replacement key once the certificate matches it. */
     private void promoteNextKey(X509Certificate certificate) {
         stored(nextKey)
                 .filter(next -> next.publicKey().equals(certificate.getPublicKey()))
-                .ifPresent(
-                        next -> {
-                            SecretFile.write(key, next.pem());
-                            SecretFile.delete(nextKey);
-                        });
+                .ifPresent(next -> {
+                    SecretFile.write(key, next.pem());
+                    SecretFile.delete(nextKey);
+                });
     }
 
     /** Stores the identity after joining or a renewal, which may be for the next key. */
     public void store(NodeIdentity identity) {
         String pin = identity.key().pin();
-        if (!pin.equals(key().pin()) && pendingKey().filter(k -> pin.equals(k.pin())).isEmpty()) {
+        if (!pin.equals(key().pin())
+                && pendingKey().filter(k -> pin.equals(k.pin())).isEmpty()) {
             throw new IllegalArgumentException("the identity is for another key");
         }
         // Trust both the old and the new CA while the certificate is replaced, so that it still
@@ -128,12 +123,11 @@ public final class IdentityDirectory {
     }
 
     private static ProblemException missing(Path file) {
-        return new ProblemException(
-                new Problem.Failed(
-                        "identity_incomplete",
-                        "Expected "
-                                + file
-                                + " next to the node's certificate, but it is missing. Restore the"
-                                + " whole data directory, or join again."));
+        return new ProblemException(new Problem.Failed(
+                "identity_incomplete",
+                "Expected "
+                        + file
+                        + " next to the node's certificate, but it is missing. Restore the"
+                        + " whole data directory, or join again."));
     }
 }

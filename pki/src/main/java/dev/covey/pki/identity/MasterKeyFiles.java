@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Stores a master's CA key and sealing keys as {@code pki/ca.key} and {@code pki/seal.key}. Each is
- * encrypted to the node's key and has mode 0600.
+ * Stores a master's CA key and sealing keys as {@code pki/ca.key} and {@code pki/seal.key}. Each is encrypted to the
+ * node's key and has mode 0600.
  */
 public final class MasterKeyFiles {
 
@@ -49,8 +49,7 @@ public final class MasterKeyFiles {
     /**
      * Returns the keys, or empty if this node has none. Throws if they are corrupt.
      *
-     * @param node the node's key and, during rotation, its replacement; each file may be encrypted
-     *     to either
+     * @param node the node's key and, during rotation, its replacement; each file may be encrypted to either
      * @param known must contain the CA certificate
      */
     public Optional<MasterKeys> load(List<P256Key> node, TrustBundle known) {
@@ -61,19 +60,10 @@ public final class MasterKeyFiles {
             return Optional.empty();
         }
         byte[] sealKeys =
-                opened(
-                        node,
-                        key ->
-                                KeyWrap.unwrap(
-                                        sealBox.orElseThrow(() -> unreadable(seal)),
-                                        key,
-                                        SEAL_PURPOSE));
-        return Optional.of(
-                new MasterKeys(
-                        opened(
-                                node,
-                                key -> CertificateAuthority.unwrap(authorityBox.get(), key, known)),
-                        SealKeys.parse(new String(sealKeys, StandardCharsets.UTF_8))));
+                opened(node, key -> KeyWrap.unwrap(sealBox.orElseThrow(() -> unreadable(seal)), key, SEAL_PURPOSE));
+        return Optional.of(new MasterKeys(
+                opened(node, key -> CertificateAuthority.unwrap(authorityBox.get(), key, known)),
+                SealKeys.parse(new String(sealKeys, StandardCharsets.UTF_8))));
     }
 
     private static <T> T opened(List<P256Key> keys, Function<P256Key, T> opening) {
@@ -110,12 +100,11 @@ public final class MasterKeyFiles {
     }
 
     private static ProblemException unreadable(Path file) {
-        return new ProblemException(
-                new Problem.Failed(
-                        "master_keys_unreadable",
-                        "Expected the wrapped key in "
-                                + file
-                                + ", but it is missing or changed. Restore the data directory from"
-                                + " a backup, or join this master again."));
+        return new ProblemException(new Problem.Failed(
+                "master_keys_unreadable",
+                "Expected the wrapped key in "
+                        + file
+                        + ", but it is missing or changed. Restore the data directory from"
+                        + " a backup, or join this master again."));
     }
 }

@@ -11,8 +11,8 @@ import java.security.interfaces.ECPublicKey;
 import java.time.Instant;
 
 /**
- * The secrets that only masters hold: the CA and the sealing keys. They are transferred only
- * encrypted to another master's key.
+ * The secrets that only masters hold: the CA and the sealing keys. They are transferred only encrypted to another
+ * master's key.
  */
 public record MasterKeys(CertificateAuthority authority, SealKeys sealKeys) {
 
@@ -20,8 +20,7 @@ public record MasterKeys(CertificateAuthority authority, SealKeys sealKeys) {
 
     /** Generates the keys of a new cluster. */
     public static MasterKeys generate(String clusterId, Instant now, RandomSource random) {
-        return new MasterKeys(
-                CertificateAuthority.create(clusterId, now, random), SealKeys.generate(random));
+        return new MasterKeys(CertificateAuthority.create(clusterId, now, random), SealKeys.generate(random));
     }
 
     /** Returns the keys, encrypted to a node's public key. */
@@ -42,7 +41,6 @@ public record MasterKeys(CertificateAuthority authority, SealKeys sealKeys) {
 
     /** Parses the output of {@link #pem}; the CA must be in the trust bundle. */
     public static MasterKeys parse(String text, TrustBundle known) {
-        return new MasterKeys(
-                CertificateAuthority.of(known, P256Key.readPem(text)), SealKeys.parse(text));
+        return new MasterKeys(CertificateAuthority.of(known, P256Key.readPem(text)), SealKeys.parse(text));
     }
 }

@@ -9,9 +9,8 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * A node's private key, certificate and trusted CAs. The constructor rejects a mismatched key, an
- * untrusted issuer or a non-node certificate. It accepts an expired certificate, which can be
- * renewed.
+ * A node's private key, certificate and trusted CAs. The constructor rejects a mismatched key, an untrusted issuer or a
+ * non-node certificate. It accepts an expired certificate, which can be renewed.
  *
  * @param key the node's key
  * @param chain the node's certificate, then its CA's
@@ -50,8 +49,7 @@ public record NodeIdentity(P256Key key, List<X509Certificate> chain, TrustBundle
     }
 
     /** Returns a copy with a new key and its certificate. */
-    public NodeIdentity renewed(
-            P256Key newKey, List<X509Certificate> newChain, TrustBundle newAuthorities) {
+    public NodeIdentity renewed(P256Key newKey, List<X509Certificate> newChain, TrustBundle newAuthorities) {
         NodeIdentity next = new NodeIdentity(newKey, newChain, newAuthorities);
         if (!next.nodeId().equals(nodeId()) || !next.clusterId().equals(clusterId())) {
             throw mismatch("the renewed certificate belongs to another node");
@@ -73,12 +71,11 @@ public record NodeIdentity(P256Key key, List<X509Certificate> chain, TrustBundle
     }
 
     private static ProblemException mismatch(String why) {
-        return new ProblemException(
-                new Problem.Failed(
-                        "identity_mismatch",
-                        "Expected the node's key, certificate and trusted CAs to match, but "
-                                + why
-                                + ". Restore the whole data directory, or join again."));
+        return new ProblemException(new Problem.Failed(
+                "identity_mismatch",
+                "Expected the node's key, certificate and trusted CAs to match, but "
+                        + why
+                        + ". Restore the whole data directory, or join again."));
     }
 
     @Override

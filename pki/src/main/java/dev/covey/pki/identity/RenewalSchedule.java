@@ -11,9 +11,7 @@ import java.time.InstantSource;
 /** Computes when a certificate is due for renewal. The time depends only on the certificate. */
 public final class RenewalSchedule {
 
-    /**
-     * Minimum interval between attempts, which callers must observe regardless of the wall clock.
-     */
+    /** Minimum interval between attempts, which callers must observe regardless of the wall clock. */
     public static final Duration MIN_PAUSE = Duration.ofMinutes(1);
 
     private static final double EARLIEST = 0.5;
@@ -22,8 +20,8 @@ public final class RenewalSchedule {
     private RenewalSchedule() {}
 
     /**
-     * Returns the renewal time, at 50-80 % of the validity period. Jitter derived from the
-     * certificate keeps nodes from all renewing at once.
+     * Returns the renewal time, at 50-80 % of the validity period. Jitter derived from the certificate keeps nodes from
+     * all renewing at once.
      */
     public static Instant at(X509Certificate certificate) {
         Instant from = certificate.getNotBefore().toInstant();
@@ -33,8 +31,8 @@ public final class RenewalSchedule {
     }
 
     /**
-     * Returns whether to renew now. Also true for a certificate that is not valid yet, which
-     * indicates clock skew that a renewal attempt will reveal.
+     * Returns whether to renew now. Also true for a certificate that is not valid yet, which indicates clock skew that
+     * a renewal attempt will reveal.
      */
     public static boolean due(X509Certificate certificate, InstantSource clock) {
         Instant now = clock.instant();

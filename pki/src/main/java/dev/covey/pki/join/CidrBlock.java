@@ -5,8 +5,8 @@ import dev.covey.pki.x509.IpAddress;
 import java.net.InetAddress;
 
 /**
- * An IP address range in CIDR notation (RFC 4632, RFC 4291 2.3), such as {@code 10.0.0.0/8} or
- * {@code 2001:db8::/32}. A bare address is a range of one.
+ * An IP address range in CIDR notation (RFC 4632, RFC 4291 2.3), such as {@code 10.0.0.0/8} or {@code 2001:db8::/32}. A
+ * bare address is a range of one.
  *
  * @param bits the prefix length
  */
@@ -35,8 +35,7 @@ public record CidrBlock(InetAddress address, int bits) {
         }
         String tail = text.substring(slash + 1);
         FieldChecks.that(
-                tail.matches("0|[1-9][0-9]{0,2}")
-                        && Integer.parseInt(tail) <= address.getAddress().length * Byte.SIZE,
+                tail.matches("0|[1-9][0-9]{0,2}") && Integer.parseInt(tail) <= address.getAddress().length * Byte.SIZE,
                 field,
                 EXPECTED,
                 text);

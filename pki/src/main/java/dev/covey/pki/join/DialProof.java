@@ -13,10 +13,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * A challenge-response check by which a master verifies that its dial-back reached the joining
- * machine. The machine sends a one-time nonce over TLS; the master then dials back with a challenge
- * and expects its HMAC-SHA-256 (RFC 2104) under the nonce. A port scanner learns nothing.
- * Immutable, thread-safe and redacted when printed.
+ * A challenge-response check by which a master verifies that its dial-back reached the joining machine. The machine
+ * sends a one-time nonce over TLS; the master then dials back with a challenge and expects its HMAC-SHA-256 (RFC 2104)
+ * under the nonce. A port scanner learns nothing. Immutable, thread-safe and redacted when printed.
  */
 public final class DialProof {
 
@@ -67,8 +66,7 @@ public final class DialProof {
      *
      * @param challenge {@value #BYTES} bytes, never used before
      */
-    public boolean verifyPeer(InputStream in, OutputStream out, byte[] challenge)
-            throws IOException {
+    public boolean verifyPeer(InputStream in, OutputStream out, byte[] challenge) throws IOException {
         out.write(challenge);
         out.flush();
         return MessageDigest.isEqual(in.readNBytes(BYTES), mac(challenge));
@@ -85,8 +83,7 @@ public final class DialProof {
     }
 
     private static ProblemException malformed() {
-        return new ProblemException(
-                new Problem.Invalid("nonce", "a nonce of 43 characters", "something else"));
+        return new ProblemException(new Problem.Invalid("nonce", "a nonce of 43 characters", "something else"));
     }
 
     @Override

@@ -22,9 +22,8 @@ public record JoinAttempt(JoinSecret secret, InetAddress from, Set<NodeRole> rol
     }
 
     /**
-     * Throws unless the join string admits this machine. The secret is checked first, so a caller
-     * without it learns nothing. The transaction must guard against concurrent use or deletion of
-     * the join string.
+     * Throws unless the join string admits this machine. The secret is checked first, so a caller without it learns
+     * nothing. The transaction must guard against concurrent use or deletion of the join string.
      *
      * @param now cluster time
      */
@@ -47,18 +46,16 @@ public record JoinAttempt(JoinSecret secret, InetAddress from, Set<NodeRole> rol
         if (roles.isEmpty() || !spec.roles().containsAll(roles)) {
             throw refused(
                     "join_string_role",
-                    "it is for %s and this machine requested %s"
-                            .formatted(words(spec.roles()), words(roles)));
+                    "it is for %s and this machine requested %s".formatted(words(spec.roles()), words(roles)));
         }
     }
 
     /** Returns the error used for both a wrong secret and a nonexistent join string. */
     public static ProblemException unknown() {
         return new ProblemException(
-                new Problem.Unauthenticated(
-                        "Expected a join string of this cluster, but it is not recognized: it was"
-                            + " revoked, or created before a restore. Create a new one with 'covey"
-                            + " join-info'."));
+                new Problem.Unauthenticated("Expected a join string of this cluster, but it is not recognized: it was"
+                        + " revoked, or created before a restore. Create a new one with 'covey"
+                        + " join-info'."));
     }
 
     private static String words(Set<NodeRole> roles) {
@@ -73,11 +70,10 @@ public record JoinAttempt(JoinSecret secret, InetAddress from, Set<NodeRole> rol
     }
 
     private static ProblemException refused(String code, String why) {
-        return new ProblemException(
-                new Problem.Forbidden(
-                        code,
-                        "Expected a join string that is valid for this machine, but "
-                                + why
-                                + ". Create a new one with 'covey join-info'."));
+        return new ProblemException(new Problem.Forbidden(
+                code,
+                "Expected a join string that is valid for this machine, but "
+                        + why
+                        + ". Create a new one with 'covey join-info'."));
     }
 }

@@ -6,10 +6,7 @@ import dev.covey.pki.RandomSource;
 import dev.covey.pki.Sha256Digests;
 import java.util.Base64;
 
-/**
- * The secret of a join string: 160 random bits, so a plain SHA-256 hash is safe to store. Redacted
- * when printed.
- */
+/** The secret of a join string: 160 random bits, so a plain SHA-256 hash is safe to store. Redacted when printed. */
 public final class JoinSecret {
 
     /** Length in bytes. */
@@ -62,11 +59,10 @@ public final class JoinSecret {
     }
 
     private static ProblemException malformed() {
-        return new ProblemException(
-                new Problem.Malformed(
-                        "bad_join_secret",
-                        "Expected a join secret of 27 characters, but it is malformed. Use the join"
-                                + " string exactly as it was printed."));
+        return new ProblemException(new Problem.Malformed(
+                "bad_join_secret",
+                "Expected a join secret of 27 characters, but it is malformed. Use the join"
+                        + " string exactly as it was printed."));
     }
 
     @Override

@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The token that lets a machine join a cluster: the masters' addresses, the CA digest and a secret.
- * Its text form starts with {@code covey1-} and has a checksum to detect copy errors. {@code
- * toString} omits the secret.
+ * The token that lets a machine join a cluster: the masters' addresses, the CA digest and a secret. Its text form
+ * starts with {@code covey1-} and has a checksum to detect copy errors. {@code toString} omits the secret.
  *
  * @param masters HTTPS addresses of masters, 1-16, in order of preference
  * @param authorityDigest hex SHA-256 of the DER-encoded CA certificate
@@ -34,10 +33,7 @@ public record JoinString(
         masters = List.copyOf(masters);
         FieldChecks.range("masters", masters.size(), 1, MAX_MASTERS);
         FieldChecks.that(
-                authorityDigest.matches("[0-9a-f]{64}"),
-                "authorityDigest",
-                "64 hexadecimal digits",
-                authorityDigest);
+                authorityDigest.matches("[0-9a-f]{64}"), "authorityDigest", "64 hexadecimal digits", authorityDigest);
         FieldChecks.id("secretId", secretId);
         FieldChecks.that(!roles.isEmpty(), "roles", "at least one role", "none");
         roles = Set.copyOf(roles);

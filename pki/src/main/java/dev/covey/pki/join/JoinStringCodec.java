@@ -70,10 +70,7 @@ final class JoinStringCodec {
         byte[] body = checkedBody(text.substring(PREFIX.length()));
         try {
             return parse(ByteBuffer.wrap(body));
-        } catch (BufferUnderflowException
-                | DateTimeException
-                | ArithmeticException
-                | ProblemException e) {
+        } catch (BufferUnderflowException | DateTimeException | ArithmeticException | ProblemException e) {
             // The cause is dropped because its message could quote part of the secret.
             throw refused("damaged", "its content is invalid");
         }
@@ -85,10 +82,7 @@ final class JoinStringCodec {
         }
         Matcher match = VERSIONED.matcher(text);
         if (match.matches()) {
-            throw refused(
-                    "version",
-                    "it has format %s and this release reads only format 1"
-                            .formatted(match.group(1)));
+            throw refused("version", "it has format %s and this release reads only format 1".formatted(match.group(1)));
         }
         throw refused("unknown", "it does not start with '" + PREFIX + "'");
     }
@@ -102,10 +96,9 @@ final class JoinStringCodec {
         }
         int end = all.length - CHECKSUM_BYTES;
         byte[] body = Arrays.copyOf(all, Math.max(0, end));
-        boolean whole =
-                end > 0
-                        && Arrays.equals(checksum(body), Arrays.copyOfRange(all, end, all.length))
-                        && encode(all).equals(code);
+        boolean whole = end > 0
+                && Arrays.equals(checksum(body), Arrays.copyOfRange(all, end, all.length))
+                && encode(all).equals(code);
         if (!whole) {
             throw refused("damaged", "its checksum is wrong: a part of it is missing or changed");
         }
@@ -128,12 +121,7 @@ final class JoinStringCodec {
             throw new ArithmeticException("bytes left over");
         }
         return new JoinString(
-                masters,
-                HexFormat.of().formatHex(digest),
-                secretId,
-                JoinSecret.of(secret),
-                roles,
-                expiresAt);
+                masters, HexFormat.of().formatHex(digest), secretId, JoinSecret.of(secret), roles, expiresAt);
     }
 
     private static byte bits(Set<NodeRole> roles) {
@@ -188,12 +176,11 @@ final class JoinStringCodec {
     }
 
     private static ProblemException refused(String code, String why) {
-        return new ProblemException(
-                new Problem.Malformed(
-                        "join_string_" + code,
-                        "Expected a join string, but "
-                                + why
-                                + ". Copy the whole line that 'covey join-info' printed, or create"
-                                + " a new one."));
+        return new ProblemException(new Problem.Malformed(
+                "join_string_" + code,
+                "Expected a join string, but "
+                        + why
+                        + ". Copy the whole line that 'covey join-info' printed, or create"
+                        + " a new one."));
     }
 }

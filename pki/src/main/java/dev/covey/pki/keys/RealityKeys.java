@@ -13,8 +13,8 @@ import java.util.HexFormat;
 import javax.crypto.KeyAgreement;
 
 /**
- * An X25519 key pair (RFC 7748) in Reality's encoding: 32 bytes in unpadded base64url. {@code
- * toString} omits the private key.
+ * An X25519 key pair (RFC 7748) in Reality's encoding: 32 bytes in unpadded base64url. {@code toString} omits the
+ * private key.
  *
  * @param privateKey for the VPN core
  * @param publicKey for clients
@@ -48,8 +48,7 @@ public record RealityKeys(String privateKey, String publicKey) {
 
     private static RealityKeys of(byte[] scalar) {
         var encoder = Base64.getUrlEncoder().withoutPadding();
-        return new RealityKeys(
-                encoder.encodeToString(scalar), encoder.encodeToString(publicOf(scalar)));
+        return new RealityKeys(encoder.encodeToString(scalar), encoder.encodeToString(publicOf(scalar)));
     }
 
     // The public key is the result of a key agreement with the base point.
@@ -59,8 +58,7 @@ public record RealityKeys(String privateKey, String publicKey) {
             var curve = NamedParameterSpec.X25519;
             KeyAgreement agreement = KeyAgreement.getInstance("X25519");
             agreement.init(factory.generatePrivate(new XECPrivateKeySpec(curve, scalar)));
-            agreement.doPhase(
-                    factory.generatePublic(new XECPublicKeySpec(curve, BASE_POINT)), true);
+            agreement.doPhase(factory.generatePublic(new XECPublicKeySpec(curve, BASE_POINT)), true);
             return agreement.generateSecret();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK has X25519", e);

@@ -6,8 +6,8 @@ import java.io.InputStream;
 import java.security.GeneralSecurityException;
 
 /**
- * Decrypts a stream written by {@link PassphraseOutput}. It returns only authenticated data and
- * detects truncation. Not thread-safe.
+ * Decrypts a stream written by {@link PassphraseOutput}. It returns only authenticated data and detects truncation. Not
+ * thread-safe.
  */
 public final class PassphraseInput extends InputStream {
 
@@ -59,9 +59,7 @@ public final class PassphraseInput extends InputStream {
         return many;
     }
 
-    /**
-     * Decrypts the next chunk. Reads one chunk ahead, because the last chunk has a different nonce.
-     */
+    /** Decrypts the next chunk. Reads one chunk ahead, because the last chunk has a different nonce. */
     private void next() throws IOException {
         byte[] locked = ahead;
         ahead = locked.length < LOCKED ? new byte[0] : in.readNBytes(LOCKED);

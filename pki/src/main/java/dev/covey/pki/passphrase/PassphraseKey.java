@@ -16,11 +16,10 @@ import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
 /**
- * The encryption key of one passphrase-protected file, derived with Argon2id (RFC 9106) and a
- * random salt. Each chunk is encrypted with AES-256-GCM under a nonce made of its index and a
- * last-chunk flag (the STREAM construction of Hoang, Reyhanitabar, Rogaway and Vizár, 2015), which
- * detects modification, reordering and truncation. Derivation takes {@value #MEMORY_KIB} KiB and
- * about 100 ms.
+ * The encryption key of one passphrase-protected file, derived with Argon2id (RFC 9106) and a random salt. Each chunk
+ * is encrypted with AES-256-GCM under a nonce made of its index and a last-chunk flag (the STREAM construction of
+ * Hoang, Reyhanitabar, Rogaway and Vizár, 2015), which detects modification, reordering and truncation. Derivation
+ * takes {@value #MEMORY_KIB} KiB and about 100 ms.
  */
 final class PassphraseKey {
 
@@ -53,13 +52,12 @@ final class PassphraseKey {
     static PassphraseKey generate(String passphrase, RandomSource random) {
         byte[] salt = random.bytes(SALT);
         byte[] made = derive(passphrase, salt, MEMORY_KIB, PASSES);
-        byte[] head =
-                ByteBuffer.allocate(HEAD)
-                        .putInt(MEMORY_KIB)
-                        .putInt(PASSES)
-                        .put(salt)
-                        .put(made, KEY, CHECK)
-                        .array();
+        byte[] head = ByteBuffer.allocate(HEAD)
+                .putInt(MEMORY_KIB)
+                .putInt(PASSES)
+                .put(salt)
+                .put(made, KEY, CHECK)
+                .array();
         return new PassphraseKey(head, new SecretKeySpec(made, 0, KEY, "AES"));
     }
 
@@ -73,19 +71,17 @@ final class PassphraseKey {
         byte[] check = new byte[CHECK];
         in.get(check);
         // Limit the time and memory that an untrusted file can consume.
-        boolean bearable =
-                memory >= 8 && memory <= MAX_MEMORY_KIB && passes >= 1 && passes <= MAX_PASSES;
+        boolean bearable = memory >= 8 && memory <= MAX_MEMORY_KIB && passes >= 1 && passes <= MAX_PASSES;
         if (bearable) {
             byte[] made = derive(passphrase, salt, memory, passes);
             if (MessageDigest.isEqual(check, Arrays.copyOfRange(made, KEY, KEY + CHECK))) {
                 return new PassphraseKey(head, new SecretKeySpec(made, 0, KEY, "AES"));
             }
         }
-        throw new ProblemException(
-                new Problem.Forbidden(
-                        "wrong_passphrase",
-                        "Expected the passphrase that the file was encrypted with, but it does not"
-                                + " match, or the file header is damaged."));
+        throw new ProblemException(new Problem.Forbidden(
+                "wrong_passphrase",
+                "Expected the passphrase that the file was encrypted with, but it does not"
+                        + " match, or the file header is damaged."));
     }
 
     /** Returns the file header. */
@@ -112,22 +108,23 @@ final class PassphraseKey {
     }
 
     private Cipher cipher(int mode, long number, boolean last) throws GeneralSecurityException {
-        byte[] nonce =
-                ByteBuffer.allocate(12).putLong(3, number).put(11, (byte) (last ? 1 : 0)).array();
+        byte[] nonce = ByteBuffer.allocate(12)
+                .putLong(3, number)
+                .put(11, (byte) (last ? 1 : 0))
+                .array();
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, secret, new GCMParameterSpec(TAG * 8, nonce));
         return cipher;
     }
 
     private static byte[] derive(String passphrase, byte[] salt, int memoryKib, int passes) {
-        var parameters =
-                new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
-                        .withVersion(Argon2Parameters.ARGON2_VERSION_13)
-                        .withMemoryAsKB(memoryKib)
-                        .withIterations(passes)
-                        .withParallelism(1)
-                        .withSalt(salt)
-                        .build();
+        var parameters = new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
+                .withVersion(Argon2Parameters.ARGON2_VERSION_13)
+                .withMemoryAsKB(memoryKib)
+                .withIterations(passes)
+                .withParallelism(1)
+                .withSalt(salt)
+                .build();
         var generator = new Argon2BytesGenerator();
         generator.init(parameters);
         byte[] made = new byte[KEY + CHECK];

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * Encrypts a stream with a passphrase. Unless {@link #finish} is called, readers reject the file as
- * truncated. Not thread-safe.
+ * Encrypts a stream with a passphrase. Unless {@link #finish} is called, readers reject the file as truncated. Not
+ * thread-safe.
  */
 public final class PassphraseOutput extends OutputStream {
 
@@ -17,8 +17,7 @@ public final class PassphraseOutput extends OutputStream {
     private long number;
 
     /** Writes the file header. The caller closes the underlying stream. */
-    public PassphraseOutput(OutputStream out, String passphrase, RandomSource random)
-            throws IOException {
+    public PassphraseOutput(OutputStream out, String passphrase, RandomSource random) throws IOException {
         this.out = out;
         this.key = PassphraseKey.generate(passphrase, random);
         out.write(key.head());

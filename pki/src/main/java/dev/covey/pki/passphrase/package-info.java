@@ -1,6 +1,6 @@
 /**
- * Authenticated, passphrase-based encryption for files that leave the cluster, such as backups.
- * Readers detect modification and truncation.
+ * Authenticated, passphrase-based encryption for files that leave the cluster, such as backups. Readers detect
+ * modification and truncation.
  */
 @NullMarked
 package dev.covey.pki.passphrase;

@@ -14,9 +14,8 @@ import org.bouncycastle.crypto.generators.Argon2BytesGenerator.FixedBlockPool;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
 /**
- * Hashes and verifies passwords with Argon2id (RFC 9106) at OWASP's cost: 19 MiB, 2 passes, 1 lane.
- * A hash takes tens of milliseconds on the calling thread. Hashes run one at a time and reuse their
- * memory. Thread-safe.
+ * Hashes and verifies passwords with Argon2id (RFC 9106) at OWASP's cost: 19 MiB, 2 passes, 1 lane. A hash takes tens
+ * of milliseconds on the calling thread. Hashes run one at a time and reuse their memory. Thread-safe.
  */
 public final class PasswordHasher {
 
@@ -32,8 +31,7 @@ public final class PasswordHasher {
     /** Takes salts from a source of randomness. */
     public PasswordHasher(RandomSource random) {
         this.random = random;
-        this.dummyHash =
-                PhcString.of(Cost.CURRENT, random.bytes(SALT_BYTES), random.bytes(HASH_BYTES));
+        this.dummyHash = PhcString.of(Cost.CURRENT, random.bytes(SALT_BYTES), random.bytes(HASH_BYTES));
     }
 
     /** The text to store for a password, in PHC string format. */
@@ -49,17 +47,15 @@ public final class PasswordHasher {
     }
 
     /**
-     * Returns false after as long as {@link #verify} takes. Use it for unknown accounts, so that
-     * timing does not reveal which exist.
+     * Returns false after as long as {@link #verify} takes. Use it for unknown accounts, so that timing does not reveal
+     * which exist.
      */
     public boolean verifyDummy(String password) {
         matches(dummyHash, password);
         return false;
     }
 
-    /**
-     * Returns whether a hash should be recomputed at the next login because the cost has changed.
-     */
+    /** Returns whether a hash should be recomputed at the next login because the cost has changed. */
     public static boolean outdated(String stored) {
         return !PhcString.parse(stored).cost().equals(Cost.CURRENT);
     }
@@ -72,18 +68,16 @@ public final class PasswordHasher {
 
     private synchronized byte[] compute(Cost cost, byte[] salt, int length, String password) {
         if (password.length() > 2 * PasswordPolicy.MAX_LENGTH) {
-            throw new ProblemException(
-                    new Problem.Invalid("password", "at most 256 characters", "a longer one"));
+            throw new ProblemException(new Problem.Invalid("password", "at most 256 characters", "a longer one"));
         }
-        var parameters =
-                new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
-                        .withVersion(Argon2Parameters.ARGON2_VERSION_13)
-                        .withMemoryAsKB(cost.memoryKib())
-                        .withIterations(cost.passes())
-                        .withParallelism(cost.lanes())
-                        .withSalt(salt)
-                        .withBlockPool(blocks())
-                        .build();
+        var parameters = new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
+                .withVersion(Argon2Parameters.ARGON2_VERSION_13)
+                .withMemoryAsKB(cost.memoryKib())
+                .withIterations(cost.passes())
+                .withParallelism(cost.lanes())
+                .withSalt(salt)
+                .withBlockPool(blocks())
+                .build();
         var generator = new Argon2BytesGenerator();
         generator.init(parameters);
         byte[] hash = new byte[length];

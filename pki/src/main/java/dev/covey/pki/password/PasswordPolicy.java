@@ -24,9 +24,7 @@ public final class PasswordPolicy {
         return RandomText.of(random, READABLE, 20).replaceAll("(.{5})(?=.)", "$1-");
     }
 
-    /**
-     * Rejects a password that is too short, too long or has fewer than four distinct characters.
-     */
+    /** Rejects a password that is too short, too long or has fewer than four distinct characters. */
     public static void check(String password) {
         int characters = password.codePointCount(0, password.length());
         if (characters < MIN_LENGTH || characters > MAX_LENGTH) {
@@ -39,10 +37,7 @@ public final class PasswordPolicy {
 
     private static ProblemException refused(String why) {
         // Never include the password in the error.
-        return new ProblemException(
-                new Problem.Invalid(
-                        "password",
-                        "%d-%d characters, at least 4 different".formatted(MIN_LENGTH, MAX_LENGTH),
-                        why));
+        return new ProblemException(new Problem.Invalid(
+                "password", "%d-%d characters, at least 4 different".formatted(MIN_LENGTH, MAX_LENGTH), why));
     }
 }

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An Argon2id hash in PHC string format, compatible with the reference implementation. Parsing
- * bounds the cost, so a corrupt row cannot exhaust memory or CPU.
+ * An Argon2id hash in PHC string format, compatible with the reference implementation. Parsing bounds the cost, so a
+ * corrupt row cannot exhaust memory or CPU.
  *
  * @param cost the Argon2 parameters
  * @param salt base64 without padding
@@ -39,9 +39,8 @@ record PhcString(Cost cost, String salt, String hash) {
     }
 
     private static final Pattern FORM =
-            Pattern.compile(
-                    "\\$argon2id\\$v=19\\$m=([0-9]{1,6}),t=([0-9]{1,2}),p=([0-9]{1,2})"
-                            + "\\$([A-Za-z0-9+/]{11,86})\\$([A-Za-z0-9+/]{22,86})");
+            Pattern.compile("\\$argon2id\\$v=19\\$m=([0-9]{1,6}),t=([0-9]{1,2}),p=([0-9]{1,2})"
+                    + "\\$([A-Za-z0-9+/]{11,86})\\$([A-Za-z0-9+/]{22,86})");
 
     static PhcString parse(String text) {
         Matcher match = FORM.matcher(text);
@@ -84,10 +83,9 @@ record PhcString(Cost cost, String salt, String hash) {
     }
 
     private static ProblemException unreadable() {
-        return new ProblemException(
-                new Problem.Failed(
-                        "password_hash_unreadable",
-                        "Expected a stored Argon2id hash, but it cannot be read as one."
-                                + " Reset the password with 'covey admin'."));
+        return new ProblemException(new Problem.Failed(
+                "password_hash_unreadable",
+                "Expected a stored Argon2id hash, but it cannot be read as one."
+                        + " Reset the password with 'covey admin'."));
     }
 }

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The keys that encrypt secrets in the store, newest first; older keys only decrypt. {@code
- * toString} omits the key material.
+ * The keys that encrypt secrets in the store, newest first; older keys only decrypt. {@code toString} omits the key
+ * material.
  *
  * @param keys 1-16 keys with distinct ids
  */
@@ -62,8 +62,8 @@ public record SealKeys(List<SealKey> keys) {
 
     /** Returns a copy with a new key in front, which seals all new secrets. */
     public SealKeys rotated(RandomSource random) {
-        return new SealKeys(
-                Stream.concat(Stream.of(SealKey.generate(random)), keys.stream()).toList());
+        return new SealKeys(Stream.concat(Stream.of(SealKey.generate(random)), keys.stream())
+                .toList());
     }
 
     /** The newest key alone, when nothing is sealed with the older ones any more. */
@@ -88,13 +88,13 @@ public record SealKeys(List<SealKey> keys) {
 
     /** Reads what {@link #pem} wrote; other blocks in the text are skipped. */
     public static SealKeys parse(String pem) {
-        return new SealKeys(PemCodec.blocks(pem, LABEL).stream().map(SealKeys::key).toList());
+        return new SealKeys(
+                PemCodec.blocks(pem, LABEL).stream().map(SealKeys::key).toList());
     }
 
     private static String block(SealKey key) {
         byte[] content = Arrays.copyOf(HexFormat.of().parseHex(key.id()), 36);
-        System.arraycopy(
-                key.secret().getEncoded(), 0, content, SealKey.ID_BYTES, SealKey.KEY_BYTES);
+        System.arraycopy(key.secret().getEncoded(), 0, content, SealKey.ID_BYTES, SealKey.KEY_BYTES);
         return PemCodec.text(LABEL, content);
     }
 
@@ -112,10 +112,9 @@ public record SealKeys(List<SealKey> keys) {
     }
 
     private static ProblemException unreadable() {
-        return new ProblemException(
-                new Problem.Failed(
-                        "seal_keys_unreadable",
-                        "Expected the cluster's sealing keys, but they cannot be read."
-                                + " Restore them from a backup or another master."));
+        return new ProblemException(new Problem.Failed(
+                "seal_keys_unreadable",
+                "Expected the cluster's sealing keys, but they cannot be read."
+                        + " Restore them from a backup or another master."));
     }
 }

@@ -15,8 +15,8 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 
 /**
- * Encrypts secrets for the store with AES-256-GCM (SP 800-38D), authenticating each secret's
- * location as associated data. Nonces are random, so one key is safe for 2^32 secrets. Thread-safe.
+ * Encrypts secrets for the store with AES-256-GCM (SP 800-38D), authenticating each secret's location as associated
+ * data. Nonces are random, so one key is safe for 2^32 secrets. Thread-safe.
  */
 public final class SecretSealer {
 
@@ -49,12 +49,11 @@ public final class SecretSealer {
         byte[] nonce = random.bytes(NONCE_BYTES);
         try {
             byte[] sealed = cipher(Cipher.ENCRYPT_MODE, key, nonce, place).doFinal(secret);
-            byte[] box =
-                    ByteBuffer.allocate(HEAD_BYTES + sealed.length)
-                            .put(HexFormat.of().parseHex(key.id()))
-                            .put(nonce)
-                            .put(sealed)
-                            .array();
+            byte[] box = ByteBuffer.allocate(HEAD_BYTES + sealed.length)
+                    .put(HexFormat.of().parseHex(key.id()))
+                    .put(nonce)
+                    .put(sealed)
+                    .array();
             return new SealedSecret(Base64.getUrlEncoder().withoutPadding().encodeToString(box));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK has AES-GCM", e);
@@ -72,8 +71,7 @@ public final class SecretSealer {
         SealKey key = keys.named(keyId(box)).orElseThrow(() -> refused(place));
         byte[] nonce = Arrays.copyOfRange(box, SealKey.ID_BYTES, HEAD_BYTES);
         try {
-            return cipher(Cipher.DECRYPT_MODE, key, nonce, place)
-                    .doFinal(box, HEAD_BYTES, box.length - HEAD_BYTES);
+            return cipher(Cipher.DECRYPT_MODE, key, nonce, place).doFinal(box, HEAD_BYTES, box.length - HEAD_BYTES);
         } catch (GeneralSecurityException e) {
             throw refused(place);
         }
@@ -108,22 +106,19 @@ public final class SecretSealer {
         return HexFormat.of().formatHex(box, 0, SealKey.ID_BYTES);
     }
 
-    private static Cipher cipher(int mode, SealKey key, byte[] nonce, String place)
-            throws GeneralSecurityException {
+    private static Cipher cipher(int mode, SealKey key, byte[] nonce, String place) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, key.secret(), new GCMParameterSpec(TAG_BYTES * 8, nonce));
-        cipher.updateAAD(
-                ("covey seal 1\0" + key.id() + "\0" + place).getBytes(StandardCharsets.UTF_8));
+        cipher.updateAAD(("covey seal 1\0" + key.id() + "\0" + place).getBytes(StandardCharsets.UTF_8));
         return cipher;
     }
 
     private static ProblemException refused(String place) {
-        return new ProblemException(
-                new Problem.Failed(
-                        "seal_broken",
-                        "Expected to open the secret of "
-                                + place
-                                + ", but it was changed, moved, or sealed with a key that this"
-                                + " master does not have. Set the secret again."));
+        return new ProblemException(new Problem.Failed(
+                "seal_broken",
+                "Expected to open the secret of "
+                        + place
+                        + ", but it was changed, moved, or sealed with a key that this"
+                        + " master does not have. Set the secret again."));
     }
 }

@@ -15,15 +15,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads and writes small files with mode 0600, through {@link DurableFiles}. I/O errors are thrown
- * as {@link Problem.Failed}.
+ * Reads and writes small files with mode 0600, through {@link DurableFiles}. I/O errors are thrown as
+ * {@link Problem.Failed}.
  */
 public final class SecretFile {
 
-    private static final Set<PosixFilePermission> OWNER_FILE =
-            PosixFilePermissions.fromString("rw-------");
-    private static final Set<PosixFilePermission> OWNER_DIRECTORY =
-            PosixFilePermissions.fromString("rwx------");
+    private static final Set<PosixFilePermission> OWNER_FILE = PosixFilePermissions.fromString("rw-------");
+    private static final Set<PosixFilePermission> OWNER_DIRECTORY = PosixFilePermissions.fromString("rwx------");
 
     private SecretFile() {}
 
@@ -42,8 +40,7 @@ public final class SecretFile {
     }
 
     /**
-     * Returns the file's content, or empty if it does not exist. Resets looser permissions to 0600
-     * first.
+     * Returns the file's content, or empty if it does not exist. Resets looser permissions to 0600 first.
      *
      * @param most maximum size in bytes
      */
@@ -75,10 +72,7 @@ public final class SecretFile {
         }
     }
 
-    /**
-     * Creates the directory and its parents with mode 0700, or restricts an existing one to that
-     * mode.
-     */
+    /** Creates the directory and its parents with mode 0700, or restricts an existing one to that mode. */
     public static void ensurePrivateDirectory(Path directory) {
         try {
             DurableFiles.createPrivateDirectories(directory);
@@ -102,11 +96,10 @@ public final class SecretFile {
     }
 
     private static ProblemException failed(String code, String what, IOException cause) {
-        return new ProblemException(
-                new Problem.Failed(
-                        code,
-                        "Expected to %s, but it failed: %s. Check the disk and the file ownership."
-                                .formatted(what, reason(cause))));
+        return new ProblemException(new Problem.Failed(
+                code,
+                "Expected to %s, but it failed: %s. Check the disk and the file ownership."
+                        .formatted(what, reason(cause))));
     }
 
     private static String reason(IOException cause) {

@@ -1,7 +1,4 @@
-/**
- * Atomic, durable, owner-only files for secrets and other data that must never be read
- * half-written.
- */
+/** Atomic, durable, owner-only files for secrets and other data that must never be read half-written. */
 @NullMarked
 package dev.covey.pki.secretfile;
 

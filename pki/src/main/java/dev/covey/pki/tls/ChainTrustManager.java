@@ -10,9 +10,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Base class of Covey's trust managers, which routes all JSSE overloads to one client check and one
- * server check. It disables resumption of verified sessions, in both the JDK's TLS and Netty's
- * BoringSSL, because resumption would let a removed node skip verification.
+ * Base class of Covey's trust managers, which routes all JSSE overloads to one client check and one server check. It
+ * disables resumption of verified sessions, in both the JDK's TLS and Netty's BoringSSL, because resumption would let a
+ * removed node skip verification.
  */
 public abstract class ChainTrustManager extends X509ExtendedTrustManager {
 
@@ -31,8 +31,7 @@ public abstract class ChainTrustManager extends X509ExtendedTrustManager {
      *
      * @param dialled the host name that the client passed to TLS, if any
      */
-    protected abstract void checkServer(X509Certificate[] chain, @Nullable String dialled)
-            throws CertificateException;
+    protected abstract void checkServer(X509Certificate[] chain, @Nullable String dialled) throws CertificateException;
 
     @Override
     public final void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
@@ -49,8 +48,7 @@ public abstract class ChainTrustManager extends X509ExtendedTrustManager {
     }
 
     @Override
-    public final void checkClientTrusted(X509Certificate[] chain, String type)
-            throws CertificateException {
+    public final void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
         checkClient(chain);
     }
 
@@ -70,8 +68,7 @@ public abstract class ChainTrustManager extends X509ExtendedTrustManager {
     }
 
     @Override
-    public final void checkServerTrusted(X509Certificate[] chain, String type)
-            throws CertificateException {
+    public final void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
         checkServer(chain, null);
     }
 

@@ -14,9 +14,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The trust manager for HTTPS connections, which requires a currently valid cluster certificate of
- * an accepted kind. Nodes must also pass the membership policy. As a client it accepts any of the
- * cluster's masters at any address. Thread-safe.
+ * The trust manager for HTTPS connections, which requires a currently valid cluster certificate of an accepted kind.
+ * Nodes must also pass the membership policy. As a client it accepts any of the cluster's masters at any address.
+ * Thread-safe.
  */
 public final class HttpsTrustManager extends ChainTrustManager {
 
@@ -33,22 +33,15 @@ public final class HttpsTrustManager extends ChainTrustManager {
      * @param clock cluster time, or the local clock on a machine outside the cluster
      */
     public HttpsTrustManager(
-            Supplier<TrustBundle> authorities,
-            Set<PeerName.Kind> kinds,
-            MemberPolicy policy,
-            InstantSource clock) {
+            Supplier<TrustBundle> authorities, Set<PeerName.Kind> kinds, MemberPolicy policy, InstantSource clock) {
         this.authorities = authorities;
         this.kinds = EnumSet.copyOf(kinds);
         this.policy = policy;
         this.clock = clock;
     }
 
-    /**
-     * Creates a trust manager for clients of a master's HTTPS port that have the cluster's trust
-     * bundle.
-     */
-    public static HttpsTrustManager ofServers(
-            Supplier<TrustBundle> authorities, InstantSource clock) {
+    /** Creates a trust manager for clients of a master's HTTPS port that have the cluster's trust bundle. */
+    public static HttpsTrustManager ofServers(Supplier<TrustBundle> authorities, InstantSource clock) {
         return new HttpsTrustManager(
                 authorities,
                 EnumSet.of(PeerName.Kind.SERVER),
@@ -62,8 +55,7 @@ public final class HttpsTrustManager extends ChainTrustManager {
     }
 
     @Override
-    protected void checkServer(X509Certificate[] chain, @Nullable String dialled)
-            throws CertificateException {
+    protected void checkServer(X509Certificate[] chain, @Nullable String dialled) throws CertificateException {
         check(chain, PeerVerifier.SERVER);
     }
 
@@ -88,15 +80,13 @@ public final class HttpsTrustManager extends ChainTrustManager {
     /** Rejects a certificate that has expired or is not valid yet. */
     static void checkDates(PeerIdentity peer, Instant now) throws CertificateException {
         if (!peer.isValidAt(now)) {
-            throw new CertificateException(
-                    new ProblemException(
-                            new Problem.Failed(
-                                    "certificate_dates",
-                                    ("Expected a certificate that is valid now, but it is valid"
-                                         + " from %s to %s and this clock says %s. Set this"
-                                         + " machine's clock, or wait until the other side has"
-                                         + " renewed its certificate.")
-                                            .formatted(peer.from(), peer.until(), now))));
+            throw new CertificateException(new ProblemException(new Problem.Failed(
+                    "certificate_dates",
+                    ("Expected a certificate that is valid now, but it is valid"
+                                    + " from %s to %s and this clock says %s. Set this"
+                                    + " machine's clock, or wait until the other side has"
+                                    + " renewed its certificate.")
+                            .formatted(peer.from(), peer.until(), now))));
         }
     }
 }

@@ -9,9 +9,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The trust manager for one master's requests to another's HTTPS port, which requires the server
- * certificate of a current master. Validity dates are not enforced, so clock skew cannot break
- * request forwarding. Thread-safe.
+ * The trust manager for one master's requests to another's HTTPS port, which requires the server certificate of a
+ * current master. Validity dates are not enforced, so clock skew cannot break request forwarding. Thread-safe.
  */
 public final class MasterTrustManager extends ChainTrustManager {
 
@@ -35,12 +34,12 @@ public final class MasterTrustManager extends ChainTrustManager {
     }
 
     @Override
-    protected void checkServer(X509Certificate[] chain, @Nullable String dialled)
-            throws CertificateException {
+    protected void checkServer(X509Certificate[] chain, @Nullable String dialled) throws CertificateException {
         PeerIdentity peer = PeerVerifier.verify(chain, authorities.get(), PeerVerifier.SERVER);
         boolean server = peer.name().kind() == PeerName.Kind.SERVER;
         if (!server || !masters.test(peer.name().id())) {
-            throw new CertificateException("the peer is not a master: " + peer.name().id());
+            throw new CertificateException(
+                    "the peer is not a master: " + peer.name().id());
         }
     }
 

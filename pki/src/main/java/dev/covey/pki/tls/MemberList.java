@@ -6,8 +6,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A membership policy backed by pinned keys and a deny list of removed nodes. Immutable; replace it
- * when membership changes.
+ * A membership policy backed by pinned keys and a deny list of removed nodes. Immutable; replace it when membership
+ * changes.
  *
  * @param pins node id to hex SHA-256 of its public key
  * @param removed ids of removed nodes

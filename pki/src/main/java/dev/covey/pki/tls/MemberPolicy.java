@@ -1,8 +1,8 @@
 package dev.covey.pki.tls;
 
 /**
- * Decides during each TLS handshake whether a peer is a cluster member. It runs on the handshake
- * thread, so it must answer from memory, and it must compare the pinned key as well as the id.
+ * Decides during each TLS handshake whether a peer is a cluster member. It runs on the handshake thread, so it must
+ * answer from memory, and it must compare the pinned key as well as the id.
  */
 @FunctionalInterface
 public interface MemberPolicy {
@@ -11,8 +11,8 @@ public interface MemberPolicy {
     Verdict evaluate(PeerIdentity peer);
 
     /**
-     * Returns whether the peer's key is pinned for its node. If so, a certificate from a retired CA
-     * is accepted: the node was offline during the rotation.
+     * Returns whether the peer's key is pinned for its node. If so, a certificate from a retired CA is accepted: the
+     * node was offline during the rotation.
      */
     default boolean pins(PeerIdentity peer) {
         return false;

@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The trust manager for mutual TLS between nodes, which requires a node certificate and the
- * membership policy's approval. Validity dates are reported but not enforced, so a cluster recovers
- * from a long shutdown or wrong clocks; the policy handles revocation. Thread-safe.
+ * The trust manager for mutual TLS between nodes, which requires a node certificate and the membership policy's
+ * approval. Validity dates are reported but not enforced, so a cluster recovers from a long shutdown or wrong clocks;
+ * the policy handles revocation. Thread-safe.
  */
 public final class MemberTrustManager extends ChainTrustManager {
 
@@ -48,17 +48,15 @@ public final class MemberTrustManager extends ChainTrustManager {
     }
 
     @Override
-    protected void checkServer(X509Certificate[] chain, @Nullable String dialled)
-            throws CertificateException {
-        reporting(
-                () -> {
-                    PeerIdentity peer = genuine(chain, PeerVerifier.SERVER);
-                    if (!expected.is(peer, dialled)) {
-                        throw new CertificateException(
-                                "reached a different node than expected: " + peer.name().id());
-                    }
-                    admit(peer);
-                });
+    protected void checkServer(X509Certificate[] chain, @Nullable String dialled) throws CertificateException {
+        reporting(() -> {
+            PeerIdentity peer = genuine(chain, PeerVerifier.SERVER);
+            if (!expected.is(peer, dialled)) {
+                throw new CertificateException(
+                        "reached a different node than expected: " + peer.name().id());
+            }
+            admit(peer);
+        });
     }
 
     @Override
@@ -66,8 +64,7 @@ public final class MemberTrustManager extends ChainTrustManager {
         return authorities.get().certificates().toArray(X509Certificate[]::new);
     }
 
-    private PeerIdentity genuine(X509Certificate[] chain, String purpose)
-            throws CertificateException {
+    private PeerIdentity genuine(X509Certificate[] chain, String purpose) throws CertificateException {
         TrustBundle now = authorities.get();
         try {
             return PeerVerifier.verify(chain, now, purpose);

@@ -27,18 +27,16 @@ public record PeerIdentity(PeerName name, String keyPin, Instant from, Instant u
     /** Extracts the identity from a certificate, without verifying the signature. */
     static Optional<PeerIdentity> of(X509Certificate certificate) {
         return PeerName.of(certificate)
-                .map(
-                        name ->
-                                new PeerIdentity(
-                                        name,
-                                        X509Fingerprint.ofKey(certificate.getPublicKey()),
-                                        certificate.getNotBefore().toInstant(),
-                                        certificate.getNotAfter().toInstant()));
+                .map(name -> new PeerIdentity(
+                        name,
+                        X509Fingerprint.ofKey(certificate.getPublicKey()),
+                        certificate.getNotBefore().toInstant(),
+                        certificate.getNotAfter().toInstant()));
     }
 
     /**
-     * Returns the peer of a session that one of this package's trust managers verified; empty
-     * without a session or peer certificate.
+     * Returns the peer of a session that one of this package's trust managers verified; empty without a session or peer
+     * certificate.
      */
     public static Optional<PeerIdentity> of(@Nullable SSLSession session) {
         if (session == null) {
@@ -46,9 +44,7 @@ public record PeerIdentity(PeerName name, String keyPin, Instant from, Instant u
         }
         try {
             Certificate[] chain = session.getPeerCertificates();
-            return chain.length > 0 && chain[0] instanceof X509Certificate leaf
-                    ? of(leaf)
-                    : Optional.empty();
+            return chain.length > 0 && chain[0] instanceof X509Certificate leaf ? of(leaf) : Optional.empty();
         } catch (SSLPeerUnverifiedException e) {
             return Optional.empty();
         }

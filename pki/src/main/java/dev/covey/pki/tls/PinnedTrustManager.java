@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The trust manager for clients that know only the digest of the cluster's CA, for example from a
- * join string. The server must present that CA and a server certificate signed by it. Thread-safe.
+ * The trust manager for clients that know only the digest of the cluster's CA, for example from a join string. The
+ * server must present that CA and a server certificate signed by it. Thread-safe.
  */
 public final class PinnedTrustManager extends ChainTrustManager {
 
@@ -42,20 +42,14 @@ public final class PinnedTrustManager extends ChainTrustManager {
     }
 
     @Override
-    protected void checkServer(X509Certificate[] chain, @Nullable String dialled)
-            throws CertificateException {
-        X509Certificate authority =
-                Arrays.stream(chain)
-                        .limit(MAX_CERTIFICATES)
-                        .filter(
-                                each ->
-                                        Sha256Digests.constantTimeEquals(
-                                                X509Fingerprint.of(each), digest))
-                        .filter(TrustBundle::isAuthority)
-                        .findFirst()
-                        .orElseThrow(() -> otherCluster(chain));
-        PeerIdentity peer =
-                PeerVerifier.verify(chain, TrustBundle.of(authority), PeerVerifier.SERVER);
+    protected void checkServer(X509Certificate[] chain, @Nullable String dialled) throws CertificateException {
+        X509Certificate authority = Arrays.stream(chain)
+                .limit(MAX_CERTIFICATES)
+                .filter(each -> Sha256Digests.constantTimeEquals(X509Fingerprint.of(each), digest))
+                .filter(TrustBundle::isAuthority)
+                .findFirst()
+                .orElseThrow(() -> otherCluster(chain));
+        PeerIdentity peer = PeerVerifier.verify(chain, TrustBundle.of(authority), PeerVerifier.SERVER);
         if (peer.name().kind() != PeerName.Kind.SERVER) {
             throw new CertificateException("the peer's certificate is not a server certificate");
         }
@@ -75,13 +69,11 @@ public final class PinnedTrustManager extends ChainTrustManager {
 
     private CertificateException otherCluster(X509Certificate[] chain) {
         String found = chain.length == 0 ? "nothing" : X509Fingerprint.of(chain[chain.length - 1]);
-        return new CertificateException(
-                new ProblemException(
-                        new Problem.Failed(
-                                "authority_unknown",
-                                ("Expected the cluster whose CA has the SHA-256 %s, but the server"
-                                     + " presents %s. Nothing was sent. Check the address and"
-                                     + " create a new join string with 'covey join-info'.")
-                                        .formatted(digest, found))));
+        return new CertificateException(new ProblemException(new Problem.Failed(
+                "authority_unknown",
+                ("Expected the cluster whose CA has the SHA-256 %s, but the server"
+                                + " presents %s. Nothing was sent. Check the address and"
+                                + " create a new join string with 'covey join-info'.")
+                        .formatted(digest, found))));
     }
 }

@@ -4,9 +4,7 @@ import dev.covey.pki.identity.TlsCredentials;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Holds TLS credentials that can be replaced without restarting servers or clients. Thread-safe.
- */
+/** Holds TLS credentials that can be replaced without restarting servers or clients. Thread-safe. */
 public final class ReloadableCredentials {
 
     private final AtomicReference<Held> held;
@@ -32,10 +30,11 @@ public final class ReloadableCredentials {
     }
 
     /**
-     * Returns the current or previous credentials by version. TLS fetches alias, key and chain in
-     * separate calls, and a concurrent swap must not mix them.
+     * Returns the current or previous credentials by version. TLS fetches alias, key and chain in separate calls, and a
+     * concurrent swap must not mix them.
      */
-    @Nullable TlsCredentials named(long number) {
+    @Nullable
+    TlsCredentials named(long number) {
         Held now = held.get();
         if (number == now.number) {
             return now.credentials;
@@ -44,5 +43,7 @@ public final class ReloadableCredentials {
     }
 
     private record Held(
-            long number, TlsCredentials credentials, @Nullable TlsCredentials previous) {}
+            long number,
+            TlsCredentials credentials,
+            @Nullable TlsCredentials previous) {}
 }

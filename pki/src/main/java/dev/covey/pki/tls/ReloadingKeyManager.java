@@ -17,9 +17,8 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TLS key manager that always presents the latest credentials. A server may also have a public
- * certificate, which it presents unless the client requests {@link TlsContexts#CLUSTER_NAME} by SNI
- * (RFC 6066). Thread-safe.
+ * A TLS key manager that always presents the latest credentials. A server may also have a public certificate, which it
+ * presents unless the client requests {@link TlsContexts#CLUSTER_NAME} by SNI (RFC 6066). Thread-safe.
  */
 public final class ReloadingKeyManager extends X509ExtendedKeyManager {
 
@@ -40,8 +39,7 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
      * @param cluster issued by the cluster's CA
      * @param open externally issued, for other clients; null for none
      */
-    public ReloadingKeyManager(
-            ReloadableCredentials cluster, @Nullable ReloadableCredentials open) {
+    public ReloadingKeyManager(ReloadableCredentials cluster, @Nullable ReloadableCredentials open) {
         this.cluster = cluster;
         this.open = open;
     }
@@ -53,8 +51,7 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
     }
 
     @Override
-    public @Nullable String chooseServerAlias(
-            String type, Principal @Nullable [] issuers, @Nullable Socket socket) {
+    public @Nullable String chooseServerAlias(String type, Principal @Nullable [] issuers, @Nullable Socket socket) {
         return server(type, socket instanceof SSLSocket tls ? tls.getHandshakeSession() : null);
     }
 
@@ -65,8 +62,7 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
     }
 
     @Override
-    public @Nullable String chooseClientAlias(
-            String[] types, Principal @Nullable [] issuers, @Nullable Socket socket) {
+    public @Nullable String chooseClientAlias(String[] types, Principal @Nullable [] issuers, @Nullable Socket socket) {
         return client(types);
     }
 
@@ -95,9 +91,7 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
     }
 
     private @Nullable String server(String type, @Nullable SSLSession session) {
-        return open == null || asksForCluster(session)
-                ? alias(CLUSTER, cluster, type)
-                : alias(PUBLIC, open, type);
+        return open == null || asksForCluster(session) ? alias(CLUSTER, cluster, type) : alias(PUBLIC, open, type);
     }
 
     private @Nullable String client(String[] types) {
@@ -139,14 +133,9 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
 
     private static boolean asksForCluster(@Nullable SSLSession session) {
         List<SNIServerName> names =
-                session instanceof ExtendedSSLSession extended
-                        ? extended.getRequestedServerNames()
-                        : List.of();
+                session instanceof ExtendedSSLSession extended ? extended.getRequestedServerNames() : List.of();
         return names.stream()
-                .anyMatch(
-                        name ->
-                                name instanceof SNIHostName host
-                                        && host.getAsciiName()
-                                                .equalsIgnoreCase(TlsContexts.CLUSTER_NAME));
+                .anyMatch(name -> name instanceof SNIHostName host
+                        && host.getAsciiName().equalsIgnoreCase(TlsContexts.CLUSTER_NAME));
     }
 }

@@ -19,18 +19,15 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Creates SSL contexts and parameters. Connections to and within the cluster use only TLS 1.3 (RFC
- * 8446).
- */
+/** Creates SSL contexts and parameters. Connections to and within the cluster use only TLS 1.3 (RFC 8446). */
 public final class TlsContexts {
 
     /** The JSSE name of the only enabled protocol. */
     public static final String PROTOCOL = "TLSv1.3";
 
     /**
-     * The server name that asks a master's HTTPS port for the cluster's own certificate. Dial the
-     * port by IP address when setting it: the JDK's HTTP client replaces it by a host name.
+     * The server name that asks a master's HTTPS port for the cluster's own certificate. Dial the port by IP address
+     * when setting it: the JDK's HTTP client replaces it by a host name.
      */
     public static final String CLUSTER_NAME = "cluster.covey.internal";
 
@@ -46,8 +43,7 @@ public final class TlsContexts {
      *
      * @param keys the credentials to present; null for none
      */
-    public static SSLContext context(
-            @Nullable X509ExtendedKeyManager keys, ChainTrustManager trust) {
+    public static SSLContext context(@Nullable X509ExtendedKeyManager keys, ChainTrustManager trust) {
         try {
             SSLContext context = SSLContext.getInstance(PROTOCOL);
             KeyManager[] keyManagers = keys == null ? new KeyManager[0] : new KeyManager[] {keys};
@@ -68,8 +64,7 @@ public final class TlsContexts {
             for (X509Certificate each : authorities) {
                 store.setCertificateEntry("authority-" + number++, each);
             }
-            TrustManagerFactory factory =
-                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             factory.init(store);
             return (X509TrustManager) factory.getTrustManagers()[0];
         } catch (GeneralSecurityException | IOException e) {
@@ -95,10 +90,7 @@ public final class TlsContexts {
         return parameters;
     }
 
-    /**
-     * Returns server parameters with an optional client certificate; an invalid one is still
-     * rejected.
-     */
+    /** Returns server parameters with an optional client certificate; an invalid one is still rejected. */
     public static SSLParameters openServer() {
         SSLParameters parameters = parameters();
         parameters.setWantClientAuth(true);
@@ -110,10 +102,7 @@ public final class TlsContexts {
         return parameters();
     }
 
-    /**
-     * Returns client parameters that request the cluster's own certificate from a master's HTTPS
-     * port.
-     */
+    /** Returns client parameters that request the cluster's own certificate from a master's HTTPS port. */
     public static SSLParameters clusterClient() {
         SSLParameters parameters = parameters();
         parameters.setServerNames(List.of(new SNIHostName(CLUSTER_NAME)));

@@ -1,8 +1,8 @@
 package dev.covey.pki.tls;
 
 /**
- * Receives notable TLS handshake outcomes, for logs and alarms. Called on handshake threads. Anyone
- * who can reach a port can trigger {@link #refused}, so implementations must bound their memory.
+ * Receives notable TLS handshake outcomes, for logs and alarms. Called on handshake threads. Anyone who can reach a
+ * port can trigger {@link #refused}, so implementations must bound their memory.
  */
 public interface TrustEvents {
 

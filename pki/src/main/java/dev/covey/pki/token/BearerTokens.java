@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 /**
- * Generates API, session and subscription tokens and checks their format. All are safe in URLs,
- * headers and cookies without escaping.
+ * Generates API, session and subscription tokens and checks their format. All are safe in URLs, headers and cookies
+ * without escaping.
  */
 public final class BearerTokens {
 
@@ -27,10 +27,7 @@ public final class BearerTokens {
         this.random = random;
     }
 
-    /**
-     * Generates an API token: {@code covey_}, 190 random bits and a checksum for detecting leaks
-     * and typos offline.
-     */
+    /** Generates an API token: {@code covey_}, 190 random bits and a checksum for detecting leaks and typos offline. */
     public String api() {
         String secret = text(API_CHARACTERS);
         return API_PREFIX + secret + check(secret);

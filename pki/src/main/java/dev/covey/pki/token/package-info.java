@@ -1,6 +1,6 @@
 /**
- * Bearer tokens for the API, sessions and subscription links. They are looked up by hash and have
- * enough entropy for plain SHA-256.
+ * Bearer tokens for the API, sessions and subscription links. They are looked up by hash and have enough entropy for
+ * plain SHA-256.
  */
 @NullMarked
 package dev.covey.pki.token;

@@ -17,10 +17,10 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.HKDFParameterSpec;
 
 /**
- * Encryption to a P-256 key: an ephemeral Diffie-Hellman (SP 800-56A), HKDF-SHA256 (RFC 5869) over
- * the shared secret with both public keys and the purpose as context, AES-256-GCM (SP 800-38D).
- * Each box has a key of its own, so the nonce may be fixed. The sender is not authenticated: what
- * comes over a network must come over an authenticated connection.
+ * Encryption to a P-256 key: an ephemeral Diffie-Hellman (SP 800-56A), HKDF-SHA256 (RFC 5869) over the shared secret
+ * with both public keys and the purpose as context, AES-256-GCM (SP 800-38D). Each box has a key of its own, so the
+ * nonce may be fixed. The sender is not authenticated: what comes over a network must come over an authenticated
+ * connection.
  */
 public final class KeyWrap {
 
@@ -58,9 +58,7 @@ public final class KeyWrap {
         }
     }
 
-    /**
-     * Decrypts a wrapped secret; throws if it was modified or wrapped for another key or purpose.
-     */
+    /** Decrypts a wrapped secret; throws if it was modified or wrapped for another key or purpose. */
     public static byte[] unwrap(byte[] box, P256Key recipient, String purpose) {
         if (box.length < HEAD_BYTES + TAG_BYTES
                 || box.length > HEAD_BYTES + TAG_BYTES + MAX_BYTES
@@ -72,8 +70,7 @@ public final class KeyWrap {
         try {
             byte[] context = context(point, recipient.publicKey(), purpose);
             SecretKey key = agree(recipient.privateKey(), P256Curve.key(point), context);
-            return cipher(Cipher.DECRYPT_MODE, key, context)
-                    .doFinal(box, HEAD_BYTES, box.length - HEAD_BYTES);
+            return cipher(Cipher.DECRYPT_MODE, key, context).doFinal(box, HEAD_BYTES, box.length - HEAD_BYTES);
         } catch (GeneralSecurityException | ProblemException e) {
             throw refused(purpose);
         }
@@ -104,8 +101,7 @@ public final class KeyWrap {
                                 .thenExpand(context, 32));
     }
 
-    private static Cipher cipher(int mode, SecretKey key, byte[] context)
-            throws GeneralSecurityException {
+    private static Cipher cipher(int mode, SecretKey key, byte[] context) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, key, new GCMParameterSpec(TAG_BYTES * 8, new byte[12]));
         cipher.updateAAD(context);
@@ -113,12 +109,11 @@ public final class KeyWrap {
     }
 
     private static ProblemException refused(String purpose) {
-        return new ProblemException(
-                new Problem.Failed(
-                        "wrapped_key_unreadable",
-                        "Expected to open the "
-                                + purpose
-                                + " that was encrypted for this node, but it was changed or belongs"
-                                + " to another node. Restore it from a backup, or join again."));
+        return new ProblemException(new Problem.Failed(
+                "wrapped_key_unreadable",
+                "Expected to open the "
+                        + purpose
+                        + " that was encrypted for this node, but it was changed or belongs"
+                        + " to another node. Restore it from a backup, or join again."));
     }
 }

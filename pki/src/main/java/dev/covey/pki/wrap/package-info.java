@@ -1,7 +1,4 @@
-/**
- * Key wrapping: encrypts the cluster's keys to one node's public key, for transfer and storage on
- * disk.
- */
+/** Key wrapping: encrypts the cluster's keys to one node's public key, for transfer and storage on disk. */
 @NullMarked
 package dev.covey.pki.wrap;
 

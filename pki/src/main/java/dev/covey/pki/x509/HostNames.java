@@ -22,7 +22,9 @@ public final class HostNames {
     public static List<String> of(X509Certificate certificate) {
         try {
             Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-            return names == null ? List.of() : names.stream().flatMap(HostNames::name).toList();
+            return names == null
+                    ? List.of()
+                    : names.stream().flatMap(HostNames::name).toList();
         } catch (CertificateParsingException e) {
             return List.of();
         }
@@ -42,8 +44,7 @@ public final class HostNames {
     /** A wildcard matches exactly the first label. */
     private static boolean covers(String name, String address) {
         if (IpAddress.is(address)) {
-            return IpAddress.is(name)
-                    && InetAddress.ofLiteral(name).equals(InetAddress.ofLiteral(address));
+            return IpAddress.is(name) && InetAddress.ofLiteral(name).equals(InetAddress.ofLiteral(address));
         }
         String host = address.toLowerCase(Locale.ROOT);
         int dot = host.indexOf('.');

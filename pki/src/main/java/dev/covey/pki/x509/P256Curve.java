@@ -25,8 +25,7 @@ public final class P256Curve {
     /** Bytes of an uncompressed point (SEC 1 2.3.3). */
     public static final int POINT_BYTES = 65;
 
-    private static final ECDomainParameters CURVE =
-            new ECDomainParameters(CustomNamedCurves.getByName("P-256"));
+    private static final ECDomainParameters CURVE = new ECDomainParameters(CustomNamedCurves.getByName("P-256"));
     private static final ECParameterSpec SPEC = P256Key.generate().publicKey().getParams();
 
     private P256Curve() {}
@@ -72,8 +71,7 @@ public final class P256Curve {
     /** Reads a SubjectPublicKeyInfo (RFC 5480); anything but a valid P-256 key is refused. */
     public static ECPublicKey read(byte[] spki) {
         try {
-            PublicKey key =
-                    KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(spki));
+            PublicKey key = KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(spki));
             if (key instanceof ECPublicKey ec && is(ec)) {
                 // Through BouncyCastle's decoder, which checks that the point is on the curve.
                 return key(point(ec));
@@ -85,23 +83,19 @@ public final class P256Curve {
     }
 
     private static ECPublicKey key(ECPoint point) {
-        var w =
-                new java.security.spec.ECPoint(
-                        point.getAffineXCoord().toBigInteger(),
-                        point.getAffineYCoord().toBigInteger());
+        var w = new java.security.spec.ECPoint(
+                point.getAffineXCoord().toBigInteger(), point.getAffineYCoord().toBigInteger());
         try {
-            return (ECPublicKey)
-                    KeyFactory.getInstance("EC").generatePublic(new ECPublicKeySpec(w, SPEC));
+            return (ECPublicKey) KeyFactory.getInstance("EC").generatePublic(new ECPublicKeySpec(w, SPEC));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK has P-256", e);
         }
     }
 
     private static ProblemException refused() {
-        return new ProblemException(
-                new Problem.Malformed(
-                        "bad_public_key",
-                        "Expected a public key on the curve P-256, but it is something else. Create"
-                                + " a new key with this version of covey."));
+        return new ProblemException(new Problem.Malformed(
+                "bad_public_key",
+                "Expected a public key on the curve P-256, but it is something else. Create"
+                        + " a new key with this version of covey."));
     }
 }

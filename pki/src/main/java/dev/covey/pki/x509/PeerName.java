@@ -12,9 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The identity in a cluster certificate: the subject alternative name {@code
- * covey://CLUSTER_ID/KIND/ID} (RFC 5280 4.2.1.6). Host names and addresses never serve as
- * identities.
+ * The identity in a cluster certificate: the subject alternative name {@code covey://CLUSTER_ID/KIND/ID} (RFC 5280
+ * 4.2.1.6). Host names and addresses never serve as identities.
  *
  * @param clusterId the cluster's id
  * @param kind the holder's role
@@ -30,9 +29,7 @@ public record PeerName(String clusterId, Kind kind, String id) {
         NODE,
         /** A master's HTTPS port. */
         SERVER,
-        /**
-         * The HTTPS port of any other node. It serves subscriptions and never passes as a master.
-         */
+        /** The HTTPS port of any other node. It serves subscriptions and never passes as a master. */
         RELAY,
         /** A client of the database that sees the system space read-only and redacted. */
         READER,
@@ -47,9 +44,8 @@ public record PeerName(String clusterId, Kind kind, String id) {
 
     private static final int URI_NAME = 6;
     private static final Pattern FORM =
-            Pattern.compile(
-                    "covey://([a-z0-9][a-z0-9-]{0,63})/(authority|node|server|relay|reader|client)"
-                            + "/([a-z0-9][a-z0-9-]{0,63})");
+            Pattern.compile("covey://([a-z0-9][a-z0-9-]{0,63})/(authority|node|server|relay|reader|client)"
+                    + "/([a-z0-9][a-z0-9-]{0,63})");
 
     public PeerName {
         FieldChecks.id("clusterId", clusterId);
@@ -79,11 +75,8 @@ public record PeerName(String clusterId, Kind kind, String id) {
         }
         Matcher match = FORM.matcher(uris.getFirst());
         return match.matches()
-                ? Optional.of(
-                        new PeerName(
-                                match.group(1),
-                                Kind.valueOf(match.group(2).toUpperCase(Locale.ROOT)),
-                                match.group(3)))
+                ? Optional.of(new PeerName(
+                        match.group(1), Kind.valueOf(match.group(2).toUpperCase(Locale.ROOT)), match.group(3)))
                 : Optional.empty();
     }
 

@@ -30,16 +30,14 @@ public final class PemCodec {
     private static final int MAX_BLOCKS = 64;
     private static final int MAX_CERTIFICATE_BYTES = 16 * 1024;
     private static final Pattern BLOCK =
-            Pattern.compile(
-                    "-----BEGIN ([A-Z0-9 ]{1,40})-----([A-Za-z0-9+/=\\s]*+)-----END \\1-----");
+            Pattern.compile("-----BEGIN ([A-Z0-9 ]{1,40})-----([A-Za-z0-9+/=\\s]*+)-----END \\1-----");
 
     private PemCodec() {}
 
     /** One block with its label. */
     public static String text(String label, byte[] content) {
         var encoder = Base64.getMimeEncoder(64, new byte[] {'\n'});
-        return "-----BEGIN %s-----\n%s\n-----END %s-----\n"
-                .formatted(label, encoder.encodeToString(content), label);
+        return "-----BEGIN %s-----\n%s\n-----END %s-----\n".formatted(label, encoder.encodeToString(content), label);
     }
 
     /** Certificates, one block after another. */
@@ -104,11 +102,10 @@ public final class PemCodec {
     }
 
     private static ProblemException malformed(String why) {
-        return new ProblemException(
-                new Problem.Malformed(
-                        "bad_pem",
-                        "Expected certificates or keys in PEM format, but "
-                                + why
-                                + ". Provide the file exactly as the CA issued it."));
+        return new ProblemException(new Problem.Malformed(
+                "bad_pem",
+                "Expected certificates or keys in PEM format, but "
+                        + why
+                        + ". Provide the file exactly as the CA issued it."));
     }
 }

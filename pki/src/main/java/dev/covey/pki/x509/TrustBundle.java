@@ -72,9 +72,8 @@ public record TrustBundle(List<X509Certificate> certificates) {
     }
 
     /**
-     * Returns the CA that signed the chain's leaf, if it is trusted directly or through
-     * cross-signed certificates in the chain. This lets a node that missed CA rotations accept the
-     * new CA. Does not check validity dates.
+     * Returns the CA that signed the chain's leaf, if it is trusted directly or through cross-signed certificates in
+     * the chain. This lets a node that missed CA rotations accept the new CA. Does not check validity dates.
      */
     public Optional<X509Certificate> signerOf(List<X509Certificate> chain) {
         X509Certificate first = chain.getFirst();
@@ -82,17 +81,16 @@ public record TrustBundle(List<X509Certificate> certificates) {
         if (own.isPresent()) {
             return own;
         }
-        List<X509Certificate> others =
-                new ArrayList<>(
-                        chain.stream()
-                                .skip(1)
-                                .limit(MAX_CERTIFICATES)
-                                .filter(TrustBundle::maySign)
-                                .toList());
+        List<X509Certificate> others = new ArrayList<>(chain.stream()
+                .skip(1)
+                .limit(MAX_CERTIFICATES)
+                .filter(TrustBundle::maySign)
+                .toList());
         List<X509Certificate> believed = new ArrayList<>(certificates);
         for (int i = 0; i < believed.size(); i++) {
             X509Certificate by = believed.get(i);
-            List<X509Certificate> next = others.stream().filter(o -> signed(o, by)).toList();
+            List<X509Certificate> next =
+                    others.stream().filter(o -> signed(o, by)).toList();
             others.removeAll(next);
             believed.addAll(next);
         }
@@ -132,13 +130,12 @@ public record TrustBundle(List<X509Certificate> certificates) {
      */
     public boolean verify(String heading, byte[] content, byte[] signature) {
         byte[] message = message(heading, content);
-        return certificates.stream()
-                .anyMatch(each -> verified(each.getPublicKey(), message, signature));
+        return certificates.stream().anyMatch(each -> verified(each.getPublicKey(), message, signature));
     }
 
     /**
-     * The bytes that an authority signs for a heading and a content. They begin with a letter, so a
-     * signature of them is never that of a certificate, which begins with a DER tag.
+     * The bytes that an authority signs for a heading and a content. They begin with a letter, so a signature of them
+     * is never that of a certificate, which begins with a DER tag.
      */
     public static byte[] message(String heading, byte[] content) {
         byte[] head = ("covey signs " + heading + "\0").getBytes(StandardCharsets.UTF_8);

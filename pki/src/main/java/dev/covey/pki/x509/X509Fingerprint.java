@@ -22,10 +22,7 @@ public final class X509Fingerprint {
         return Sha256Digests.hex(der(certificate));
     }
 
-    /**
-     * Formats the first 80 bits of a fingerprint for visual comparison, such as {@code 3f2a 91c0
-     * 77de 05b4 e812}.
-     */
+    /** Formats the first 80 bits of a fingerprint for visual comparison, such as {@code 3f2a 91c0 77de 05b4 e812}. */
     public static String brief(String pin) {
         return String.join(" ", pin.substring(0, BRIEF).split("(?<=\\G.{4})"));
     }

@@ -46,11 +46,9 @@ class CertificateAuthorityTest {
         X509Certificate leaf = trust.node("n1", key, NOW).certificate();
         assertThat(leaf.getSubjectX500Principal().getName()).contains("CN=n1");
         assertThat(PeerName.of(leaf)).contains(PeerName.node("c1", "n1"));
-        assertThat(leaf.getSubjectAlternativeNames())
-                .contains(List.of(2, "n.example"), List.of(7, "127.0.0.1"));
+        assertThat(leaf.getSubjectAlternativeNames()).contains(List.of(2, "n.example"), List.of(7, "127.0.0.1"));
         assertThat(leaf.getExtendedKeyUsage()).hasSize(2);
-        assertThat(leaf.getNotBefore().toInstant())
-                .isEqualTo(NOW.minus(CertificateAuthority.BACK_DATING));
+        assertThat(leaf.getNotBefore().toInstant()).isEqualTo(NOW.minus(CertificateAuthority.BACK_DATING));
         assertThat(leaf.getNotAfter().toInstant()).isEqualTo(NOW.plus(Duration.ofHours(24)));
     }
 
@@ -71,21 +69,15 @@ class CertificateAuthorityTest {
         var late = NOW.plus(CertificateAuthority.LIFE).minusSeconds(60);
         assertThat(trust.node("n1", key, late).certificate().getNotAfter())
                 .isEqualTo(authority.certificate().getNotAfter());
-        assertThat(
-                        ProblemAssertions.code(
-                                () -> trust.node("n1", key, NOW.plus(CertificateAuthority.LIFE))))
+        assertThat(ProblemAssertions.code(() -> trust.node("n1", key, NOW.plus(CertificateAuthority.LIFE))))
                 .isEqualTo("authority_expired");
     }
 
     @Test
     void ordersThatMakeNoSenseAreRefused() {
-        assertThat(
-                        ProblemAssertions.code(
-                                () -> order(Set.of("a b"), Set.of(), Duration.ofHours(1))))
+        assertThat(ProblemAssertions.code(() -> order(Set.of("a b"), Set.of(), Duration.ofHours(1))))
                 .isEqualTo("invalid");
-        assertThat(
-                        ProblemAssertions.code(
-                                () -> order(Set.of(), Set.of("host"), Duration.ofHours(1))))
+        assertThat(ProblemAssertions.code(() -> order(Set.of(), Set.of("host"), Duration.ofHours(1))))
                 .isEqualTo("invalid");
         assertThat(ProblemAssertions.code(() -> order(Set.of(), Set.of(), Duration.ZERO)))
                 .isEqualTo("invalid");
@@ -100,12 +92,10 @@ class CertificateAuthorityTest {
         CertificateAuthority opened = CertificateAuthority.unwrap(box, key, trust.authorities());
         assertThat(opened.certificate()).isEqualTo(authority.certificate());
         byte[] content = {1};
-        assertThat(trust.authorities().verify("x", content, opened.sign("x", content))).isTrue();
-        assertThat(
-                        ProblemAssertions.code(
-                                () ->
-                                        CertificateAuthority.unwrap(
-                                                box, P256Key.generate(), trust.authorities())))
+        assertThat(trust.authorities().verify("x", content, opened.sign("x", content)))
+                .isTrue();
+        assertThat(ProblemAssertions.code(
+                        () -> CertificateAuthority.unwrap(box, P256Key.generate(), trust.authorities())))
                 .isEqualTo("wrapped_key_unreadable");
         var other = TestTrust.cluster("c1").authorities();
         assertThat(ProblemAssertions.code(() -> CertificateAuthority.unwrap(box, key, other)))
@@ -114,26 +104,22 @@ class CertificateAuthorityTest {
 
     @Test
     void itIsRestoredFromABackup() {
-        CertificateAuthority back =
-                CertificateAuthority.restore(authority.keyPem(), trust.authorities().pem());
+        CertificateAuthority back = CertificateAuthority.restore(
+                authority.keyPem(), trust.authorities().pem());
         assertThat(back.certificate()).isEqualTo(authority.certificate());
         assertThat(authority.toString()).doesNotContain("PRIVATE");
     }
 
     private void order(Set<String> names, Set<String> addresses, Duration life) {
         var name = PeerName.server("c1", "n1");
-        authority.issue(
-                new CertificateTemplate(name, key.publicKey(), names, addresses, life),
-                NOW,
-                RANDOM);
+        authority.issue(new CertificateTemplate(name, key.publicKey(), names, addresses, life), NOW, RANDOM);
     }
 
     @Test
     void whoKnowsOnlyTheAuthoritiesOfBeforeBelievesTheirSuccessors() {
         CertificateAuthority second = succeeding(authority, List.of());
         CertificateAuthority third = succeeding(second, vouchers);
-        List<X509Certificate> chain =
-                third.withCrossCertificates(vouchers).issue(order(), NOW, RANDOM);
+        List<X509Certificate> chain = third.withCrossCertificates(vouchers).issue(order(), NOW, RANDOM);
 
         assertThat(chain).hasSize(4);
         assertThat(trust.authorities().signerOf(chain)).isPresent();
@@ -142,8 +128,7 @@ class CertificateAuthorityTest {
         assertThat(TestTrust.cluster("c1").authorities().signerOf(chain)).isEmpty();
     }
 
-    private CertificateAuthority succeeding(
-            CertificateAuthority before, List<X509Certificate> earlier) {
+    private CertificateAuthority succeeding(CertificateAuthority before, List<X509Certificate> earlier) {
         CertificateAuthority next = CertificateAuthority.create("c1", NOW, RANDOM);
         vouchers = new ArrayList<>(earlier);
         vouchers.addFirst(before.crossSign(next.certificate(), NOW, RANDOM));
@@ -168,10 +153,9 @@ class CertificateAuthorityTest {
         Instant now = Instant.now();
         CertificateAuthority first = CertificateAuthority.create("c1", now, RANDOM);
         CertificateAuthority next = CertificateAuthority.create("c1", now, RANDOM);
-        List<X509Certificate> chain =
-                next.withCrossCertificates(
-                                List.of(first.crossSign(next.certificate(), now, RANDOM)))
-                        .issue(order(), now, RANDOM);
+        List<X509Certificate> chain = next.withCrossCertificates(
+                        List.of(first.crossSign(next.certificate(), now, RANDOM)))
+                .issue(order(), now, RANDOM);
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
         store.setCertificateEntry("first", first.certificate());
@@ -179,10 +163,7 @@ class CertificateAuthorityTest {
         factory.init(store);
         X509TrustManager platform = (X509TrustManager) factory.getTrustManagers()[0];
 
-        assertThatCode(
-                        () ->
-                                platform.checkServerTrusted(
-                                        chain.toArray(X509Certificate[]::new), "UNKNOWN"))
+        assertThatCode(() -> platform.checkServerTrusted(chain.toArray(X509Certificate[]::new), "UNKNOWN"))
                 .doesNotThrowAnyException();
     }
 }

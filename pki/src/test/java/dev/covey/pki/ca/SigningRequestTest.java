@@ -27,25 +27,21 @@ class SigningRequestTest {
     @Test
     void aKeyThatTheSenderDoesNotHoldIsRefused() throws Exception {
         var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(key.privateKey());
-        byte[] stolen =
-                new JcaPKCS10CertificationRequestBuilder(
-                                new X500Principal("CN=x"), P256Key.generate().publicKey())
-                        .build(signer)
-                        .getEncoded();
-        assertThat(ProblemAssertions.code(() -> SigningRequest.read(stolen)))
-                .isEqualTo("bad_signing_request");
+        byte[] stolen = new JcaPKCS10CertificationRequestBuilder(
+                        new X500Principal("CN=x"), P256Key.generate().publicKey())
+                .build(signer)
+                .getEncoded();
+        assertThat(ProblemAssertions.code(() -> SigningRequest.read(stolen))).isEqualTo("bad_signing_request");
     }
 
     @Test
     void otherKindsOfKeysAreRefused() throws Exception {
         KeyPair rsa = KeyPairGenerator.getInstance("RSA").generateKeyPair();
         var signer = new JcaContentSignerBuilder("SHA256withRSA").build(rsa.getPrivate());
-        byte[] request =
-                new JcaPKCS10CertificationRequestBuilder(new X500Principal("CN=x"), rsa.getPublic())
-                        .build(signer)
-                        .getEncoded();
-        assertThat(ProblemAssertions.code(() -> SigningRequest.read(request)))
-                .isEqualTo("bad_public_key");
+        byte[] request = new JcaPKCS10CertificationRequestBuilder(new X500Principal("CN=x"), rsa.getPublic())
+                .build(signer)
+                .getEncoded();
+        assertThat(ProblemAssertions.code(() -> SigningRequest.read(request))).isEqualTo("bad_public_key");
     }
 
     @Test

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CertificateFilesTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private Path certificate;
     private Path key;
@@ -39,7 +40,8 @@ class CertificateFilesTest {
         KeyPair pair = KeyPairGenerator.getInstance("RSA").generateKeyPair();
         X509Certificate own = ExternalCertificates.certificate(pair);
         Files.writeString(certificate, PemCodec.text(List.of(own)));
-        Files.writeString(key, PemCodec.text(PemCodec.PRIVATE_KEY, pair.getPrivate().getEncoded()));
+        Files.writeString(
+                key, PemCodec.text(PemCodec.PRIVATE_KEY, pair.getPrivate().getEncoded()));
         assertThat(CertificateFiles.load(certificate, key).certificate()).isEqualTo(own);
         StringWriter pkcs1 = new StringWriter();
         try (JcaPEMWriter writer = new JcaPEMWriter(pkcs1)) {
@@ -62,17 +64,17 @@ class CertificateFilesTest {
     @Test
     void filesThatDoNotBelongTogetherOrCannotBeReadAreRefused() throws IOException {
         var node = TestTrust.cluster("c1").node("n1");
-        assertThat(ProblemAssertions.of(() -> CertificateFiles.load(certificate, key)).message())
+        assertThat(ProblemAssertions.of(() -> CertificateFiles.load(certificate, key))
+                        .message())
                 .contains("site.crt");
         Files.writeString(certificate, PemCodec.text(node.chain()));
-        for (String bad :
-                List.of(
-                        "",
-                        "nothing",
-                        P256Key.generate().pem(),
-                        node.key().pem().replace("M", "A"),
-                        PemCodec.text("ENCRYPTED PRIVATE KEY", new byte[] {0x30, 0}),
-                        "x".repeat(PemCodec.MAX_LENGTH + 1))) {
+        for (String bad : List.of(
+                "",
+                "nothing",
+                P256Key.generate().pem(),
+                node.key().pem().replace("M", "A"),
+                PemCodec.text("ENCRYPTED PRIVATE KEY", new byte[] {0x30, 0}),
+                "x".repeat(PemCodec.MAX_LENGTH + 1))) {
             Files.writeString(key, bad);
             var problem = ProblemAssertions.of(() -> CertificateFiles.load(certificate, key));
             assertThat(problem.code()).isEqualTo("certificate_file");

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class IdentityDirectoryTest {
 
-    @TempDir Path parent;
+    @TempDir
+    Path parent;
 
     private final TestTrust trust = TestTrust.cluster("c1");
     private IdentityDirectory directory;
@@ -85,10 +86,8 @@ class IdentityDirectoryTest {
         byte[] old = Files.readAllBytes(certificate);
         TestTrust next = TestTrust.cluster("c1");
         NodeIdentity identity = next.node("n1", directory.key(), NOW);
-        directory.store(
-                identity.renewed(
-                        identity.chain(),
-                        identity.authorities().with(trust.authority().certificate())));
+        directory.store(identity.renewed(
+                identity.chain(), identity.authorities().with(trust.authority().certificate())));
         Files.write(certificate, old);
         assertThat(directory.load()).isPresent();
     }
@@ -153,7 +152,8 @@ class IdentityDirectoryTest {
         directory.store(trust.node("n1", directory.key(), NOW));
         P256Key next = directory.nextKey();
         Files.writeString(
-                place.resolve("node.crt"), PemCodec.text(trust.node("n1", next, NOW).chain()));
+                place.resolve("node.crt"),
+                PemCodec.text(trust.node("n1", next, NOW).chain()));
 
         assertThat(directory.load().orElseThrow().key().pin()).isEqualTo(next.pin());
     }

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class MasterKeyFilesTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private final P256Key node = P256Key.generate();
     private final MasterKeys keys = MasterKeys.generate("c1", NOW, RANDOM);
@@ -37,9 +38,7 @@ class MasterKeyFilesTest {
     @Test
     void aCopyOfTheFilesShowsNoKey() throws IOException {
         new MasterKeyFiles(directory).store(keys, node);
-        String both =
-                Files.readString(directory.resolve("ca.key"))
-                        + Files.readString(directory.resolve("seal.key"));
+        String both = Files.readString(directory.resolve("ca.key")) + Files.readString(directory.resolve("seal.key"));
         assertThat(both).doesNotContain("PRIVATE KEY").doesNotContain("SEAL KEY");
     }
 
@@ -48,12 +47,10 @@ class MasterKeyFilesTest {
         MasterKeyFiles files = new MasterKeyFiles(directory);
         files.store(keys, node);
         Files.writeString(directory.resolve("ca.key"), "x");
-        assertThat(ProblemAssertions.code(() -> files.load(node, known)))
-                .isEqualTo("master_keys_unreadable");
+        assertThat(ProblemAssertions.code(() -> files.load(node, known))).isEqualTo("master_keys_unreadable");
         files.store(keys, node);
         Files.delete(directory.resolve("seal.key"));
-        assertThat(ProblemAssertions.code(() -> files.load(node, known)))
-                .isEqualTo("master_keys_unreadable");
+        assertThat(ProblemAssertions.code(() -> files.load(node, known))).isEqualTo("master_keys_unreadable");
         files.wipe();
         assertThat(files.load(node, known)).isEmpty();
         assertThat(directory).isEmptyDirectory();
@@ -74,6 +71,7 @@ class MasterKeyFilesTest {
     void theyOpenWithEitherKeyWhileTheNodesIsReplaced() {
         P256Key next = P256Key.generate();
         new MasterKeyFiles(directory).store(keys, next);
-        assertThat(new MasterKeyFiles(directory).load(List.of(node, next), known)).isPresent();
+        assertThat(new MasterKeyFiles(directory).load(List.of(node, next), known))
+                .isPresent();
     }
 }

@@ -40,27 +40,21 @@ class RenewalScheduleTest {
         assertThat(RenewalSchedule.due(certificate, InstantSource.fixed(at.minusMillis(1))))
                 .isFalse();
         assertThat(RenewalSchedule.due(certificate, InstantSource.fixed(at))).isTrue();
-        assertThat(
-                        RenewalSchedule.due(
-                                certificate, InstantSource.fixed(NOW.plus(Duration.ofDays(999)))))
+        assertThat(RenewalSchedule.due(certificate, InstantSource.fixed(NOW.plus(Duration.ofDays(999)))))
                 .isTrue();
-        assertThat(RenewalSchedule.due(certificate, InstantSource.fixed(Instant.EPOCH))).isTrue();
+        assertThat(RenewalSchedule.due(certificate, InstantSource.fixed(Instant.EPOCH)))
+                .isTrue();
     }
 
     @Test
     void thePauseEndsAtTheMomentAndIsNeverShorterThanTheLeast() {
         X509Certificate certificate = trust.node("n1").certificate();
         Instant at = RenewalSchedule.at(certificate);
-        assertThat(RenewalSchedule.pause(certificate, InstantSource.fixed(NOW)))
-                .isEqualTo(Duration.ofHours(1));
-        assertThat(RenewalSchedule.pause(certificate, InstantSource.fixed(at)))
-                .isEqualTo(RenewalSchedule.MIN_PAUSE);
+        assertThat(RenewalSchedule.pause(certificate, InstantSource.fixed(NOW))).isEqualTo(Duration.ofHours(1));
+        assertThat(RenewalSchedule.pause(certificate, InstantSource.fixed(at))).isEqualTo(RenewalSchedule.MIN_PAUSE);
         var shortly = InstantSource.fixed(at.minusSeconds(90));
-        assertThat(
-                        RenewalSchedule.due(
-                                certificate,
-                                InstantSource.offset(
-                                        shortly, RenewalSchedule.pause(certificate, shortly))))
+        assertThat(RenewalSchedule.due(
+                        certificate, InstantSource.offset(shortly, RenewalSchedule.pause(certificate, shortly))))
                 .isTrue();
     }
 }

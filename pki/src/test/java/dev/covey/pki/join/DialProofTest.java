@@ -45,10 +45,7 @@ class DialProofTest {
         assertThat(believed(challenge)).as("an echo").isFalse();
         assertThat(believed(new byte[0])).isFalse();
         assertThat(believed(Arrays.copyOf(answerOf(proof, challenge), 31))).isFalse();
-        assertThat(
-                        believed(
-                                "SSH-2.0-OpenSSH_9.2p1 Debian-2+deb12u3\r\n"
-                                        .getBytes(StandardCharsets.US_ASCII)))
+        assertThat(believed("SSH-2.0-OpenSSH_9.2p1 Debian-2+deb12u3\r\n".getBytes(StandardCharsets.US_ASCII)))
                 .isFalse();
     }
 

@@ -21,13 +21,8 @@ class JoinAttemptTest {
     private static final JoinStringStatus UNUSED = JoinStringStatus.of(List.of());
 
     private final JoinSecret secret = JoinSecret.generate(RANDOM);
-    private final JoinStringSpec spec =
-            JoinStringSpec.withoutApproval(
-                    Set.of(NodeRole.WORKER, NodeRole.MASTER),
-                    secret.hash(),
-                    NOW.plusSeconds(60),
-                    2,
-                    "192.0.2.0/24");
+    private final JoinStringSpec spec = JoinStringSpec.withoutApproval(
+            Set.of(NodeRole.WORKER, NodeRole.MASTER), secret.hash(), NOW.plusSeconds(60), 2, "192.0.2.0/24");
 
     @Test
     void aMachineWithTheSecretIsLetIn() {
@@ -49,8 +44,7 @@ class JoinAttemptTest {
         assertThat(ProblemAssertions.code(() -> good.check(spec, UNUSED, spec.expiresAt())))
                 .isEqualTo("join_string_expired");
         var used = JoinStringStatus.of(List.of("n1", "n2"));
-        assertThat(ProblemAssertions.code(() -> good.check(spec, used, NOW)))
-                .isEqualTo("join_string_used");
+        assertThat(ProblemAssertions.code(() -> good.check(spec, used, NOW))).isEqualTo("join_string_used");
         var elsewhere = attempt(secret, "192.0.3.9", NodeRole.WORKER);
         assertThat(ProblemAssertions.code(() -> elsewhere.check(spec, UNUSED, NOW)))
                 .isEqualTo("join_string_address");
@@ -62,8 +56,7 @@ class JoinAttemptTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "x", "AAAAAAAAAAAAAAAAAAAAAAAAAA!", "AAAAAAAAAAAAAAAAAAAAAAAAAAAA"})
     void whatIsNoSecretIsRefused(String text) {
-        assertThat(ProblemAssertions.code(() -> JoinSecret.parse(text)))
-                .isEqualTo("bad_join_secret");
+        assertThat(ProblemAssertions.code(() -> JoinSecret.parse(text))).isEqualTo("bad_join_secret");
     }
 
     @ParameterizedTest
@@ -85,17 +78,7 @@ class JoinAttemptTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "",
-                "10.0.0.0/33",
-                "::/129",
-                "10.0.0.0/",
-                "10.0.0.0/-1",
-                "a/8",
-                "/8",
-                "10/8"
-            })
+    @ValueSource(strings = {"", "10.0.0.0/33", "::/129", "10.0.0.0/", "10.0.0.0/-1", "a/8", "/8", "10/8"})
     void whatIsNoRangeIsRefused(String text) {
         assertThat(ProblemAssertions.code(() -> CidrBlock.parse(text))).isEqualTo("invalid");
     }

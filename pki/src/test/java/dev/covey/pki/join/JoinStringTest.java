@@ -20,17 +20,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class JoinStringTest {
 
     private final JoinSecret secret = JoinSecret.generate(RANDOM);
-    private final JoinString value =
-            new JoinString(
-                    List.of(
-                            new HostPort("192.0.2.7", 8443),
-                            new HostPort("2001:db8::7", 65535),
-                            new HostPort("vpn.example.com", 443)),
-                    Sha256Digests.hex("authority"),
-                    "3b6f5c1e-0d0e-4a3b-9a56-2f6f7a1b2c3d",
-                    secret,
-                    Set.of(NodeRole.MASTER, NodeRole.WORKER),
-                    NOW);
+    private final JoinString value = new JoinString(
+            List.of(
+                    new HostPort("192.0.2.7", 8443),
+                    new HostPort("2001:db8::7", 65535),
+                    new HostPort("vpn.example.com", 443)),
+            Sha256Digests.hex("authority"),
+            "3b6f5c1e-0d0e-4a3b-9a56-2f6f7a1b2c3d",
+            secret,
+            Set.of(NodeRole.MASTER, NodeRole.WORKER),
+            NOW);
     private final String text = value.text();
 
     @Test
@@ -68,13 +67,10 @@ class JoinStringTest {
     void aMissingOrDoubledPartIsSeen() {
         for (int i = "covey1-".length(); i < text.length(); i++) {
             String cut = text.substring(0, i);
-            assertThat(ProblemAssertions.code(() -> JoinString.parse(cut)))
-                    .isEqualTo("join_string_damaged");
+            assertThat(ProblemAssertions.code(() -> JoinString.parse(cut))).isEqualTo("join_string_damaged");
         }
-        assertThat(ProblemAssertions.code(() -> JoinString.parse(text + "A")))
-                .isEqualTo("join_string_damaged");
-        assertThat(ProblemAssertions.code(() -> JoinString.parse(text + text)))
-                .isEqualTo("join_string_damaged");
+        assertThat(ProblemAssertions.code(() -> JoinString.parse(text + "A"))).isEqualTo("join_string_damaged");
+        assertThat(ProblemAssertions.code(() -> JoinString.parse(text + text))).isEqualTo("join_string_damaged");
     }
 
     @ParameterizedTest
@@ -121,12 +117,9 @@ class JoinStringTest {
 
     @Test
     void theLargestStringFits() {
-        String host =
-                "h".repeat(63) + "." + "h".repeat(63) + "." + "h".repeat(63) + "." + "h".repeat(61);
+        String host = "h".repeat(63) + "." + "h".repeat(63) + "." + "h".repeat(63) + "." + "h".repeat(61);
         var many = java.util.Collections.nCopies(JoinString.MAX_MASTERS, new HostPort(host, 1));
-        var large =
-                new JoinString(
-                        many, value.authorityDigest(), "i".repeat(64), secret, value.roles(), NOW);
+        var large = new JoinString(many, value.authorityDigest(), "i".repeat(64), secret, value.roles(), NOW);
         assertThat(JoinString.parse(large.text()).masters()).hasSize(JoinString.MAX_MASTERS);
     }
 

@@ -26,7 +26,8 @@ class RealityKeysTest {
 
     @Test
     void aPrivateKeyHasTheBitsThatCoresExpect() {
-        byte[] scalar = Base64.getUrlDecoder().decode(RealityKeys.generate(RANDOM).privateKey());
+        byte[] scalar =
+                Base64.getUrlDecoder().decode(RealityKeys.generate(RANDOM).privateKey());
         assertThat(scalar[0] & 7).isZero();
         assertThat(scalar[31] & 0xC0).isEqualTo(0x40);
     }

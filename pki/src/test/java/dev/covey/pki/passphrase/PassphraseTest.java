@@ -66,8 +66,7 @@ class PassphraseTest {
         for (int i = 0; i < 12; i++) {
             byte[] damaged = file.clone();
             damaged[random.nextInt(file.length)] ^= (byte) (1 << random.nextInt(8));
-            assertThatThrownBy(() -> read(damaged, PHRASE))
-                    .isInstanceOfAny(IOException.class, ProblemException.class);
+            assertThatThrownBy(() -> read(damaged, PHRASE)).isInstanceOfAny(IOException.class, ProblemException.class);
         }
     }
 

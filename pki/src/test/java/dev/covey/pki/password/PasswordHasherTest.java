@@ -30,8 +30,7 @@ class PasswordHasherTest {
     @Test
     void hashesOfTheReferenceImplementationAreUnderstood() {
         String reference =
-                "$argon2id$v=19$m=65536,t=2,p=1$c29tZXNhbHQ$"
-                        + "CTFhFdXPJO1aFaMaO6Mm5c8y7cJHAph8ArZWb2GRPPc";
+                "$argon2id$v=19$m=65536,t=2,p=1$c29tZXNhbHQ$" + "CTFhFdXPJO1aFaMaO6Mm5c8y7cJHAph8ArZWb2GRPPc";
         assertThat(passwords.verify("password", reference)).isTrue();
         assertThat(passwords.verify("passwore", reference)).isFalse();
         assertThat(PasswordHasher.outdated(reference)).isTrue();
@@ -61,8 +60,7 @@ class PasswordHasherTest {
                 "$argon2id$v=19$m=19456,t=2,p=1$AAAAAAAAAAAAA$AAAAAAAAAAAAAAAAAAAAAA",
             })
     void aStoredTextThatIsNoBearableHashIsRefused(String stored) {
-        assertThat(ProblemAssertions.code(() -> passwords.verify(GOOD, stored)))
-                .isEqualTo("password_hash_unreadable");
+        assertThat(ProblemAssertions.code(() -> passwords.verify(GOOD, stored))).isEqualTo("password_hash_unreadable");
     }
 
     @Test

@@ -41,8 +41,7 @@ class SecretSealerTest {
             byte[] broken = box.clone();
             broken[i] ^= 1;
             SealedSecret sealed = new SealedSecret(Base64.getUrlEncoder().encodeToString(broken));
-            assertThat(ProblemAssertions.code(() -> sealer.open(PLACE, sealed)))
-                    .isEqualTo("seal_broken");
+            assertThat(ProblemAssertions.code(() -> sealer.open(PLACE, sealed))).isEqualTo("seal_broken");
         }
         for (String text : List.of("", "A", "!!!", "A".repeat(1_000_000))) {
             assertThat(ProblemAssertions.code(() -> sealer.open(PLACE, new SealedSecret(text))))
@@ -68,11 +67,11 @@ class SecretSealerTest {
     void keysSurviveWritingAndPrintNothing() {
         SealKeys two = keys.rotated(RANDOM);
         assertThat(SealKeys.parse("other text\n" + two.pem())).isEqualTo(two);
-        String secret = Base64.getEncoder().encodeToString(keys.newest().secret().getEncoded());
+        String secret =
+                Base64.getEncoder().encodeToString(keys.newest().secret().getEncoded());
         assertThat(two.toString()).doesNotContain(secret.substring(0, 12));
         for (String text : List.of("", keys.pem() + keys.pem(), keys.pem().substring(40))) {
-            assertThat(ProblemAssertions.code(() -> SealKeys.parse(text)))
-                    .isEqualTo("seal_keys_unreadable");
+            assertThat(ProblemAssertions.code(() -> SealKeys.parse(text))).isEqualTo("seal_keys_unreadable");
         }
     }
 

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SecretFileTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void aFileIsReadableByItsOwnerOnlyAndReplacedAsAWhole() throws IOException {
@@ -53,16 +54,13 @@ class SecretFileTest {
     void aFileBeyondTheBoundIsRefused() {
         Path file = directory.resolve("big");
         SecretFile.write(file, new byte[11]);
-        assertThat(ProblemAssertions.code(() -> SecretFile.read(file, 10)))
-                .isEqualTo("file_not_read");
+        assertThat(ProblemAssertions.code(() -> SecretFile.read(file, 10))).isEqualTo("file_not_read");
         assertThat(SecretFile.read(file, 11)).isPresent();
     }
 
     @Test
     void aDirectoryThatIsMissingIsNamed() {
-        var problem =
-                ProblemAssertions.of(
-                        () -> SecretFile.write(directory.resolve("no/such/file"), "secret"));
+        var problem = ProblemAssertions.of(() -> SecretFile.write(directory.resolve("no/such/file"), "secret"));
         assertThat(problem.code()).isEqualTo("file_not_written");
         assertThat(problem.message()).contains("no/such/file").doesNotContain("secret,");
     }

@@ -44,23 +44,20 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The same managers under the TLS engines that gRPC brings: the JDK's and BoringSSL. */
 class GrpcTlsTest {
 
-    private static final MethodDescriptor<String, String> WHO =
-            MethodDescriptor.<String, String>newBuilder()
-                    .setType(MethodDescriptor.MethodType.UNARY)
-                    .setFullMethodName("test/who")
-                    .setRequestMarshaller(new Text())
-                    .setResponseMarshaller(new Text())
-                    .build();
+    private static final MethodDescriptor<String, String> WHO = MethodDescriptor.<String, String>newBuilder()
+            .setType(MethodDescriptor.MethodType.UNARY)
+            .setFullMethodName("test/who")
+            .setRequestMarshaller(new Text())
+            .setResponseMarshaller(new Text())
+            .build();
 
     private final TestTrust trust = TestTrust.cluster("c1");
     private final NodeIdentity master = trust.node("m1");
     private final NodeIdentity worker = trust.node("w1");
-    private final ReloadableCredentials masterLive =
-            new ReloadableCredentials(master.credentials());
+    private final ReloadableCredentials masterLive = new ReloadableCredentials(master.credentials());
     private final Map<String, String> pins =
             Map.of("m1", master.key().pin(), "w1", worker.key().pin());
-    private final AtomicReference<MemberList> members =
-            new AtomicReference<>(new MemberList(pins, Set.of()));
+    private final AtomicReference<MemberList> members = new AtomicReference<>(new MemberList(pins, Set.of()));
 
     @ParameterizedTest
     @EnumSource(
@@ -72,19 +69,16 @@ class GrpcTlsTest {
             SslContext client = client(provider, worker);
             assertThat(ask(server, client, "m1")).isEqualTo("w1");
             assertThat(ask(server, client, "m1")).isEqualTo("w1");
-            assertThatThrownBy(() -> ask(server, client, "m2"))
-                    .hasStackTraceContaining("reached a different node");
+            assertThatThrownBy(() -> ask(server, client, "m2")).hasStackTraceContaining("reached a different node");
 
             NodeIdentity renewed = trust.node("m1", master.key(), NOW.plusSeconds(60));
             masterLive.swap(renewed.credentials());
             assertThat(ask(server, client, "m1")).isEqualTo("w1");
 
             members.set(new MemberList(pins, Set.of("w1")));
-            assertThatThrownBy(() -> ask(server, client, "m1"))
-                    .isInstanceOf(StatusRuntimeException.class);
+            assertThatThrownBy(() -> ask(server, client, "m1")).isInstanceOf(StatusRuntimeException.class);
             members.set(new MemberList(pins, Set.of("m1")));
-            assertThatThrownBy(() -> ask(server, client, "m1"))
-                    .hasStackTraceContaining("m1 was removed");
+            assertThatThrownBy(() -> ask(server, client, "m1")).hasStackTraceContaining("m1 was removed");
             members.set(new MemberList(pins, Set.of()));
             assertThat(ask(server, client, "m1")).isEqualTo("w1");
             assertThatThrownBy(() -> ask(server, client(provider, null), "m1"))
@@ -95,17 +89,16 @@ class GrpcTlsTest {
     }
 
     private Server serve(SslProvider provider) throws IOException {
-        SslContext context =
-                GrpcSslContexts.configure(
-                                SslContextBuilder.forServer(new ReloadingKeyManager(masterLive)),
-                                provider)
-                        .trustManager(trusting(ExpectedPeer.any()))
-                        .clientAuth(ClientAuth.REQUIRE)
-                        .protocols(TlsContexts.PROTOCOL)
-                        .build();
-        var service = ServerServiceDefinition.builder("test").addMethod(WHO, new Who()).build();
-        return NettyServerBuilder.forAddress(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+        SslContext context = GrpcSslContexts.configure(
+                        SslContextBuilder.forServer(new ReloadingKeyManager(masterLive)), provider)
+                .trustManager(trusting(ExpectedPeer.any()))
+                .clientAuth(ClientAuth.REQUIRE)
+                .protocols(TlsContexts.PROTOCOL)
+                .build();
+        var service = ServerServiceDefinition.builder("test")
+                .addMethod(WHO, new Who())
+                .build();
+        return NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .sslContext(context)
                 .addService(service)
                 .build()
@@ -113,13 +106,11 @@ class GrpcTlsTest {
     }
 
     private SslContext client(SslProvider provider, @Nullable NodeIdentity who) throws IOException {
-        SslContextBuilder builder =
-                GrpcSslContexts.configure(SslContextBuilder.forClient(), provider)
-                        .trustManager(trusting(ExpectedPeer.namedByHost()))
-                        .protocols(TlsContexts.PROTOCOL);
+        SslContextBuilder builder = GrpcSslContexts.configure(SslContextBuilder.forClient(), provider)
+                .trustManager(trusting(ExpectedPeer.namedByHost()))
+                .protocols(TlsContexts.PROTOCOL);
         if (who != null) {
-            builder.keyManager(
-                    new ReloadingKeyManager(new ReloadableCredentials(who.credentials())));
+            builder.keyManager(new ReloadingKeyManager(new ReloadableCredentials(who.credentials())));
         }
         return builder.build();
     }
@@ -134,11 +125,10 @@ class GrpcTlsTest {
     }
 
     private static String ask(Server server, SslContext context, String nodeId) throws Exception {
-        ManagedChannel channel =
-                NettyChannelBuilder.forAddress("127.0.0.1", server.getPort())
-                        .overrideAuthority(nodeId)
-                        .sslContext(context)
-                        .build();
+        ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", server.getPort())
+                .overrideAuthority(nodeId)
+                .sslContext(context)
+                .build();
         try {
             var options = CallOptions.DEFAULT.withDeadlineAfter(10, TimeUnit.SECONDS);
             return ClientCalls.blockingUnaryCall(channel, WHO, options, "who");
@@ -150,15 +140,15 @@ class GrpcTlsTest {
     /** Answers with the caller's node id. */
     private static final class Who implements ServerCallHandler<String, String> {
         @Override
-        public ServerCall.Listener<String> startCall(
-                ServerCall<String, String> call, Metadata headers) {
+        public ServerCall.Listener<String> startCall(ServerCall<String, String> call, Metadata headers) {
             SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
             call.request(1);
             return new ServerCall.Listener<>() {
                 @Override
                 public void onHalfClose() {
                     call.sendHeaders(new Metadata());
-                    call.sendMessage(PeerIdentity.of(session).orElseThrow().name().id());
+                    call.sendMessage(
+                            PeerIdentity.of(session).orElseThrow().name().id());
                     call.close(io.grpc.Status.OK, new Metadata());
                 }
             };

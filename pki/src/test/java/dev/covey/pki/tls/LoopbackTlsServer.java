@@ -18,14 +18,11 @@ final class LoopbackTlsServer implements AutoCloseable {
 
     private final SSLServerSocket server;
     private final ExecutorService tasks = Executors.newVirtualThreadPerTaskExecutor();
-    private final AtomicReference<Optional<PeerIdentity>> lastPeer =
-            new AtomicReference<>(Optional.empty());
+    private final AtomicReference<Optional<PeerIdentity>> lastPeer = new AtomicReference<>(Optional.empty());
 
     LoopbackTlsServer(SSLContext context, SSLParameters parameters) throws IOException {
-        server =
-                (SSLServerSocket)
-                        context.getServerSocketFactory()
-                                .createServerSocket(0, 10, InetAddress.getLoopbackAddress());
+        server = (SSLServerSocket)
+                context.getServerSocketFactory().createServerSocket(0, 10, InetAddress.getLoopbackAddress());
         server.setSSLParameters(parameters);
         tasks.execute(this::acceptAll);
     }
@@ -50,16 +47,12 @@ final class LoopbackTlsServer implements AutoCloseable {
     /** The same, telling TLS another host name than the one dialled. */
     SSLSession call(SSLContext context, SSLParameters parameters, String host) throws IOException {
         try (var plain = new Socket(server.getInetAddress(), port());
-                var socket =
-                        (SSLSocket)
-                                context.getSocketFactory()
-                                        .createSocket(plain, host, port(), true)) {
+                var socket = (SSLSocket) context.getSocketFactory().createSocket(plain, host, port(), true)) {
             return exchange(socket, parameters);
         }
     }
 
-    private static SSLSession exchange(SSLSocket socket, SSLParameters parameters)
-            throws IOException {
+    private static SSLSession exchange(SSLSocket socket, SSLParameters parameters) throws IOException {
         socket.setSoTimeout(10_000);
         socket.setSSLParameters(parameters);
         socket.startHandshake();

@@ -43,9 +43,7 @@ final class MasterTrustManagerTest {
 
     private SSLSession call(TlsCredentials shown) throws IOException {
         var judge = new MasterTrustManager(trust::authorities, "m1"::equals);
-        SSLContext served =
-                TlsContexts.context(
-                        new ReloadingKeyManager(new ReloadableCredentials(shown)), judge);
+        SSLContext served = TlsContexts.context(new ReloadingKeyManager(new ReloadableCredentials(shown)), judge);
         try (LoopbackTlsServer server = new LoopbackTlsServer(served, TlsContexts.memberClient())) {
             return server.call(TlsContexts.context(null, judge), TlsContexts.clusterClient());
         }

@@ -31,11 +31,9 @@ class MemberTlsTest {
     private final TestTrust trust = TestTrust.cluster("c1");
     private final NodeIdentity master = trust.node("m1");
     private final NodeIdentity worker = trust.node("w1");
-    private final ReloadableCredentials masterLive =
-            new ReloadableCredentials(master.credentials());
+    private final ReloadableCredentials masterLive = new ReloadableCredentials(master.credentials());
     private final AtomicReference<MemberList> members = new AtomicReference<>();
-    private final AtomicReference<TrustBundle> believed =
-            new AtomicReference<>(trust.authorities());
+    private final AtomicReference<TrustBundle> believed = new AtomicReference<>(trust.authorities());
     private final List<String> events = new CopyOnWriteArrayList<>();
     private LoopbackTlsServer server;
     private boolean pinned;
@@ -44,9 +42,7 @@ class MemberTlsTest {
     void serve() throws IOException {
         admit(master, worker);
         SSLContext context =
-                TlsContexts.context(
-                        new ReloadingKeyManager(masterLive),
-                        trusting(believed::get, ExpectedPeer.any()));
+                TlsContexts.context(new ReloadingKeyManager(masterLive), trusting(believed::get, ExpectedPeer.any()));
         server = new LoopbackTlsServer(context, TlsContexts.memberServer());
     }
 
@@ -59,18 +55,17 @@ class MemberTlsTest {
     void membersKnowEachOtherByNodeIdAndSpeakTls13() throws IOException {
         SSLSession session = call(worker);
         assertThat(session.getProtocol()).isEqualTo("TLSv1.3");
-        assertThat(PeerIdentity.of(session).orElseThrow().name())
-                .isEqualTo(PeerName.node("c1", "m1"));
+        assertThat(PeerIdentity.of(session).orElseThrow().name()).isEqualTo(PeerName.node("c1", "m1"));
         assertThat(server.lastPeer().orElseThrow().name().id()).isEqualTo("w1");
-        assertThat(server.lastPeer().orElseThrow().keyPin()).isEqualTo(worker.key().pin());
+        assertThat(server.lastPeer().orElseThrow().keyPin())
+                .isEqualTo(worker.key().pin());
         assertThat(events).isEmpty();
     }
 
     @Test
     void aClientWithoutACertificateIsRefused() {
         SSLContext bare = TlsContexts.context(null, trusting(believed::get, ExpectedPeer.any()));
-        assertThatThrownBy(() -> server.call(bare, TlsContexts.memberClient()))
-                .isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> server.call(bare, TlsContexts.memberClient())).isInstanceOf(IOException.class);
     }
 
     @Test
@@ -79,18 +74,15 @@ class MemberTlsTest {
         NodeIdentity stranger = foreign.node("w1", worker.key(), NOW);
         assertRefused(stranger, "not from this cluster's CA");
         events.clear();
-        SSLContext own =
-                TlsContexts.context(
-                        keys(stranger), trusting(foreign::authorities, ExpectedPeer.any()));
+        SSLContext own = TlsContexts.context(keys(stranger), trusting(foreign::authorities, ExpectedPeer.any()));
         assertThatThrownBy(() -> server.call(own, TlsContexts.memberClient()))
                 .hasStackTraceContaining("not from this cluster's CA");
     }
 
     @Test
     void aRemovedAnUnknownAndAnotherKeysNodeAreRefused() {
-        members.set(
-                new MemberList(
-                        Map.of("m1", master.key().pin(), "w1", worker.key().pin()), Set.of("w1")));
+        members.set(new MemberList(
+                Map.of("m1", master.key().pin(), "w1", worker.key().pin()), Set.of("w1")));
         assertRefused(worker, "w1 was removed");
         assertRefused(trust.node("w9"), "w9 is not a member");
         admit(master, worker);
@@ -128,11 +120,8 @@ class MemberTlsTest {
     @Test
     void certificatesOfOtherKindsAreRefused() {
         for (var kind : List.of(PeerName.Kind.READER, PeerName.Kind.CLIENT)) {
-            var holder =
-                    new ReloadingKeyManager(
-                            new ReloadableCredentials(trust.holder(kind, "w1", NOW)));
-            SSLContext context =
-                    TlsContexts.context(holder, trusting(believed::get, ExpectedPeer.any()));
+            var holder = new ReloadingKeyManager(new ReloadableCredentials(trust.holder(kind, "w1", NOW)));
+            SSLContext context = TlsContexts.context(holder, trusting(believed::get, ExpectedPeer.any()));
             events.clear();
             assertThatThrownBy(() -> server.call(context, TlsContexts.memberClient()))
                     .isInstanceOf(IOException.class);
@@ -144,30 +133,20 @@ class MemberTlsTest {
     void anotherNodeThanWasDialledIsRefused() throws IOException {
         server.call(context(worker, ExpectedPeer.node("m1")), TlsContexts.memberClient());
         server.call(context(worker, ExpectedPeer.namedByHost()), TlsContexts.memberClient(), "m1");
-        assertThatThrownBy(
-                        () ->
-                                server.call(
-                                        context(worker, ExpectedPeer.node("m2")),
-                                        TlsContexts.memberClient()))
+        assertThatThrownBy(() -> server.call(context(worker, ExpectedPeer.node("m2")), TlsContexts.memberClient()))
                 .hasStackTraceContaining("reached a different node");
-        assertThatThrownBy(
-                        () ->
-                                server.call(
-                                        context(worker, ExpectedPeer.namedByHost()),
-                                        TlsContexts.memberClient(),
-                                        "m2"))
+        assertThatThrownBy(() ->
+                        server.call(context(worker, ExpectedPeer.namedByHost()), TlsContexts.memberClient(), "m2"))
                 .hasStackTraceContaining("reached a different node");
     }
 
     @Test
     void aRenewedCertificateIsServedAtTheNextHandshakeWithoutARestart() throws Exception {
         SSLContext client = context(worker, ExpectedPeer.any());
-        assertThat(leaf(server.call(client, TlsContexts.memberClient())))
-                .isEqualTo(master.certificate());
+        assertThat(leaf(server.call(client, TlsContexts.memberClient()))).isEqualTo(master.certificate());
         NodeIdentity renewed = trust.node("m1", master.key(), NOW.plusSeconds(3600));
         masterLive.swap(renewed.credentials());
-        assertThat(leaf(server.call(client, TlsContexts.memberClient())))
-                .isEqualTo(renewed.certificate());
+        assertThat(leaf(server.call(client, TlsContexts.memberClient()))).isEqualTo(renewed.certificate());
     }
 
     @Test
@@ -196,7 +175,8 @@ class MemberTlsTest {
     void noSessionIsResumedSoThatEveryHandshakeIsJudged() throws IOException {
         SSLContext client = context(worker, ExpectedPeer.any());
         for (int i = 0; i < 3; i++) {
-            assertThat(server.call(client, TlsContexts.memberClient(), "m1").isValid()).isFalse();
+            assertThat(server.call(client, TlsContexts.memberClient(), "m1").isValid())
+                    .isFalse();
         }
         assertThat(client.getClientSessionContext().getIds().hasMoreElements()).isFalse();
     }
@@ -272,8 +252,7 @@ class MemberTlsTest {
         believed.set(next.authorities());
         assertRefused(worker, "not from this cluster's CA");
         pinned = true;
-        SSLContext old =
-                TlsContexts.context(keys(worker), trusting(trust::authorities, ExpectedPeer.any()));
+        SSLContext old = TlsContexts.context(keys(worker), trusting(trust::authorities, ExpectedPeer.any()));
         server.call(old, TlsContexts.memberClient());
         assertThat(server.lastPeer().orElseThrow().name().id()).isEqualTo("w1");
         assertRefused(trust.node("w1"), "not from this cluster's CA");

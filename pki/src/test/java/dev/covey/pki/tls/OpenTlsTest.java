@@ -83,10 +83,8 @@ class OpenTlsTest {
 
     @Test
     void strangersAndNodesThatAreNoMembersAreRefused() {
-        assertThatThrownBy(() -> call(foreign.node("m2").credentials(), NOW))
-                .isInstanceOf(IOException.class);
-        assertThatThrownBy(() -> call(trust.node("m2").credentials(), NOW))
-                .isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> call(foreign.node("m2").credentials(), NOW)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> call(trust.node("m2").credentials(), NOW)).isInstanceOf(IOException.class);
     }
 
     @Test
@@ -107,8 +105,7 @@ class OpenTlsTest {
     void aWorkerCannotPlayAMaster() throws IOException {
         served.swap(trust.node("w1").credentials());
         assertThatThrownBy(() -> call(null, NOW)).hasStackTraceContaining("not accepted");
-        assertThatThrownBy(() -> join(digest, NOW))
-                .hasStackTraceContaining("not a server certificate");
+        assertThatThrownBy(() -> join(digest, NOW)).hasStackTraceContaining("not a server certificate");
     }
 
     @Test
@@ -122,12 +119,12 @@ class OpenTlsTest {
     @Test
     void aJoinerTellsAnotherClusterFromAWrongClock() {
         String other = X509Fingerprint.of(foreign.authority().certificate());
-        var stranger = TlsContexts.problem(catchThrowable(() -> join(other, NOW))).orElseThrow();
+        var stranger =
+                TlsContexts.problem(catchThrowable(() -> join(other, NOW))).orElseThrow();
         assertThat(stranger.code()).isEqualTo("authority_unknown");
         assertThat(stranger.message()).contains(other).contains("Nothing was sent");
-        var clock =
-                TlsContexts.problem(catchThrowable(() -> join(digest, Instant.EPOCH)))
-                        .orElseThrow();
+        var clock = TlsContexts.problem(catchThrowable(() -> join(digest, Instant.EPOCH)))
+                .orElseThrow();
         assertThat(clock.code()).isEqualTo("certificate_dates");
     }
 
@@ -136,8 +133,7 @@ class OpenTlsTest {
         TlsCredentials other = foreign.holder(PeerName.Kind.SERVER, "m1", NOW);
         var chain = List.of(other.certificate(), trust.authority().certificate());
         served.swap(new TlsCredentials(other.key(), chain));
-        assertThatThrownBy(() -> join(digest, NOW))
-                .hasStackTraceContaining("not from this cluster's CA");
+        assertThatThrownBy(() -> join(digest, NOW)).hasStackTraceContaining("not from this cluster's CA");
     }
 
     @Test
@@ -158,27 +154,21 @@ class OpenTlsTest {
     @Test
     void theJdksHttpClientReachesAMasterByAddress() throws Exception {
         var context = TlsContexts.context(new ReloadingKeyManager(served), judge());
-        HttpsServer http =
-                HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        http.setHttpsConfigurator(
-                new HttpsConfigurator(context) {
-                    @Override
-                    public void configure(HttpsParameters parameters) {
-                        parameters.setSSLParameters(TlsContexts.openServer());
-                    }
-                });
+        HttpsServer http = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        http.setHttpsConfigurator(new HttpsConfigurator(context) {
+            @Override
+            public void configure(HttpsParameters parameters) {
+                parameters.setSSLParameters(TlsContexts.openServer());
+            }
+        });
         http.createContext("/", exchange -> exchange.sendResponseHeaders(204, -1));
         http.start();
-        try (HttpClient client =
-                HttpClient.newBuilder()
-                        .sslContext(client(master.credentials(), NOW))
-                        .sslParameters(TlsContexts.clusterClient())
-                        .build()) {
+        try (HttpClient client = HttpClient.newBuilder()
+                .sslContext(client(master.credentials(), NOW))
+                .sslParameters(TlsContexts.clusterClient())
+                .build()) {
             var uri = URI.create("https://127.0.0.1:" + http.getAddress().getPort() + "/");
-            var response =
-                    client.send(
-                            HttpRequest.newBuilder(uri).build(),
-                            HttpResponse.BodyHandlers.discarding());
+            var response = client.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.discarding());
             assertThat(response.statusCode()).isEqualTo(204);
         } finally {
             http.stop(0);
@@ -195,8 +185,7 @@ class OpenTlsTest {
 
     private LoopbackTlsServer serving(@Nullable ReloadableCredentials open) throws IOException {
         return new LoopbackTlsServer(
-                TlsContexts.context(new ReloadingKeyManager(served, open), judge()),
-                TlsContexts.openServer());
+                TlsContexts.context(new ReloadingKeyManager(served, open), judge()), TlsContexts.openServer());
     }
 
     private HttpsTrustManager judge() {
@@ -213,8 +202,7 @@ class OpenTlsTest {
 
     private SSLContext client(@Nullable TlsCredentials as, Instant clock) {
         var judge = HttpsTrustManager.ofServers(trust::authorities, InstantSource.fixed(clock));
-        return TlsContexts.context(
-                as == null ? null : new ReloadingKeyManager(new ReloadableCredentials(as)), judge);
+        return TlsContexts.context(as == null ? null : new ReloadingKeyManager(new ReloadableCredentials(as)), judge);
     }
 
     private void join(String expected, Instant clock) throws IOException {

@@ -49,8 +49,6 @@ class BearerTokensTest {
     @Test
     void onlyAHashIsStored() {
         String token = tokens.api();
-        assertThat(BearerTokens.hash(token))
-                .matches("[0-9a-f]{64}")
-                .isEqualTo(BearerTokens.hash(token));
+        assertThat(BearerTokens.hash(token)).matches("[0-9a-f]{64}").isEqualTo(BearerTokens.hash(token));
     }
 }

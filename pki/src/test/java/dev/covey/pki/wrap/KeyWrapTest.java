@@ -19,9 +19,7 @@ class KeyWrapTest {
     void onlyTheRecipientOpensABox() {
         byte[] box = KeyWrap.wrap(SECRET, node.publicKey(), "seal keys");
         assertThat(KeyWrap.unwrap(box, node, "seal keys")).isEqualTo(SECRET);
-        assertThat(
-                        ProblemAssertions.code(
-                                () -> KeyWrap.unwrap(box, P256Key.generate(), "seal keys")))
+        assertThat(ProblemAssertions.code(() -> KeyWrap.unwrap(box, P256Key.generate(), "seal keys")))
                 .isEqualTo("wrapped_key_unreadable");
         assertThat(ProblemAssertions.code(() -> KeyWrap.unwrap(box, node, "authority key")))
                 .isEqualTo("wrapped_key_unreadable");

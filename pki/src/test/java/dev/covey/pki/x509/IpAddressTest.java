@@ -14,18 +14,7 @@ class IpAddressTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "",
-                "1",
-                "10.1",
-                "256.0.0.1",
-                "a.b",
-                "localhost",
-                "fe80::1%eth0",
-                ":::",
-                "cafe"
-            })
+    @ValueSource(strings = {"", "1", "10.1", "256.0.0.1", "a.b", "localhost", "fe80::1%eth0", ":::", "cafe"})
     void otherTextIsNot(String text) {
         assertThat(IpAddress.is(text)).isFalse();
     }

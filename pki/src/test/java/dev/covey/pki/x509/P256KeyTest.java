@@ -26,14 +26,15 @@ class P256KeyTest {
 
     @Test
     void anythingElseIsRefused() throws GeneralSecurityException {
-        byte[] rsa =
-                KeyPairGenerator.getInstance("RSA").generateKeyPair().getPrivate().getEncoded();
+        byte[] rsa = KeyPairGenerator.getInstance("RSA")
+                .generateKeyPair()
+                .getPrivate()
+                .getEncoded();
         byte[] p384 = pair("secp384r1").getPrivate().getEncoded();
         for (byte[] bad : new byte[][] {{}, {0x30}, rsa, p384}) {
             assertThat(ProblemAssertions.code(() -> P256Key.read(bad))).isEqualTo("key_unreadable");
         }
-        assertThat(ProblemAssertions.code(() -> P256Key.readPem("no key")))
-                .isEqualTo("key_unreadable");
+        assertThat(ProblemAssertions.code(() -> P256Key.readPem("no key"))).isEqualTo("key_unreadable");
     }
 
     @Test
@@ -45,12 +46,10 @@ class P256KeyTest {
         byte[] off = good.clone();
         off[off.length - 1] ^= 1;
         assertThat(ProblemAssertions.code(() -> P256Curve.key(point))).isEqualTo("bad_public_key");
-        assertThat(ProblemAssertions.code(() -> P256Curve.key(new byte[1])))
-                .isEqualTo("bad_public_key");
+        assertThat(ProblemAssertions.code(() -> P256Curve.key(new byte[1]))).isEqualTo("bad_public_key");
         assertThat(ProblemAssertions.code(() -> P256Curve.read(off))).isEqualTo("bad_public_key");
-        assertThat(
-                        ProblemAssertions.code(
-                                () -> P256Curve.read(pair("secp384r1").getPublic().getEncoded())))
+        assertThat(ProblemAssertions.code(
+                        () -> P256Curve.read(pair("secp384r1").getPublic().getEncoded())))
                 .isEqualTo("bad_public_key");
         assertThat(P256Curve.read(good)).isNotNull();
     }

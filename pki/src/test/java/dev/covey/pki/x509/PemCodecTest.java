@@ -24,13 +24,12 @@ class PemCodecTest {
 
     @Test
     void whatHoldsNoCertificateIsRefused() {
-        for (String text :
-                List.of(
-                        "",
-                        "-----BEGIN CERTIFICATE-----\n-----END CERTIFICATE-----",
-                        "-----BEGIN CERTIFICATE-----\nMIIB====\n-----END CERTIFICATE-----",
-                        "-----BEGIN CERTIFICATE-----\n" + "A".repeat(100),
-                        "x".repeat(PemCodec.MAX_LENGTH + 1))) {
+        for (String text : List.of(
+                "",
+                "-----BEGIN CERTIFICATE-----\n-----END CERTIFICATE-----",
+                "-----BEGIN CERTIFICATE-----\nMIIB====\n-----END CERTIFICATE-----",
+                "-----BEGIN CERTIFICATE-----\n" + "A".repeat(100),
+                "x".repeat(PemCodec.MAX_LENGTH + 1))) {
             assertThat(ProblemAssertions.code(() -> PemCodec.certificates(text)))
                     .isEqualTo("bad_pem");
         }
@@ -39,9 +38,7 @@ class PemCodecTest {
     @Test
     void bytesAfterACertificateAreRefused() {
         byte[] der = X509Fingerprint.der(trust.authority().certificate());
-        assertThat(
-                        ProblemAssertions.code(
-                                () -> PemCodec.certificate(Arrays.copyOf(der, der.length + 1))))
+        assertThat(ProblemAssertions.code(() -> PemCodec.certificate(Arrays.copyOf(der, der.length + 1))))
                 .isEqualTo("bad_pem");
     }
 

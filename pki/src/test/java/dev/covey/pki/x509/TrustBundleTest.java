@@ -25,9 +25,8 @@ class TrustBundleTest {
         assertThat(both.current()).isEqualTo(old.authority().certificate());
         assertThat(both.issuing(next.authority().certificate()).current())
                 .isEqualTo(next.authority().certificate());
-        assertThat(
-                        both.without(old.authority().certificate())
-                                .signerOf(old.node("n1").certificate()))
+        assertThat(both.without(old.authority().certificate())
+                        .signerOf(old.node("n1").certificate()))
                 .isEmpty();
     }
 

@@ -20,9 +20,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A content-addressed directory for large files such as images, named by SHA-256. Partial transfers
- * are resumable, even after a restart, and a file gets its final name only after verification.
- * Thread-safe; blocks on disk I/O.
+ * A content-addressed directory for large files such as images, named by SHA-256. Partial transfers are resumable, even
+ * after a restart, and a file gets its final name only after verification. Thread-safe; blocks on disk I/O.
  */
 public final class BlobStore {
 
@@ -59,19 +58,17 @@ public final class BlobStore {
      * @param total the blob's full size
      * @param offset the chunk's position
      * @return the bytes received so far; the total once complete and verified
-     * @throws IOException if the chunk leaves a gap, or if the digest does not match, in which case
-     *     the transfer must restart
+     * @throws IOException if the chunk leaves a gap, or if the digest does not match, in which case the transfer must
+     *     restart
      */
-    public synchronized long append(String digest, long total, long offset, ByteBuffer content)
-            throws IOException {
+    public synchronized long append(String digest, long total, long offset, ByteBuffer content) throws IOException {
         if (find(digest).isPresent()) {
             return total;
         }
         Part part = part(digest);
         long ahead = offset - part.length();
         if (ahead > 0 || offset + content.remaining() > total) {
-            throw new IOException(
-                    "expected the chunk after byte %d of %d".formatted(part.length(), total));
+            throw new IOException("expected the chunk after byte %d of %d".formatted(part.length(), total));
         }
         ByteBuffer news = content.duplicate();
         news.position(news.position() + (int) Math.min(news.remaining(), -ahead));
@@ -86,9 +83,7 @@ public final class BlobStore {
         DurableFiles.createDirectories(directory);
         part.digest().update(news.duplicate());
         long length = part.length();
-        try (FileChannel file =
-                FileChannel.open(
-                        path(digest), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        try (FileChannel file = FileChannel.open(path(digest), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             while (news.hasRemaining()) {
                 length += file.write(news, length);
             }
@@ -143,8 +138,8 @@ public final class BlobStore {
     }
 
     /**
-     * Returns a file for content whose digest is not known yet. The caller must {@link #discard}
-     * it; what a crash leaves, the next {@link #keepOnly} deletes.
+     * Returns a file for content whose digest is not known yet. The caller must {@link #discard} it; what a crash
+     * leaves, the next {@link #keepOnly} deletes.
      *
      * @param name unique, and not a digest
      */
@@ -155,8 +150,7 @@ public final class BlobStore {
     }
 
     /**
-     * Turns a staged file into the blob with this digest. It stays at least until {@link #keepOnly}
-     * has named it once.
+     * Turns a staged file into the blob with this digest. It stays at least until {@link #keepOnly} has named it once.
      */
     public synchronized void adopt(String name, String digest) throws IOException {
         DurableFiles.move(directory.resolve(name), directory.resolve(digest));

@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides cluster time on a master: a wall clock that ignores implausible jumps, and goes
- * backwards only when an administrator sets it. Thread-safe.
+ * Provides cluster time on a master: a wall clock that ignores implausible jumps, and goes backwards only when an
+ * administrator sets it. Thread-safe.
  */
 public final class ClusterTime {
     /** The row that carries the last reading. */
@@ -39,8 +39,8 @@ public final class ClusterTime {
     private record Now(long millis) {}
 
     /**
-     * A cluster time that a master has seen. An idle cluster stores none, so only this tells how
-     * long the master was down.
+     * A cluster time that a master has seen. An idle cluster stores none, so only this tells how long the master was
+     * down.
      *
      * @param setting identifies when an administrator last set the time, which voids older marks
      */
@@ -70,10 +70,7 @@ public final class ClusterTime {
     private boolean settling;
     private @Nullable ClockJump jump;
 
-    /**
-     * Creates a cluster clock that starts at the local wall clock time, until {@link #begin} is
-     * called.
-     */
+    /** Creates a cluster clock that starts at the local wall clock time, until {@link #begin} is called. */
     public ClusterTime(Clock clock) {
         this.clock = clock;
         this.anchorNanos = clock.nanos();
@@ -116,10 +113,7 @@ public final class ClusterTime {
         role = Role.STARTING;
     }
 
-    /**
-     * Continues from the mark that this master saved before it stopped. Call it before {@link
-     * #begin}.
-     */
+    /** Continues from the mark that this master saved before it stopped. Call it before {@link #begin}. */
     public synchronized void resume(Mark mark) {
         known = mark;
         knownNanos = clock.nanos();
@@ -127,10 +121,7 @@ public final class ClusterTime {
         moveTo(mark.time());
     }
 
-    /**
-     * Makes a standby go by the active master's time and not by its own clock. Does nothing in a
-     * leader term.
-     */
+    /** Makes a standby go by the active master's time and not by its own clock. Does nothing in a leader term. */
     public synchronized void follow(Instant active, StoreView view) {
         if (role != Role.LEADING) {
             resume(new Mark(active, setting(view)));
@@ -146,9 +137,7 @@ public final class ClusterTime {
         lastNanos = anchorNanos;
     }
 
-    /**
-     * Returns the mark to save for {@link #resume}; empty while this master does not know the time.
-     */
+    /** Returns the mark to save for {@link #resume}; empty while this master does not know the time. */
     public synchronized Optional<Mark> mark() {
         Instant now = now();
         if (role == Role.STARTING || (role == Role.LEADING && settling)) {
@@ -196,21 +185,14 @@ public final class ClusterTime {
             anchorNanos = nanos;
             fresh = false;
         }
-        settling =
-                fresh
-                        && (othersExpected || wall.isAfter(kept))
-                        && others.isEmpty()
-                        && !graceIsOver(nanos);
-        jump =
-                distrust.filter(why -> !settling)
-                        .map(why -> new ClockJump(wall, kept, why))
-                        .orElse(null);
+        settling = fresh && (othersExpected || wall.isAfter(kept)) && others.isEmpty() && !graceIsOver(nanos);
+        jump = distrust.filter(why -> !settling)
+                .map(why -> new ClockJump(wall, kept, why))
+                .orElse(null);
         return advance(distrust.isEmpty() ? wall : kept, nanos);
     }
 
-    /**
-     * However many clocks agree, going back undoes decisions, so an administrator must ask for it.
-     */
+    /** However many clocks agree, going back undoes decisions, so an administrator must ask for it. */
     private static Optional<String> farBehind(Instant wall, Instant kept) {
         return Optional.of(Duration.between(wall, kept))
                 .filter(behind -> behind.compareTo(MAX_UNCONFIRMED_JUMP) > 0)
@@ -233,9 +215,7 @@ public final class ClusterTime {
             boolean agree = apart.compareTo(MAX_BETWEEN_MASTERS) <= 0;
             confirmed &= !agree;
             if (!confirmed) {
-                return agree
-                        ? Optional.empty()
-                        : Optional.of("differs from the other masters' by " + shown(apart));
+                return agree ? Optional.empty() : Optional.of("differs from the other masters' by " + shown(apart));
             }
         }
         if (fresh) {
@@ -248,11 +228,10 @@ public final class ClusterTime {
     }
 
     /**
-     * One clock cannot tell a forward jump from downtime, so a long gap needs a second opinion. A
-     * master without a mark is new or restored and has nothing to measure a gap from.
+     * One clock cannot tell a forward jump from downtime, so a long gap needs a second opinion. A master without a mark
+     * is new or restored and has nothing to measure a gap from.
      */
-    private Optional<String> distrustAtStart(
-            Instant wall, Instant kept, Duration step, long nanos) {
+    private Optional<String> distrustAtStart(Instant wall, Instant kept, Duration step, long nanos) {
         boolean close = step.compareTo(MAX_BETWEEN_MASTERS) <= 0;
         boolean asked = !othersExpected || graceIsOver(nanos);
         boolean ahead = wall.isAfter(kept);
@@ -262,34 +241,27 @@ public final class ClusterTime {
                                 || (ahead && (known == null || isVouchedFor(wall, nanos)))))) {
             return Optional.empty();
         }
-        return Optional.of(
-                (ahead ? "is ahead of" : "is behind")
-                        + " the last recorded time by "
-                        + shown(step));
+        return Optional.of((ahead ? "is ahead of" : "is behind") + " the last recorded time by " + shown(step));
     }
 
     /** Returns whether NTP or most workers confirm the wall clock. */
     private boolean isVouchedFor(Instant wall, long nanos) {
         workers.values().removeIf(r -> nanos - r.nanos() > READING_LASTS.toNanos());
         return clock.isSynchronized()
-                || (!workers.isEmpty()
-                        && apart(workers, wall, nanos).compareTo(MAX_BETWEEN_MASTERS) <= 0);
+                || (!workers.isEmpty() && apart(workers, wall, nanos).compareTo(MAX_BETWEEN_MASTERS) <= 0);
     }
 
     private boolean graceIsOver(long nanos) {
         return nanos - begun >= GRACE.toNanos();
     }
 
-    /**
-     * Returns the smallest clock difference within which this master and others form a majority.
-     */
+    /** Returns the smallest clock difference within which this master and others form a majority. */
     private static Duration apart(Map<String, Reading> readings, Instant wall, long nanos) {
-        List<Duration> sorted =
-                readings.values().stream()
-                        .map(r -> r.wall().plusNanos(nanos - r.nanos()))
-                        .map(other -> Duration.between(other, wall).abs())
-                        .sorted()
-                        .toList();
+        List<Duration> sorted = readings.values().stream()
+                .map(r -> r.wall().plusNanos(nanos - r.nanos()))
+                .map(other -> Duration.between(other, wall).abs())
+                .sorted()
+                .toList();
         return sorted.get((sorted.size() - 1) / 2);
     }
 
@@ -304,8 +276,8 @@ public final class ClusterTime {
     }
 
     /**
-     * Returns whether, as of the last {@link #now}, a new leader term is still waiting for another
-     * clock. Cluster time may lag until then.
+     * Returns whether, as of the last {@link #now}, a new leader term is still waiting for another clock. Cluster time
+     * may lag until then.
      */
     public synchronized boolean settling() {
         return settling;
@@ -317,8 +289,8 @@ public final class ClusterTime {
     }
 
     /**
-     * Sets cluster time to the local wall clock, forwards or backwards. Other masters' clocks are
-     * ignored until they agree with it.
+     * Sets cluster time to the local wall clock, forwards or backwards. Other masters' clocks are ignored until they
+     * agree with it.
      *
      * @return the change that the caller must commit
      */

@@ -8,5 +8,4 @@ import java.time.Instant;
  * @param time cluster time
  * @param revision the store revision after the commit
  */
-public record CommittedPlan(
-        Instant time, long revision, String controller, String key, String why) {}
+public record CommittedPlan(Instant time, long revision, String controller, String key, String why) {}

@@ -6,8 +6,8 @@ import java.util.Collection;
 import java.util.Set;
 
 /**
- * Reconciles desired and observed state by returning plans for the {@link ControllerEngine} to
- * commit. Called by one thread at a time; decisions must not depend on state kept between calls.
+ * Reconciles desired and observed state by returning plans for the {@link ControllerEngine} to commit. Called by one
+ * thread at a time; decisions must not depend on state kept between calls.
  */
 public interface Controller {
     /** Returns a short, unique name for logs. */
@@ -30,8 +30,8 @@ public interface Controller {
     Collection<String> touched(RowChange change, StoreView view);
 
     /**
-     * Reconciles one key. Must be deterministic, and return an empty plan if nothing needs to
-     * change. Exceptions are logged and the key is retried later.
+     * Reconciles one key. Must be deterministic, and return an empty plan if nothing needs to change. Exceptions are
+     * logged and the key is retried later.
      */
     ReconcilePlan reconcile(String key, ReconcileContext context);
 }

@@ -28,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the controllers on the active master for one leader term. Each {@link #step} drains the
- * inbox, reconciles dirty keys and starts commits and effects without waiting for them. Only one
- * thread at a time may call it; the other methods are thread-safe.
+ * Runs the controllers on the active master for one leader term. Each {@link #step} drains the inbox, reconciles dirty
+ * keys and starts commits and effects without waiting for them. Only one thread at a time may call it; the other
+ * methods are thread-safe.
  */
 public final class ControllerEngine implements StepLoop.Step {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerEngine.class);
@@ -50,12 +50,7 @@ public final class ControllerEngine implements StepLoop.Step {
      *
      * @param cache the shared cache of decoded resources
      */
-    public record Ports(
-            Store store,
-            ResourceCache cache,
-            ClusterTime time,
-            IdGenerator ids,
-            EffectExecutor executor) {}
+    public record Ports(Store store, ResourceCache cache, ClusterTime time, IdGenerator ids, EffectExecutor executor) {}
 
     private final Epoch epoch;
     private final ControllerRegistry registry;
@@ -80,19 +75,13 @@ public final class ControllerEngine implements StepLoop.Step {
      * @param journal receives each committed plan
      */
     public ControllerEngine(
-            Epoch epoch,
-            ControllerRegistry registry,
-            Ports ports,
-            Runnable wake,
-            Consumer<CommittedPlan> journal) {
+            Epoch epoch, ControllerRegistry registry, Ports ports, Runnable wake, Consumer<CommittedPlan> journal) {
         this.epoch = epoch;
         this.registry = registry;
         this.ports = ports;
         this.journal = journal;
         this.inbox = new EngineInbox(wake);
-        this.effects =
-                new RunningEffects(
-                        epoch, ports, ports.store().view().revision(), inbox, () -> over);
+        this.effects = new RunningEffects(epoch, ports, ports.store().view().revision(), inbox, () -> over);
     }
 
     /** Starts watching the store and schedules every controller's keys for reconciliation. */
@@ -104,12 +93,7 @@ public final class ControllerEngine implements StepLoop.Step {
 
     private void watchFrom(StoreView view) {
         seen = view.revision();
-        watch =
-                ports.store()
-                        .watch(
-                                view.revision(),
-                                "",
-                                batch -> inbox.add(new EngineMessage.Watched(batch)));
+        watch = ports.store().watch(view.revision(), "", batch -> inbox.add(new EngineMessage.Watched(batch)));
         sweepAt = Long.MIN_VALUE;
     }
 
@@ -123,10 +107,7 @@ public final class ControllerEngine implements StepLoop.Step {
         return over;
     }
 
-    /**
-     * Stops the engine permanently. Running effects are signalled; pending commits may still
-     * succeed.
-     */
+    /** Stops the engine permanently. Running effects are signalled; pending commits may still succeed. */
     public void stop() {
         over = true;
         inbox.wake();
@@ -168,15 +149,14 @@ public final class ControllerEngine implements StepLoop.Step {
     private void take(EngineMessage message, long nanos) {
         switch (message) {
             case EngineMessage.Watched(var batch) -> watched(batch);
-            case EngineMessage.Committed(var pendingPlan, var outcome) ->
-                    committed(pendingPlan, outcome, nanos);
+            case EngineMessage.Committed(var pendingPlan, var outcome) -> committed(pendingPlan, outcome, nanos);
             case EngineMessage.EffectReported(var told, var update) -> {
                 WorkItem work = queue.work(told.controller, told.key);
                 work.addUpdate(update);
                 queue.add(work);
             }
             case EngineMessage.Requeued(var name, var key) ->
-                    registry.named(name).ifPresent(c -> queue.add(queue.work(c, key)));
+                registry.named(name).ifPresent(c -> queue.add(queue.work(c, key)));
         }
     }
 
@@ -188,16 +168,15 @@ public final class ControllerEngine implements StepLoop.Step {
                 changes.rows().forEach(row -> changed(row, view));
             }
             case WatchBatch.Bookmark _ -> {}
-            case WatchBatch.CutOff _, WatchBatch.Compacted _ -> watchFrom(ports.store().view());
+            case WatchBatch.CutOff _, WatchBatch.Compacted _ ->
+                watchFrom(ports.store().view());
         }
     }
 
     private void changed(RowChange change, StoreView view) {
         for (Controller controller : registry.controllers()) {
             if (controller.inputs().stream().anyMatch(change.key()::startsWith)) {
-                controller
-                        .touched(change, view)
-                        .forEach(key -> queue.add(queue.work(controller, key)));
+                controller.touched(change, view).forEach(key -> queue.add(queue.work(controller, key)));
             }
         }
     }
@@ -224,10 +203,9 @@ public final class ControllerEngine implements StepLoop.Step {
 
     /** Resyncs all keys after cluster time jumps, because monotonic timers miss such a jump. */
     private void sweepIfTimeStepped(Instant time, long nanos) {
-        boolean stepped =
-                timed != null
-                        && (time.isBefore(timed)
-                                || time.isAfter(timed.plusNanos(nanos - timedAt).plus(MAX_DRIFT)));
+        boolean stepped = timed != null
+                && (time.isBefore(timed)
+                        || time.isAfter(timed.plusNanos(nanos - timedAt).plus(MAX_DRIFT)));
         if (stepped) {
             sweepAt = nanos;
         }
@@ -241,8 +219,7 @@ public final class ControllerEngine implements StepLoop.Step {
         List<EffectUpdate> news = work.news();
         Resources resources = new Resources(reads, ports.cache());
         try {
-            ReconcileContext context =
-                    new ReconcileContext(resources, epoch.toString(), time, nanos, news);
+            ReconcileContext context = new ReconcileContext(resources, epoch.toString(), time, nanos, news);
             ReconcilePlan plan = work.controller.reconcile(work.key, context);
             registry.check(work.controller, plan);
             PendingPlan pendingPlan = new PendingPlan(work, plan, news, time);
@@ -264,38 +241,23 @@ public final class ControllerEngine implements StepLoop.Step {
         List<RowMutation> changes = new ArrayList<>(plan.changes());
         changes.add(ClusterTime.row(pendingPlan.time()));
         String why = plan.why();
-        StoreTransaction transaction =
-                StoreTransaction.of(
-                                conditions,
-                                changes,
-                                "controller:" + pendingPlan.work().controller.name(),
-                                why.substring(0, Math.min(why.length(), MAX_REASON)))
-                        .under(epoch);
+        StoreTransaction transaction = StoreTransaction.of(
+                        conditions,
+                        changes,
+                        "controller:" + pendingPlan.work().controller.name(),
+                        why.substring(0, Math.min(why.length(), MAX_REASON)))
+                .under(epoch);
         commits++;
         ports.store()
                 .commit(transaction)
-                .whenComplete(
-                        (outcome, failure) ->
-                                inbox.add(
-                                        new EngineMessage.Committed(
-                                                pendingPlan,
-                                                failure == null
-                                                        ? outcome
-                                                        : new CommitOutcome.Unknown(
-                                                                Optional.empty()))));
+                .whenComplete((outcome, failure) -> inbox.add(new EngineMessage.Committed(
+                        pendingPlan, failure == null ? outcome : new CommitOutcome.Unknown(Optional.empty()))));
     }
 
-    /**
-     * Requires a condition on a changed row, so that a plan cannot commit twice after an unknown
-     * outcome.
-     */
+    /** Requires a condition on a changed row, so that a plan cannot commit twice after an unknown outcome. */
     private static void checkAsserted(ReconcilePlan plan, List<CommitCondition> conditions) {
-        boolean undoes =
-                plan.changes().stream()
-                        .anyMatch(
-                                mutation ->
-                                        conditions.stream()
-                                                .anyMatch(c -> covers(c, mutation.key())));
+        boolean undoes = plan.changes().stream()
+                .anyMatch(mutation -> conditions.stream().anyMatch(c -> covers(c, mutation.key())));
         if (!undoes || conditions.size() > MAX_CONDITIONS) {
             throw new IllegalStateException(
                     "a plan must assert a row that it changes, and at most %d in all; this has %d"
@@ -349,19 +311,15 @@ public final class ControllerEngine implements StepLoop.Step {
     private void note(PendingPlan pendingPlan, long revision) {
         WorkItem work = pendingPlan.work();
         LOG.debug("{} {}: {}", revision, work, pendingPlan.plan().why());
-        journal.accept(
-                new CommittedPlan(
-                        pendingPlan.time(),
-                        revision,
-                        work.controller.name(),
-                        work.key,
-                        pendingPlan.plan().why()));
+        journal.accept(new CommittedPlan(
+                pendingPlan.time(),
+                revision,
+                work.controller.name(),
+                work.key,
+                pendingPlan.plan().why()));
     }
 
-    /**
-     * Completes a committed or changeless plan: marks its effect updates as handled and starts its
-     * effects.
-     */
+    /** Completes a committed or changeless plan: marks its effect updates as handled and starts its effects. */
     private void settled(PendingPlan pendingPlan, long nanos) {
         WorkItem work = pendingPlan.work();
         work.failures = 0;

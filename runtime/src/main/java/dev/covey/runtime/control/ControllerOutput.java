@@ -4,8 +4,7 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 
 /**
- * Declares rows that a controller may write, so that the engine can enforce a single writer per
- * row.
+ * Declares rows that a controller may write, so that the engine can enforce a single writer per row.
  *
  * @param prefix the rows' key prefix
  * @param onlyNew whether it only creates rows, which other writers may do as well

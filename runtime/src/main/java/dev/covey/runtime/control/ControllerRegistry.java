@@ -9,10 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The engine's set of controllers, which enforces unique names and a single writer per row.
- * Immutable.
- */
+/** The engine's set of controllers, which enforces unique names and a single writer per row. Immutable. */
 public final class ControllerRegistry {
     private final List<Controller> controllers;
 
@@ -33,19 +30,13 @@ public final class ControllerRegistry {
         }
     }
 
-    private static void claim(
-            Map<ControllerOutput, Controller> writers,
-            ControllerOutput output,
-            Controller claimant) {
-        writers.forEach(
-                (taken, writer) -> {
-                    if (taken.overlaps(output) && !writer.name().equals(claimant.name())) {
-                        throw new IllegalArgumentException(
-                                "Expected one writer for '%s', but both '%s' and '%s' claim it."
-                                        .formatted(
-                                                output.prefix(), writer.name(), claimant.name()));
-                    }
-                });
+    private static void claim(Map<ControllerOutput, Controller> writers, ControllerOutput output, Controller claimant) {
+        writers.forEach((taken, writer) -> {
+            if (taken.overlaps(output) && !writer.name().equals(claimant.name())) {
+                throw new IllegalArgumentException("Expected one writer for '%s', but both '%s' and '%s' claim it."
+                        .formatted(output.prefix(), writer.name(), claimant.name()));
+            }
+        });
         writers.put(output, claimant);
     }
 
@@ -60,29 +51,25 @@ public final class ControllerRegistry {
     }
 
     /**
-     * Rejects a plan that writes outside its controller's outputs. Every controller may append
-     * events.
+     * Rejects a plan that writes outside its controller's outputs. Every controller may append events.
      *
      * @throws IllegalStateException because this is a bug in the controller
      */
     void check(Controller controller, ReconcilePlan plan) {
         for (RowMutation mutation : plan.changes()) {
-            boolean allowed =
-                    isNewEvent(mutation)
-                            || controller.outputs().stream()
-                                    .filter(o -> !o.onlyNew() || isNew(mutation, plan))
-                                    .anyMatch(o -> mayWrite(o, mutation.key()));
+            boolean allowed = isNewEvent(mutation)
+                    || controller.outputs().stream()
+                            .filter(o -> !o.onlyNew() || isNew(mutation, plan))
+                            .anyMatch(o -> mayWrite(o, mutation.key()));
             if (!allowed) {
                 throw new IllegalStateException(
-                        "controller '%s' may not write '%s'"
-                                .formatted(controller.name(), mutation.key()));
+                        "controller '%s' may not write '%s'".formatted(controller.name(), mutation.key()));
             }
         }
     }
 
     private static boolean isNewEvent(RowMutation mutation) {
-        return mutation instanceof RowMutation.Put
-                && mutation.key().startsWith(Key.specPrefix(Kind.EVENT));
+        return mutation instanceof RowMutation.Put && mutation.key().startsWith(Key.specPrefix(Kind.EVENT));
     }
 
     private static boolean isNew(RowMutation mutation, ReconcilePlan plan) {

@@ -7,8 +7,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * Executes the effects that controllers request. The work must be idempotent or conditional,
- * because the next leader may repeat it.
+ * Executes the effects that controllers request. The work must be idempotent or conditional, because the next leader
+ * may repeat it.
  */
 @FunctionalInterface
 public interface EffectExecutor {
@@ -23,17 +23,16 @@ public interface EffectExecutor {
     static EffectExecutor blocking(Executor threads, Blocking work) {
         return (effect, scope) -> {
             CompletableFuture<String> end = new CompletableFuture<>();
-            threads.execute(
-                    () -> {
-                        try {
-                            end.complete(work.carryOut(effect, scope));
-                        } catch (InterruptedException e) {
-                            Thread.currentThread().interrupt();
-                            end.completeExceptionally(e);
-                        } catch (Exception e) {
-                            end.completeExceptionally(e);
-                        }
-                    });
+            threads.execute(() -> {
+                try {
+                    end.complete(work.carryOut(effect, scope));
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                    end.completeExceptionally(e);
+                } catch (Exception e) {
+                    end.completeExceptionally(e);
+                }
+            });
             return end;
         };
     }
@@ -42,8 +41,8 @@ public interface EffectExecutor {
     @FunctionalInterface
     interface Blocking {
         /**
-         * Executes the effect and returns its result. Must call {@link EffectScope#confirmNow()}
-         * before each externally visible step.
+         * Executes the effect and returns its result. Must call {@link EffectScope#confirmNow()} before each externally
+         * visible step.
          */
         String carryOut(Effect effect, EffectScope scope) throws Exception;
     }
@@ -59,8 +58,7 @@ public interface EffectExecutor {
         if (cause instanceof ProblemException refusal) {
             return refusal.problem();
         }
-        String text =
-                cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+        String text = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
         return new Problem.Failed("effect_failed", text);
     }
 }

@@ -16,10 +16,7 @@ import java.util.function.BooleanSupplier;
 
 /** Lets a running effect confirm leadership and report progress. Thread-safe. */
 public final class EffectScope {
-    /**
-     * The problem code for unconfirmed leadership, which does not mean that the effect itself
-     * failed.
-     */
+    /** The problem code for unconfirmed leadership, which does not mean that the effect itself failed. */
     public static final String UNCONFIRMED = "reign_unconfirmed";
 
     private static final Duration MAX_CONFIRMATION = Duration.ofSeconds(5);
@@ -29,11 +26,7 @@ public final class EffectScope {
     private final BooleanSupplier stopped;
     private final BiConsumer<String, String> progress;
 
-    EffectScope(
-            Epoch epoch,
-            StoreLeadership leadership,
-            BooleanSupplier stopped,
-            BiConsumer<String, String> progress) {
+    EffectScope(Epoch epoch, StoreLeadership leadership, BooleanSupplier stopped, BiConsumer<String, String> progress) {
         this.epoch = epoch;
         this.leadership = leadership;
         this.stopped = stopped;
@@ -45,17 +38,13 @@ public final class EffectScope {
         return epoch;
     }
 
-    /**
-     * Returns whether the leader term is over, in which case the effect should stop as soon as it
-     * safely can.
-     */
+    /** Returns whether the leader term is over, in which case the effect should stop as soon as it safely can. */
     public boolean stopped() {
         return stopped.getAsBoolean();
     }
 
     /**
-     * Succeeds if the leader term was still current at some point after the call. Call it before
-     * each external step.
+     * Succeeds if the leader term was still current at some point after the call. Call it before each external step.
      */
     public CompletionStage<Void> confirm() {
         return leadership.confirm().thenRun(this::refuseWhenOver);
@@ -81,20 +70,18 @@ public final class EffectScope {
     }
 
     private void refuseWhenOver() {
-        Optional<Epoch> present =
-                Optional.of(leadership.leadershipState()).flatMap(LeadershipState::epoch);
+        Optional<Epoch> present = Optional.of(leadership.leadershipState()).flatMap(LeadershipState::epoch);
         if (stopped() || !present.equals(Optional.of(epoch))) {
             throw over();
         }
     }
 
     private ProblemException over() {
-        return new ProblemException(
-                new Problem.Conflict(
-                        UNCONFIRMED,
-                        "Expected to act as the active master of epoch "
-                                + epoch
-                                + ", but that could not be confirmed. The next active master will"
-                                + " continue."));
+        return new ProblemException(new Problem.Conflict(
+                UNCONFIRMED,
+                "Expected to act as the active master of epoch "
+                        + epoch
+                        + ", but that could not be confirmed. The next active master will"
+                        + " continue."));
     }
 }

@@ -3,8 +3,8 @@ package dev.covey.runtime.control;
 import dev.covey.model.Problem;
 
 /**
- * The progress or result of an effect, delivered to the controller that requested it. It is
- * redelivered until a plan that handles it is committed.
+ * The progress or result of an effect, delivered to the controller that requested it. It is redelivered until a plan
+ * that handles it is committed.
  */
 public sealed interface EffectUpdate {
     /** Returns the effect that sent this update. */

@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * The bounded, thread-safe message queue of the controller engine. On overflow it drops watch
- * events, requeue requests and progress lines, and the engine resyncs all keys.
+ * The bounded, thread-safe message queue of the controller engine. On overflow it drops watch events, requeue requests
+ * and progress lines, and the engine resyncs all keys.
  */
 final class EngineInbox {
     private static final int CAPACITY = 10_000;
@@ -34,8 +34,7 @@ final class EngineInbox {
     private static boolean isDroppable(EngineMessage message) {
         return switch (message) {
             case EngineMessage.Watched _, EngineMessage.Requeued _ -> true;
-            case EngineMessage.EffectReported(var _, var update) ->
-                    update instanceof EffectUpdate.Progress;
+            case EngineMessage.EffectReported(var _, var update) -> update instanceof EffectUpdate.Progress;
             case EngineMessage.Committed _ -> false;
         };
     }

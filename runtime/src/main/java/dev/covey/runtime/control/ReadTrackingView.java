@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A store view that records a controller's reads, so that they all become preconditions of its
- * transaction. Not thread-safe.
+ * A store view that records a controller's reads, so that they all become preconditions of its transaction. Not
+ * thread-safe.
  */
 final class ReadTrackingView implements StoreView {
     private final StoreView view;
@@ -30,8 +30,8 @@ final class ReadTrackingView implements StoreView {
     }
 
     /**
-     * Merges the recorded reads with a plan's conditions, without duplicates. Row reads covered by
-     * a listed prefix are omitted.
+     * Merges the recorded reads with a plan's conditions, without duplicates. Row reads covered by a listed prefix are
+     * omitted.
      */
     List<CommitCondition> asserted(Collection<CommitCondition> more) {
         Map<String, CommitCondition> all = new LinkedHashMap<>(rows);
@@ -61,7 +61,9 @@ final class ReadTrackingView implements StoreView {
     @Override
     public Optional<StoreRow> get(String key) {
         Optional<StoreRow> row = view.get(key);
-        rows.put(key, new CommitCondition.RowAt(key, row.map(StoreRow::modRevision).orElse(0L)));
+        rows.put(
+                key,
+                new CommitCondition.RowAt(key, row.map(StoreRow::modRevision).orElse(0L)));
         return row;
     }
 
@@ -73,7 +75,6 @@ final class ReadTrackingView implements StoreView {
 
     @Override
     public KeySpace keys() {
-        throw new IllegalStateException(
-                "controllers may only read rows, so that every read can be asserted");
+        throw new IllegalStateException("controllers may only read rows, so that every read can be asserted");
     }
 }

@@ -15,15 +15,13 @@ import java.util.List;
 /**
  * The inputs of one call to {@link Controller#reconcile}.
  *
- * @param resources the stored resources; every read becomes a precondition of the plan's
- *     transaction
+ * @param resources the stored resources; every read becomes a precondition of the plan's transaction
  * @param epoch the leader term's epoch, such as {@code 1.4}
  * @param time cluster time, for dates
  * @param nanos monotonic time, for intervals
  * @param news updates from this key's effects since the last committed plan, oldest first
  */
-public record ReconcileContext(
-        Resources resources, String epoch, Instant time, long nanos, List<EffectUpdate> news) {
+public record ReconcileContext(Resources resources, String epoch, Instant time, long nanos, List<EffectUpdate> news) {
     /** Copies the list. */
     public ReconcileContext {
         news = List.copyOf(news);
@@ -35,8 +33,8 @@ public record ReconcileContext(
     }
 
     /**
-     * Returns a view whose reads do not become preconditions, for controllers that treat each row
-     * independently. The plan must add a condition for each row that it changes.
+     * Returns a view whose reads do not become preconditions, for controllers that treat each row independently. The
+     * plan must add a condition for each row that it changes.
      */
     public StoreView untrackedView() {
         return view() instanceof ReadTrackingView reads ? reads.untracked() : view();
@@ -47,10 +45,7 @@ public record ReconcileContext(
         return new TransactionBuilder(view());
     }
 
-    /**
-     * Adds an event to a transaction. Its id is deterministic, so the same reconciliation yields
-     * the same id.
-     */
+    /** Adds an event to a transaction. Its id is deterministic, so the same reconciliation yields the same id. */
     public TransactionBuilder event(TransactionBuilder builder, EventSpec event) {
         String cause = String.join("\n", event.reason(), event.subject(), event.text());
         String id = id(cause);

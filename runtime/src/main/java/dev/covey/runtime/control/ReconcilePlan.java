@@ -36,8 +36,7 @@ public record ReconcilePlan(
 
     /** Creates a plan from a builder's changes, which may be empty. */
     public static ReconcilePlan of(TransactionBuilder builder, String why) {
-        return new ReconcilePlan(
-                builder.conditions(), builder.changes(), List.of(), Optional.empty(), why);
+        return new ReconcilePlan(builder.conditions(), builder.changes(), List.of(), Optional.empty(), why);
     }
 
     /** Creates an empty plan that requeues the key after a delay. */

@@ -9,9 +9,7 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Tracks the effects that the engine has started until their results are handled. Not thread-safe.
- */
+/** Tracks the effects that the engine has started until their results are handled. Not thread-safe. */
 final class RunningEffects {
     private static final Logger LOG = LoggerFactory.getLogger(RunningEffects.class);
     private static final int MAX_RUNNING = 64;
@@ -24,12 +22,7 @@ final class RunningEffects {
     private final Set<String> ids = new HashSet<>();
 
     /** Creates a tracker for the leader term that started at revision {@code begun}. */
-    RunningEffects(
-            Epoch epoch,
-            ControllerEngine.Ports ports,
-            long begun,
-            EngineInbox inbox,
-            BooleanSupplier over) {
+    RunningEffects(Epoch epoch, ControllerEngine.Ports ports, long begun, EngineInbox inbox, BooleanSupplier over) {
         this.epoch = epoch;
         this.ports = ports;
         this.begun = begun;
@@ -49,13 +42,13 @@ final class RunningEffects {
         if (ids.size() >= MAX_RUNNING) {
             return false;
         }
-        long written = ports.store().view().get(effect.row()).map(StoreRow::modRevision).orElse(0L);
+        long written = ports.store()
+                .view()
+                .get(effect.row())
+                .map(StoreRow::modRevision)
+                .orElse(0L);
         if (written <= begun) {
-            LOG.error(
-                    "{} requested {}, but did not write '{}' first",
-                    work,
-                    effect.id(),
-                    effect.row());
+            LOG.error("{} requested {}, but did not write '{}' first", work, effect.id(), effect.row());
             return true;
         }
         ids.add(effect.id());
@@ -64,13 +57,11 @@ final class RunningEffects {
     }
 
     private void carryOut(Effect effect, WorkItem work) {
-        EffectScope scope =
-                new EffectScope(
-                        epoch,
-                        ports.store().leadership(),
-                        over,
-                        (stage, line) ->
-                                tell(work, new EffectUpdate.Progress(effect, stage, line)));
+        EffectScope scope = new EffectScope(
+                epoch,
+                ports.store().leadership(),
+                over,
+                (stage, line) -> tell(work, new EffectUpdate.Progress(effect, stage, line)));
         ports.executor()
                 .start(effect, scope)
                 .whenComplete((result, failure) -> tell(work, end(effect, result, failure)));

@@ -6,8 +6,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The queue state of one key of one controller. A key is never processed concurrently or queued
- * twice, and is requeued if it becomes dirty while being processed.
+ * The queue state of one key of one controller. A key is never processed concurrently or queued twice, and is requeued
+ * if it becomes dirty while being processed.
  */
 final class WorkItem {
     /** Maximum number of effect updates per key; beyond it the oldest progress line is dropped. */

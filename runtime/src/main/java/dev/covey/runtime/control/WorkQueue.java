@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The keys that the engine has to reconcile, with a timer per key. Changed keys come before
- * periodic resyncs. Not thread-safe.
+ * The keys that the engine has to reconcile, with a timer per key. Changed keys come before periodic resyncs. Not
+ * thread-safe.
  */
 final class WorkQueue {
     private record Id(String controller, String key) {}
@@ -18,15 +18,12 @@ final class WorkQueue {
     private final Map<Id, WorkItem> known = new HashMap<>();
     private final Deque<WorkItem> urgent = new ArrayDeque<>();
     private final Deque<WorkItem> swept = new ArrayDeque<>();
-    private final TreeSet<WorkItem> timers =
-            new TreeSet<>(
-                    Comparator.<WorkItem>comparingLong(w -> w.timer)
-                            .thenComparing(w -> w.controller.name())
-                            .thenComparing(w -> w.key));
+    private final TreeSet<WorkItem> timers = new TreeSet<>(Comparator.<WorkItem>comparingLong(w -> w.timer)
+            .thenComparing(w -> w.controller.name())
+            .thenComparing(w -> w.key));
 
     WorkItem work(Controller controller, String key) {
-        return known.computeIfAbsent(
-                new Id(controller.name(), key), id -> new WorkItem(controller, key));
+        return known.computeIfAbsent(new Id(controller.name(), key), id -> new WorkItem(controller, key));
     }
 
     /** Queues a key; if it is being processed, it is queued again afterwards. */

@@ -1,9 +1,6 @@
 package dev.covey.runtime.ids;
 
-/**
- * A thread-safe source of random ids, secrets and jitter, which simulations replace with a seeded
- * one.
- */
+/** A thread-safe source of random ids, secrets and jitter, which simulations replace with a seeded one. */
 public interface IdGenerator {
 
     /** A new random UUID (version 4) in its usual lower-case form. */

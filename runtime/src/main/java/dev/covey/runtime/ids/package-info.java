@@ -1,6 +1,4 @@
-/**
- * Random ids, secrets and jitter behind one interface, so that simulations can be deterministic.
- */
+/** Random ids, secrets and jitter behind one interface, so that simulations can be deterministic. */
 @NullMarked
 package dev.covey.runtime.ids;
 

@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import java.util.StringJoiner;
 
 /**
- * The addresses that count as one client: a single IPv4 address, or an IPv6 /64, because a host can
- * use every address of its /64 (RFC 8981).
+ * The addresses that count as one client: a single IPv4 address, or an IPv6 /64, because a host can use every address
+ * of its /64 (RFC 8981).
  *
  * @param text such as {@code 203.0.113.7} or {@code 2001:db8:0:1::/64}
  */

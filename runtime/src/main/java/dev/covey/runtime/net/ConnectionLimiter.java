@@ -13,12 +13,12 @@ import java.util.SequencedSet;
 /**
  * Limits a listener's connections, in total and for each {@link ClientNetwork}. Thread-safe.
  *
- * <p>A new connection is always admitted, because refusing it would let idle connections lock
- * everybody out. Instead, a network over its limit loses its oldest connection, and a full listener
- * closes the oldest connection of the network that has the most.
+ * <p>A new connection is always admitted, because refusing it would let idle connections lock everybody out. Instead, a
+ * network over its limit loses its oldest connection, and a full listener closes the oldest connection of the network
+ * that has the most.
  *
- * <p>A listener releases the permit as soon as the peer has authenticated, so that strangers can
- * only displace other strangers.
+ * <p>A listener releases the permit as soon as the peer has authenticated, so that strangers can only displace other
+ * strangers.
  */
 public final class ConnectionLimiter {
 
@@ -44,8 +44,8 @@ public final class ConnectionLimiter {
     /**
      * Counts a new connection, and closes another one if a limit requires it.
      *
-     * @param connection may be closed by a later call, on that caller's thread. Closing must not
-     *     block, so pass the plain socket and not the TLS socket on top of it.
+     * @param connection may be closed by a later call, on that caller's thread. Closing must not block, so pass the
+     *     plain socket and not the TLS socket on top of it.
      */
     public Permit admit(InetAddress from, Closeable connection) {
         ClientNetwork network = ClientNetwork.of(from);

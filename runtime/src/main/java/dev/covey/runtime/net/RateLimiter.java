@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
 /**
- * A token bucket for each {@link ClientNetwork}. It remembers a bounded number of networks and
- * forgets the least recently seen first. Thread-safe.
+ * A token bucket for each {@link ClientNetwork}. It remembers a bounded number of networks and forgets the least
+ * recently seen first. Thread-safe.
  */
 public final class RateLimiter {
 

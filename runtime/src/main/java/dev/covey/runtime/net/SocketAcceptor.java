@@ -7,13 +7,11 @@ import java.net.Socket;
 import java.time.Duration;
 
 /**
- * Accepts short-lived connections from unauthenticated clients and serves each on a virtual thread.
- * Thread-safe.
+ * Accepts short-lived connections from unauthenticated clients and serves each on a virtual thread. Thread-safe.
  *
  * @param lifetime the time after which a connection is closed, even if it is active
  */
-public record SocketAcceptor(
-        ConnectionLimiter connections, RateLimiter rate, Duration lifetime, TaskRunner tasks) {
+public record SocketAcceptor(ConnectionLimiter connections, RateLimiter rate, Duration lifetime, TaskRunner tasks) {
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
@@ -25,8 +23,8 @@ public record SocketAcceptor(
     }
 
     /**
-     * Accepts until the listener is closed. Call it on a platform thread: during a flood it never
-     * waits, so a virtual thread would keep its carrier from all others.
+     * Accepts until the listener is closed. Call it on a platform thread: during a flood it never waits, so a virtual
+     * thread would keep its carrier from all others.
      */
     public void serve(ServerSocket listener, SocketHandler handler) {
         while (!listener.isClosed()) {
@@ -46,17 +44,16 @@ public record SocketAcceptor(
         }
         ConnectionLimiter.Permit permit = connections.admit(socket.getInetAddress(), socket);
         TaskRunner.Cancel deadline = tasks.after(lifetime, () -> close(socket));
-        tasks.execute(
-                () -> {
-                    try (socket) {
-                        handler.run(socket);
-                    } catch (IOException e) {
-                        // The client has left, or a limit has closed its connection.
-                    } finally {
-                        deadline.cancel();
-                        permit.release();
-                    }
-                });
+        tasks.execute(() -> {
+            try (socket) {
+                handler.run(socket);
+            } catch (IOException e) {
+                // The client has left, or a limit has closed its connection.
+            } finally {
+                deadline.cancel();
+                permit.release();
+            }
+        });
     }
 
     private static void close(Socket socket) {

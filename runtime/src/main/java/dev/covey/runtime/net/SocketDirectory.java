@@ -10,8 +10,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
 
 /**
- * Addresses the Unix sockets in a private directory at any depth. An address has at most 107 bytes
- * (unix(7)), so it names the directory by an open file descriptor. Thread-safe.
+ * Addresses the Unix sockets in a private directory at any depth. An address has at most 107 bytes (unix(7)), so it
+ * names the directory by an open file descriptor. Thread-safe.
  */
 public final class SocketDirectory implements AutoCloseable {
 
@@ -23,9 +23,7 @@ public final class SocketDirectory implements AutoCloseable {
 
         try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
             Files.createDirectories(
-                    directory,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rwx------")));
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             handle = FileChannel.open(directory);
             alias = descriptors.filter(fd -> isSame(fd, directory)).findFirst().orElseThrow();
         } catch (IOException e) {

@@ -11,20 +11,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Wraps a command so that it survives a restart or a kill of this process: it gets its own session
- * and, where systemd runs, its own scope unit. Each wrapper replaces itself with the next, so the
- * program keeps the process id that {@link ProcessBuilder#start} returns. Thread-safe; blocks.
+ * Wraps a command so that it survives a restart or a kill of this process: it gets its own session and, where systemd
+ * runs, its own scope unit. Each wrapper replaces itself with the next, so the program keeps the process id that
+ * {@link ProcessBuilder#start} returns. Thread-safe; blocks.
  */
 public final class DetachedCommand {
     private static final long PROBE_TIMEOUT_SECONDS = 10;
 
     /** The shell adds its process id, which makes the unit's name unique. */
     private static final String IN_SCOPE =
-            "exec systemd-run --scope --quiet --collect --unit=\"$0-$$\" --description=\"$0\""
-                    + " \"$@\"";
+            "exec systemd-run --scope --quiet --collect --unit=\"$0-$$\" --description=\"$0\"" + " \"$@\"";
 
-    private static final Pattern OWN_SERVICE =
-            Pattern.compile("/([\\w-]+\\.service)$", Pattern.MULTILINE);
+    private static final Pattern OWN_SERVICE = Pattern.compile("/([\\w-]+\\.service)$", Pattern.MULTILINE);
 
     private DetachedCommand() {}
 
@@ -39,8 +37,7 @@ public final class DetachedCommand {
         Stream.of(properties).forEach(property -> scope.add("--property=" + property));
         scope.addAll(shutdownOrder());
         boolean systemd =
-                Files.isDirectory(Path.of("/run/systemd/system"))
-                        && "root".equals(System.getProperty("user.name"));
+                Files.isDirectory(Path.of("/run/systemd/system")) && "root".equals(System.getProperty("user.name"));
         List<String> wrapped = new ArrayList<>(systemd && works(scope) ? scope : List.of());
         wrapped.add("setsid");
         wrapped.addAll(command);
@@ -48,9 +45,8 @@ public final class DetachedCommand {
     }
 
     /**
-     * Returns the options of {@code systemd-run} for a unit that a shutdown stops only after the
-     * service of this process; none outside a service. systemd stops units in the reverse order of
-     * their start.
+     * Returns the options of {@code systemd-run} for a unit that a shutdown stops only after the service of this
+     * process; none outside a service. systemd stops units in the reverse order of their start.
      */
     public static List<String> shutdownOrder() {
         try {
@@ -68,14 +64,13 @@ public final class DetachedCommand {
     /** Returns whether a wrapper, such as {@code unshare -m}, can run a command on this machine. */
     public static boolean works(List<String> wrapper) {
         try {
-            Process probe =
-                    new ProcessBuilder(Stream.concat(wrapper.stream(), Stream.of("true")).toList())
-                            .redirectErrorStream(true)
-                            .redirectOutput(Redirect.DISCARD)
-                            .start();
+            Process probe = new ProcessBuilder(
+                            Stream.concat(wrapper.stream(), Stream.of("true")).toList())
+                    .redirectErrorStream(true)
+                    .redirectOutput(Redirect.DISCARD)
+                    .start();
             try {
-                return probe.waitFor(PROBE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                        && probe.exitValue() == 0;
+                return probe.waitFor(PROBE_TIMEOUT_SECONDS, TimeUnit.SECONDS) && probe.exitValue() == 0;
             } finally {
                 probe.destroyForcibly();
             }

@@ -12,8 +12,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs an administrator's shell command with a clean environment and bounded time and output.
- * Thread-safe; blocks.
+ * Runs an administrator's shell command with a clean environment and bounded time and output. Thread-safe; blocks.
  *
  * @param wrapper a command that runs the shell, such as {@code nsenter}; may be empty
  * @param timeout after which the command's process group is killed
@@ -35,25 +34,22 @@ public record ShellCommand(List<String> wrapper, Duration timeout) {
     public Result run(String script, Map<String, String> environment) throws InterruptedException {
         List<String> command = new ArrayList<>(wrapper);
         // Other users can read the arguments of a process, but not its environment.
-        command.addAll(
-                List.of(
-                        "timeout",
-                        "-s",
-                        "KILL",
-                        String.valueOf(timeout.toSeconds()),
-                        "/bin/sh",
-                        "-c",
-                        "eval \"$COVEY_SCRIPT\""));
-        ProcessBuilder builder =
-                new ProcessBuilder(command)
-                        .directory(new File("/"))
-                        .redirectInput(new File("/dev/null"))
-                        .redirectErrorStream(true);
+        command.addAll(List.of(
+                "timeout",
+                "-s",
+                "KILL",
+                String.valueOf(timeout.toSeconds()),
+                "/bin/sh",
+                "-c",
+                "eval \"$COVEY_SCRIPT\""));
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(new File("/"))
+                .redirectInput(new File("/dev/null"))
+                .redirectErrorStream(true);
         builder.environment().clear();
         builder.environment().putAll(environment);
         builder.environment().put("COVEY_SCRIPT", script);
-        builder.environment()
-                .put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
+        builder.environment().put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
         try {
             return await(builder.start());
         } catch (IOException e) {
@@ -75,10 +71,9 @@ public record ShellCommand(List<String> wrapper, Duration timeout) {
                 tail.write(all, all.length - kept, kept);
             }
             String text = tail.toString(StandardCharsets.UTF_8).replaceAll("[\\p{Cc}&&[^\n]]", " ");
-            String note =
-                    process.exitValue() == KILLED
-                            ? "\nKilled. The time limit is %d s.".formatted(timeout.toSeconds())
-                            : "";
+            String note = process.exitValue() == KILLED
+                    ? "\nKilled. The time limit is %d s.".formatted(timeout.toSeconds())
+                    : "";
             return new Result(process.exitValue(), (text + note).strip());
         } finally {
             process.destroy();

@@ -44,10 +44,7 @@ public record FaultTolerance(List<Vote> votes) {
         return Math.max(0, reached() - needed());
     }
 
-    /**
-     * Returns the zones whose failure would lose quorum, sorted. Empty if any single voter's
-     * failure already would.
-     */
+    /** Returns the zones whose failure would lose quorum, sorted. Empty if any single voter's failure already would. */
     public List<String> fatalZones() {
         return mayLose() == 0
                 ? List.of()
@@ -70,11 +67,9 @@ public record FaultTolerance(List<Vote> votes) {
         if (reached() == votes.size()) {
             return Optional.empty();
         }
-        String survives =
-                mayLose() == 0 ? "no further loss" : "the loss of %d more".formatted(mayLose());
+        String survives = mayLose() == 0 ? "no further loss" : "the loss of %d more".formatted(mayLose());
         return Optional.of(
-                "%d of %d votes are available: the cluster survives %s."
-                        .formatted(reached(), votes.size(), survives));
+                "%d of %d votes are available: the cluster survives %s.".formatted(reached(), votes.size(), survives));
     }
 
     /** Returns whether a text came from {@link #warning}. */

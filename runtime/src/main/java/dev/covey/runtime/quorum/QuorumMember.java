@@ -5,8 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A member of the Raft group, as seen by the local member. Only the leader knows lag and last
- * contact.
+ * A member of the Raft group, as seen by the local member. Only the leader knows lag and last contact.
  *
  * @param leads whether it is the known leader
  * @param lag number of log entries that it is behind

@@ -41,7 +41,8 @@ public record QuorumView(
 
     /** The group as it would be without a node. */
     public QuorumView without(String node) {
-        List<QuorumMember> others = members.stream().filter(m -> !m.node().equals(node)).toList();
+        List<QuorumMember> others =
+                members.stream().filter(m -> !m.node().equals(node)).toList();
         return new QuorumView(self, leader, term, applied, committed, others, changing);
     }
 
@@ -56,9 +57,8 @@ public record QuorumView(
      * @param zones maps a node to its zone; empty if it has none
      */
     public FaultTolerance tolerance(UnaryOperator<String> zones) {
-        return new FaultTolerance(
-                voters().stream()
-                        .map(m -> new FaultTolerance.Vote(zones.apply(m.node()), isReachable(m)))
-                        .toList());
+        return new FaultTolerance(voters().stream()
+                .map(m -> new FaultTolerance.Vote(zones.apply(m.node()), isReachable(m)))
+                .toList());
     }
 }

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Caches decoded resources by row revision, so that large lists decode only what changed. Cleared
- * when full. Thread-safe.
+ * Caches decoded resources by row revision, so that large lists decode only what changed. Cleared when full.
+ * Thread-safe.
  */
 public final class ResourceCache {
 
@@ -23,9 +23,7 @@ public final class ResourceCache {
     Resource<ResourceSpec, ResourceStatus> read(Key key, StoreRow row, Optional<StoreRow> status) {
         long statusRevision = status.map(StoreRow::modRevision).orElse(0L);
         Entry entry = entries.get(key);
-        if (entry != null
-                && entry.spec() == row.modRevision()
-                && entry.status() == statusRevision) {
+        if (entry != null && entry.spec() == row.modRevision() && entry.status() == statusRevision) {
             return entry.resource();
         }
         Resource<ResourceSpec, ResourceStatus> resource = Resources.decode(key, row, status);

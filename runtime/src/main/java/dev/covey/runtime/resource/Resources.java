@@ -46,8 +46,7 @@ public final class Resources {
     }
 
     /** The resource with this id, if there is one. */
-    public <S extends ResourceSpec, T extends ResourceStatus> Optional<Resource<S, T>> get(
-            Type<S, T> type, String id) {
+    public <S extends ResourceSpec, T extends ResourceStatus> Optional<Resource<S, T>> get(Type<S, T> type, String id) {
         Key key = new Key(type.kind(), id);
         return view.get(key.specRow())
                 .map(row -> cache.read(key, row, view.get(key.statusRow())))
@@ -56,8 +55,7 @@ public final class Resources {
     }
 
     /** Returns the resource with this id, or throws a not-found problem. */
-    public <S extends ResourceSpec, T extends ResourceStatus> Resource<S, T> require(
-            Type<S, T> type, String id) {
+    public <S extends ResourceSpec, T extends ResourceStatus> Resource<S, T> require(Type<S, T> type, String id) {
         return get(type, id).orElseThrow(() -> missing(type.kind(), id));
     }
 
@@ -69,11 +67,8 @@ public final class Resources {
     }
 
     /** Returns the resource with this id or name, or throws a not-found problem. */
-    public <S extends ResourceSpec, T extends ResourceStatus> Resource<S, T> find(
-            Type<S, T> type, String idOrName) {
-        return get(type, idOrName)
-                .or(() -> named(type, idOrName))
-                .orElseThrow(() -> missing(type.kind(), idOrName));
+    public <S extends ResourceSpec, T extends ResourceStatus> Resource<S, T> find(Type<S, T> type, String idOrName) {
+        return get(type, idOrName).or(() -> named(type, idOrName)).orElseThrow(() -> missing(type.kind(), idOrName));
     }
 
     /** Returns the cluster that this store belongs to; empty during bootstrap. */
@@ -82,16 +77,14 @@ public final class Resources {
     }
 
     /** All resources of a kind, ordered by id. */
-    public <S extends ResourceSpec, T extends ResourceStatus> List<Resource<S, T>> list(
-            Type<S, T> type) {
+    public <S extends ResourceSpec, T extends ResourceStatus> List<Resource<S, T>> list(Type<S, T> type) {
         Kind kind = type.kind();
         Map<String, StoreRow> statuses = new HashMap<>();
         view.list(Key.statusPrefix(kind)).forEach(row -> statuses.put(row.id(), row));
         List<Resource<S, T>> all = new ArrayList<>();
         for (StoreRow row : view.list(Key.specPrefix(kind))) {
             Optional<StoreRow> status = Optional.ofNullable(statuses.get(row.id()));
-            Resource<ResourceSpec, ResourceStatus> resource =
-                    cache.read(new Key(kind, row.id()), row, status);
+            Resource<ResourceSpec, ResourceStatus> resource = cache.read(new Key(kind, row.id()), row, status);
             if (type.spec().isInstance(resource.spec())) {
                 all.add(typed(resource));
             }
@@ -107,24 +100,18 @@ public final class Resources {
 
     private static ProblemException missing(Kind kind, String name) {
         return new ProblemException(
-                new Problem.NotFound(
-                        kind, DisplayNames.abbreviated(name, DisplayNames.MAX_LENGTH)));
+                new Problem.NotFound(kind, DisplayNames.abbreviated(name, DisplayNames.MAX_LENGTH)));
     }
 
     /** Decodes one row pair without a view. */
-    static Resource<ResourceSpec, ResourceStatus> decode(
-            Key key, StoreRow row, Optional<StoreRow> status) {
-        return RowCodec.read(
-                key.kind(), row.value(), row.modRevision(), status.map(StoreRow::value));
+    static Resource<ResourceSpec, ResourceStatus> decode(Key key, StoreRow row, Optional<StoreRow> status) {
+        return RowCodec.read(key.kind(), row.value(), row.modRevision(), status.map(StoreRow::value));
     }
 
     /** Returns this cluster, or refuses as unavailable while it is still being created. */
     public Resource<OwnClusterSpec, ClusterStatus> needOwnCluster() {
         String why = "Expected a cluster, but it is still being created. Try again.";
         return ownCluster()
-                .orElseThrow(
-                        () ->
-                                new ProblemException(
-                                        new Problem.Unavailable(why, Duration.ofSeconds(1))));
+                .orElseThrow(() -> new ProblemException(new Problem.Unavailable(why, Duration.ofSeconds(1))));
     }
 }

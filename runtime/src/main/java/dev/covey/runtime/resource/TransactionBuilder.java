@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Builds a store transaction for a command or controller, adding preconditions that guard each
- * resource change against concurrent writes. Single-use and not thread-safe.
+ * Builds a store transaction for a command or controller, adding preconditions that guard each resource change against
+ * concurrent writes. Single-use and not thread-safe.
  */
 public final class TransactionBuilder {
 
@@ -66,9 +66,7 @@ public final class TransactionBuilder {
         return update(old, old.meta().next(), spec);
     }
 
-    /**
-     * Deletes a resource with its status and name, provided that it is unchanged since it was read.
-     */
+    /** Deletes a resource with its status and name, provided that it is unchanged since it was read. */
     public TransactionBuilder delete(Resource<?, ?> old) {
         Key key = old.key();
         expect(key.specRow(), old.revision());

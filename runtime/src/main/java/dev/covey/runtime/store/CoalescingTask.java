@@ -6,8 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a task serially on an executor, coalescing wake-ups that arrive during a run into one more
- * run. Wake-ups are never lost, and runs never nest. Thread-safe.
+ * Runs a task serially on an executor, coalescing wake-ups that arrive during a run into one more run. Wake-ups are
+ * never lost, and runs never nest. Thread-safe.
  */
 public final class CoalescingTask {
 
@@ -30,10 +30,7 @@ public final class CoalescingTask {
         }
     }
 
-    /**
-     * Runs an action inline, excluding the step meanwhile. Returns false instead if the step is
-     * running.
-     */
+    /** Runs an action inline, excluding the step meanwhile. Returns false instead if the step is running. */
     boolean unlessRunning(Runnable action) {
         if (!pending.compareAndSet(0, 1)) {
             return false;

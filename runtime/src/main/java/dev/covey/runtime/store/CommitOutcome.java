@@ -24,8 +24,8 @@ public sealed interface CommitOutcome {
     record NotLeader(Optional<String> leader) implements CommitOutcome {}
 
     /**
-     * It may or may not have been committed, now or later. Only a transaction with a request id may
-     * be sent again, under the same id.
+     * It may or may not have been committed, now or later. Only a transaction with a request id may be sent again,
+     * under the same id.
      */
     record Unknown(Optional<RequestId> id) implements CommitOutcome {}
 }

@@ -14,9 +14,7 @@ public record KeySpaceView(KeySpace keys) implements StoreView {
 
     /** Returns the keys of the rows under a prefix. */
     static KeyRange range(String prefix) {
-        return prefix.isEmpty()
-                ? new KeyRange(KeyRange.all().key(), RESERVED)
-                : KeyRange.prefix(Bytes.of(prefix));
+        return prefix.isEmpty() ? new KeyRange(KeyRange.all().key(), RESERVED) : KeyRange.prefix(Bytes.of(prefix));
     }
 
     @Override

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The row that names the active master. Each of that master's writes compares the row's revision,
- * so a deposed master cannot write.
+ * The row that names the active master. Each of that master's writes compares the row's revision, so a deposed master
+ * cannot write.
  *
  * @param revision the revision that wrote the row
  */
@@ -31,8 +31,8 @@ public record LeaderClaim(String node, Epoch epoch, long revision) {
     }
 
     /**
-     * Returns the transaction that replaces the claim in {@code keys} with a higher one. The new
-     * epoch takes the Raft term as its number where it can, so that operators can relate the two.
+     * Returns the transaction that replaces the claim in {@code keys} with a higher one. The new epoch takes the Raft
+     * term as its number where it can, so that operators can relate the two.
      */
     public static KvTransaction takeOver(KeySpace keys, String node, long term) {
         long number = Math.max(term, of(keys).map(old -> old.epoch().term() + 1).orElse(1L));

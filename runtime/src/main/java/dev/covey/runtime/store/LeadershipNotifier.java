@@ -8,8 +8,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notifies listeners of changes in the local member's leadership state, in order and without
- * duplicates. Thread-safe.
+ * Notifies listeners of changes in the local member's leadership state, in order and without duplicates. Thread-safe.
  */
 public final class LeadershipNotifier {
 

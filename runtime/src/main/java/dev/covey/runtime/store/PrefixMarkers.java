@@ -6,11 +6,11 @@ import dev.covey.kv.KvTransaction;
 import java.util.List;
 
 /**
- * Makes conditions on a prefix cheap. A range compare in etcd reads every key and misses deletions,
- * so each change also writes the marker row of its directory, and conditions compare the markers.
+ * Makes conditions on a prefix cheap. A range compare in etcd reads every key and misses deletions, so each change also
+ * writes the marker row of its directory, and conditions compare the markers.
  *
- * <p>A directory is a key up to its second slash, or its first if it has only one: {@code r/user/},
- * {@code c/}. A condition on any other prefix also fails for changes next to that prefix.
+ * <p>A directory is a key up to its second slash, or its first if it has only one: {@code r/user/}, {@code c/}. A
+ * condition on any other prefix also fails for changes next to that prefix.
  */
 final class PrefixMarkers {
 
@@ -30,8 +30,6 @@ final class PrefixMarkers {
         Bytes enclosing = markerOf(prefix);
         return below.contains(enclosing)
                 ? List.of(inner)
-                : List.of(
-                        inner,
-                        new KvTransaction.NotModifiedAfter(KeyRange.single(enclosing), since));
+                : List.of(inner, new KvTransaction.NotModifiedAfter(KeyRange.single(enclosing), since));
     }
 }

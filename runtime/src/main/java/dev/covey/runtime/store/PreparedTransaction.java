@@ -27,15 +27,15 @@ public record PreparedTransaction(StoreTransaction transaction, LeaderClaim clai
     }
 
     private Optional<CommitOutcome> earlier(KeySpace at) {
-        return Optional.ofNullable(transaction.requestId())
-                .flatMap(id -> RequestLog.outcome(at, id));
+        return Optional.ofNullable(transaction.requestId()).flatMap(id -> RequestLog.outcome(at, id));
     }
 
     private Optional<StoreRefusal> refusal() {
         if (transaction.epoch() != null && !claim.epoch().equals(transaction.epoch())) {
             return Optional.of(new StoreRefusal.StaleEpoch(Optional.of(claim.epoch())));
         }
-        int count = Math.max(transaction.conditions().size(), transaction.changes().size());
+        int count =
+                Math.max(transaction.conditions().size(), transaction.changes().size());
         if (count > StoreTransaction.MAX_CHANGES) {
             return Optional.of(new StoreRefusal.TooMany(count));
         }
@@ -46,16 +46,13 @@ public record PreparedTransaction(StoreTransaction transaction, LeaderClaim clai
             if (key.isEmpty() || key.compareTo(KeySpaceView.RESERVED) >= 0 || !seen.add(key)) {
                 return Optional.of(new StoreRefusal.Malformed(mutation.key()));
             }
-            bytes +=
-                    key.length()
-                            + (mutation instanceof RowMutation.Put put ? put.value().length : 0L);
+            bytes += key.length() + (mutation instanceof RowMutation.Put put ? put.value().length : 0L);
         }
         if (bytes > StoreTransaction.MAX_BYTES) {
             return Optional.of(new StoreRefusal.TooLarge(bytes));
         }
         return keys.heapBytes() + bytes > QUOTA_BYTES
-                        && transaction.changes().stream()
-                                .noneMatch(RowMutation.Delete.class::isInstance)
+                        && transaction.changes().stream().noneMatch(RowMutation.Delete.class::isInstance)
                 ? Optional.of(new StoreRefusal.NoSpace(keys.heapBytes(), QUOTA_BYTES))
                 : Optional.empty();
     }
@@ -90,9 +87,8 @@ public record PreparedTransaction(StoreTransaction transaction, LeaderClaim clai
     static List<KvTransaction.Compare> compares(CommitCondition condition) {
         return switch (condition) {
             case CommitCondition.RowAt(String key, long revision) ->
-                    List.of(new KvTransaction.ModifiedAt(Bytes.of(key), revision));
-            case CommitCondition.PrefixUnchanged(String prefix, long since) ->
-                    PrefixMarkers.unchanged(prefix, since);
+                List.of(new KvTransaction.ModifiedAt(Bytes.of(key), revision));
+            case CommitCondition.PrefixUnchanged(String prefix, long since) -> PrefixMarkers.unchanged(prefix, since);
         };
     }
 
@@ -110,12 +106,10 @@ public record PreparedTransaction(StoreTransaction transaction, LeaderClaim clai
         if (!current.equals(Optional.of(claim))) {
             return transaction.epoch() == null
                     ? new CommitOutcome.NotLeader(current.map(LeaderClaim::node))
-                    : new CommitOutcome.Refused(
-                            new StoreRefusal.StaleEpoch(current.map(LeaderClaim::epoch)));
+                    : new CommitOutcome.Refused(new StoreRefusal.StaleEpoch(current.map(LeaderClaim::epoch)));
         }
         StoreView view = new KeySpaceView(after);
-        return new CommitOutcome.Refused(
-                new StoreRefusal.Conflict(
-                        transaction.conditions().stream().filter(c -> !view.holds(c)).findFirst()));
+        return new CommitOutcome.Refused(new StoreRefusal.Conflict(
+                transaction.conditions().stream().filter(c -> !view.holds(c)).findFirst()));
     }
 }

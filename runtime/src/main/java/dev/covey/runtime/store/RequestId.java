@@ -4,12 +4,12 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * An idempotency key: the store records the outcome under (caller, id) and returns it instead of
- * applying a request twice. Rejected transactions are not recorded, so they can be rebuilt and
- * resent with the same id. (Preconditions guard against an earlier attempt that arrives late.)
+ * An idempotency key: the store records the outcome under (caller, id) and returns it instead of applying a request
+ * twice. Rejected transactions are not recorded, so they can be rebuilt and resent with the same id. (Preconditions
+ * guard against an earlier attempt that arrives late.)
  *
- * <p>Old ids are eventually pruned. {@code since} distinguishes a new id from a pruned one, because
- * the request can only have been applied after that revision.
+ * <p>Old ids are eventually pruned. {@code since} distinguishes a new id from a pruned one, because the request can
+ * only have been applied after that revision.
  *
  * @param caller the id's owner; ids are scoped per caller
  * @param id unique for the caller

@@ -37,9 +37,7 @@ public final class RequestLog {
                             ? new CommitOutcome.Done(row.modRevision(), true)
                             : new CommitOutcome.Refused(new StoreRefusal.RequestIdReused(id)));
         }
-        return id.since() < floor(keys)
-                ? Optional.of(new CommitOutcome.Unknown(Optional.of(id)))
-                : Optional.empty();
+        return id.since() < floor(keys) ? Optional.of(new CommitOutcome.Unknown(Optional.of(id))) : Optional.empty();
     }
 
     private static long floor(KeySpace keys) {
@@ -64,19 +62,16 @@ public final class RequestLog {
         return new KvTransaction.Write(FLOOR, Bytes.of(Long.toString(revision)));
     }
 
-    /**
-     * Returns a transaction that forgets the oldest {@code batch} requests if {@code keep} remain.
-     */
+    /** Returns a transaction that forgets the oldest {@code batch} requests if {@code keep} remain. */
     public static Optional<KvTransaction> prune(KeySpace keys, int keep, int batch) {
         List<KeyValue> rows = keys.list(KeyRange.prefix(Bytes.of(PREFIX)));
         if (rows.size() < keep + batch) {
             return Optional.empty();
         }
-        List<KeyValue> oldest =
-                rows.stream()
-                        .sorted(Comparator.comparingLong(KeyValue::modRevision))
-                        .limit(batch)
-                        .toList();
+        List<KeyValue> oldest = rows.stream()
+                .sorted(Comparator.comparingLong(KeyValue::modRevision))
+                .limit(batch)
+                .toList();
         List<KvTransaction.Write> writes = new ArrayList<>();
         oldest.forEach(row -> writes.add(new KvTransaction.Write(row.key(), null)));
         writes.add(forgetUpTo(oldest.getLast().modRevision()));

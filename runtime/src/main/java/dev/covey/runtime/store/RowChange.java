@@ -15,9 +15,7 @@ public record RowChange(String key, Optional<StoreRow> row, Optional<StoreRow> p
     public static RowChange of(KeyEvent event) {
         return new RowChange(
                 event.key().utf8(),
-                event.kind() == KeyEvent.Kind.PUT
-                        ? Optional.of(StoreRow.of(event.current()))
-                        : Optional.empty(),
+                event.kind() == KeyEvent.Kind.PUT ? Optional.of(StoreRow.of(event.current())) : Optional.empty(),
                 Optional.ofNullable(event.previous()).map(StoreRow::of));
     }
 

@@ -5,11 +5,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * Reads, writes and watches the cluster's replicated database through the local member. Thread-safe
- * and non-blocking.
+ * Reads, writes and watches the cluster's replicated database through the local member. Thread-safe and non-blocking.
  *
- * <p>A write is acknowledged only after a majority has it on disk. Confirmed views and writes are
- * strictly serializable. A plain {@link #view()} may be stale but never shows uncommitted data.
+ * <p>A write is acknowledged only after a majority has it on disk. Confirmed views and writes are strictly
+ * serializable. A plain {@link #view()} may be stale but never shows uncommitted data.
  */
 public interface Store {
 
@@ -17,24 +16,21 @@ public interface Store {
     StoreView view();
 
     /**
-     * Returns a view with every write acknowledged before this call. Works on any member that can
-     * reach the leader, and fails with {@link UnavailableException} if leadership cannot be
-     * confirmed.
+     * Returns a view with every write acknowledged before this call. Works on any member that can reach the leader, and
+     * fails with {@link UnavailableException} if leadership cannot be confirmed.
      */
     CompletionStage<StoreView> confirmedView();
 
     /**
-     * Applies the changes atomically if all conditions hold. Works only on the active master. Once
-     * the transaction is committed or rejected, {@link #view()} is at least as new as that
-     * decision.
+     * Applies the changes atomically if all conditions hold. Works only on the active master. Once the transaction is
+     * committed or rejected, {@link #view()} is at least as new as that decision.
      */
     CompletionStage<CommitOutcome> commit(StoreTransaction transaction);
 
     /**
-     * Delivers every later commit that touches a range, in order, each once and whole, one call at
-     * a time. After {@link WatchBatch.CutOff} or {@link WatchBatch.Compacted} nothing more comes:
-     * list again and watch from there. The consumer must not block for long; where it runs is the
-     * store's choice.
+     * Delivers every later commit that touches a range, in order, each once and whole, one call at a time. After
+     * {@link WatchBatch.CutOff} or {@link WatchBatch.Compacted} nothing more comes: list again and watch from there.
+     * The consumer must not block for long; where it runs is the store's choice.
      *
      * @param after the last revision the caller has seen; 0 for all there is
      * @throws dev.covey.model.ProblemException if this member has too many watches already

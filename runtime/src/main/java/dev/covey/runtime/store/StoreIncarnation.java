@@ -10,10 +10,10 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Identifies the life of a database between restores and forced recoveries. A new cluster has
- * incarnation 1. A later one consists of its starting time and a random number, so two that start
- * from the same data differ, and the later one is higher. Its revisions start there too, so no
- * client can mistake another incarnation's revision for a current one (decision 43).
+ * Identifies the life of a database between restores and forced recoveries. A new cluster has incarnation 1. A later
+ * one consists of its starting time and a random number, so two that start from the same data differ, and the later one
+ * is higher. Its revisions start there too, so no client can mistake another incarnation's revision for a current one
+ * (decision 43).
  */
 public final class StoreIncarnation {
 
@@ -44,18 +44,15 @@ public final class StoreIncarnation {
     /** Picks the incarnation that follows a database's. It is higher even if the clock is wrong. */
     public static long choose(KeySpace old, Instant now, IdGenerator ids) {
         long seconds = Math.clamp(Duration.between(ORIGIN, now).toSeconds(), 0, MAX_SECONDS);
-        return Math.max(old.revision() + MIN_LEAP, seconds << RANDOM_BITS)
-                + ids.below(1L << RANDOM_BITS);
+        return Math.max(old.revision() + MIN_LEAP, seconds << RANDOM_BITS) + ids.below(1L << RANDOM_BITS);
     }
 
     /** Returns the same rows in a higher incarnation, without claim, request ids and history. */
     public static KeySpace next(KeySpace old, long incarnation) {
         long first = Math.max(incarnation, old.revision() + MIN_LEAP);
         return KeySpace.of(first, old.list(KeySpaceView.range("")))
-                .apply(
-                        List.of(
-                                RequestLog.forgetUpTo(first),
-                                new KvTransaction.Write(
-                                        ROW, Bytes.of(Long.toString(incarnation)))));
+                .apply(List.of(
+                        RequestLog.forgetUpTo(first),
+                        new KvTransaction.Write(ROW, Bytes.of(Long.toString(incarnation)))));
     }
 }

@@ -17,20 +17,16 @@ public sealed interface StoreRefusal {
     record Conflict(Optional<CommitCondition> failed) implements StoreRefusal {
         /** Returns the row or prefix that changed. */
         public String key() {
-            return failed.map(
-                            condition ->
-                                    switch (condition) {
-                                        case CommitCondition.RowAt row -> row.key();
-                                        case CommitCondition.PrefixUnchanged rows -> rows.prefix();
-                                    })
+            return failed.map(condition -> switch (condition) {
+                        case CommitCondition.RowAt row -> row.key();
+                        case CommitCondition.PrefixUnchanged rows -> rows.prefix();
+                    })
                     .orElse("");
         }
 
         @Override
         public String message() {
-            return "Expected '"
-                    + key()
-                    + "' to be unchanged since it was read, but it changed. Read it again.";
+            return "Expected '" + key() + "' to be unchanged since it was read, but it changed. Read it again.";
         }
     }
 
@@ -75,22 +71,16 @@ public sealed interface StoreRefusal {
     record RequestIdReused(RequestId id) implements StoreRefusal {
         @Override
         public String message() {
-            return "Expected request id '%s' to be new, but it was used for another request."
-                            .formatted(id.id())
+            return "Expected request id '%s' to be new, but it was used for another request.".formatted(id.id())
                     + " Choose a new one.";
         }
     }
 
-    /**
-     * The transaction is invalid, for example because it changes a row twice. This is a bug in the
-     * caller.
-     */
+    /** The transaction is invalid, for example because it changes a row twice. This is a bug in the caller. */
     record Malformed(String key) implements StoreRefusal {
         @Override
         public String message() {
-            return "Expected a well-formed change, but '"
-                    + key
-                    + "' is empty, reserved or repeated.";
+            return "Expected a well-formed change, but '" + key + "' is empty, reserved or repeated.";
         }
     }
 }

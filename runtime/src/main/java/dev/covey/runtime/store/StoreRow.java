@@ -12,17 +12,11 @@ import java.util.Arrays;
  * @param version starts at 1 and is incremented by each put
  */
 @SuppressWarnings("ArrayRecordComponent") // the bytes are shared with the store, not copied
-public record StoreRow(
-        String key, byte[] value, long createRevision, long modRevision, long version) {
+public record StoreRow(String key, byte[] value, long createRevision, long modRevision, long version) {
 
     /** Converts a key-value pair to a row. */
     public static StoreRow of(KeyValue kv) {
-        return new StoreRow(
-                kv.key().utf8(),
-                kv.value().shared(),
-                kv.createRevision(),
-                kv.modRevision(),
-                kv.version());
+        return new StoreRow(kv.key().utf8(), kv.value().shared(), kv.createRevision(), kv.modRevision(), kv.version());
     }
 
     /** Returns the last segment of the key, which is the resource id. */

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Row changes that the store applies atomically, at one revision, if every condition holds. Each
- * row may be changed once.
+ * Row changes that the store applies atomically, at one revision, if every condition holds. Each row may be changed
+ * once.
  *
  * @param epoch a controller's fencing token, which must match the stored claim
  * @param requestId makes retries idempotent
@@ -35,10 +35,7 @@ public record StoreTransaction(
 
     /** A transaction without epoch and request id. */
     public static StoreTransaction of(
-            List<CommitCondition> conditions,
-            List<RowMutation> changes,
-            String actor,
-            String reason) {
+            List<CommitCondition> conditions, List<RowMutation> changes, String actor, String reason) {
         return new StoreTransaction(conditions, changes, null, null, actor, reason);
     }
 

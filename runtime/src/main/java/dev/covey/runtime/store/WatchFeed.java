@@ -29,12 +29,7 @@ class WatchFeed implements StoreWatch {
     /** Everything up to this revision is delivered. Written only while the step runs. */
     private volatile long delivered;
 
-    WatchFeed(
-            KeyRange keys,
-            long after,
-            Supplier<KeySpace> states,
-            Consumer<WatchBatch> consumer,
-            Executor executor) {
+    WatchFeed(KeyRange keys, long after, Supplier<KeySpace> states, Consumer<WatchBatch> consumer, Executor executor) {
         this.keys = keys;
         this.delivered = Math.max(KeySpace.EMPTY.revision(), after);
         this.states = states;
@@ -47,9 +42,7 @@ class WatchFeed implements StoreWatch {
         task.wake();
     }
 
-    /**
-     * Schedules delivery of a commit, or skips it without a wake-up if it touches no watched key.
-     */
+    /** Schedules delivery of a commit, or skips it without a wake-up if it touches no watched key. */
     void offer(KeySpaceCommit commit) {
         boolean touched = commit.events().stream().anyMatch(event -> keys.contains(event.key()));
         if (touched || !task.unlessRunning(() -> skip(commit.revision()))) {

@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Manages the store watches of one member. Each reads from its own position in the shared history,
- * so slow watches cost no extra memory and any watch can start in the past. Thread-safe.
+ * Manages the store watches of one member. Each reads from its own position in the shared history, so slow watches cost
+ * no extra memory and any watch can start in the past. Thread-safe.
  */
 public final class WatchRegistry implements AutoCloseable {
 
@@ -42,20 +42,16 @@ public final class WatchRegistry implements AutoCloseable {
      */
     public StoreWatch open(KeyRange keys, long after, Consumer<WatchBatch> consumer) {
         if (feeds.size() >= MAX_WATCHES) {
-            throw new ProblemException(
-                    new Problem.LimitReached(
-                            "watches",
-                            "Expected at most %d watches on a member. Close some first."
-                                    .formatted(MAX_WATCHES)));
+            throw new ProblemException(new Problem.LimitReached(
+                    "watches", "Expected at most %d watches on a member. Close some first.".formatted(MAX_WATCHES)));
         }
-        WatchFeed feed =
-                new WatchFeed(keys, after, states, consumer, executor) {
-                    @Override
-                    public void close() {
-                        feeds.remove(this);
-                        super.close();
-                    }
-                };
+        WatchFeed feed = new WatchFeed(keys, after, states, consumer, executor) {
+            @Override
+            public void close() {
+                feeds.remove(this);
+                super.close();
+            }
+        };
         feeds.add(feed);
         feed.wake();
         return feed;
@@ -68,8 +64,7 @@ public final class WatchRegistry implements AutoCloseable {
             feeds.forEach(WatchFeed::wake);
             return;
         }
-        for (KeySpaceCommit commit :
-                keys.commitsAfter(revision, KeyRange.all(), Integer.MAX_VALUE)) {
+        for (KeySpaceCommit commit : keys.commitsAfter(revision, KeyRange.all(), Integer.MAX_VALUE)) {
             feeds.forEach(feed -> feed.offer(commit));
         }
     }

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs tasks one at a time in submission order, borrowing a thread from another executor while any
- * are queued. A failure is logged and does not block later tasks. Thread-safe.
+ * Runs tasks one at a time in submission order, borrowing a thread from another executor while any are queued. A
+ * failure is logged and does not block later tasks. Thread-safe.
  */
 public final class SerialExecutor implements Executor {
 

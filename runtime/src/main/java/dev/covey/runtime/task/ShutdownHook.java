@@ -5,8 +5,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Supports graceful shutdown: when the JVM starts to exit, it releases a waiting thread and delays
- * the exit until {@link #done()} or a timeout. Thread-safe.
+ * Supports graceful shutdown: when the JVM starts to exit, it releases a waiting thread and delays the exit until
+ * {@link #done()} or a timeout. Thread-safe.
  */
 public final class ShutdownHook {
 

@@ -7,11 +7,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drives a state machine on a dedicated thread: runs a step, then sleeps until the next is due or
- * it is woken. A failed step is logged and retried after a pause.
+ * Drives a state machine on a dedicated thread: runs a step, then sleeps until the next is due or it is woken. A failed
+ * step is logged and retried after a pause.
  *
- * <p>It uses a platform thread because virtual threads are not preempted: two busy loops would
- * starve all requests on a two-core machine.
+ * <p>It uses a platform thread because virtual threads are not preempted: two busy loops would starve all requests on a
+ * two-core machine.
  */
 public final class StepLoop implements AutoCloseable {
 
@@ -27,10 +27,7 @@ public final class StepLoop implements AutoCloseable {
     /** A state machine that the loop advances one step at a time. */
     @FunctionalInterface
     public interface Step {
-        /**
-         * Does the work that is due and returns how long to sleep. {@code now} is monotonic
-         * nanoseconds.
-         */
+        /** Does the work that is due and returns how long to sleep. {@code now} is monotonic nanoseconds. */
         Duration step(long now);
     }
 

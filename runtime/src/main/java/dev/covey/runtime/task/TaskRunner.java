@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs background tasks and timers on virtual threads, and logs their failures. Closing interrupts
- * running tasks and drops later ones. Thread-safe.
+ * Runs background tasks and timers on virtual threads, and logs their failures. Closing interrupts running tasks and
+ * drops later ones. Thread-safe.
  */
 public final class TaskRunner implements Executor, AutoCloseable {
 
@@ -24,15 +24,12 @@ public final class TaskRunner implements Executor, AutoCloseable {
 
     /** Creates a runner whose thread names start with {@code name}. */
     public TaskRunner(String name) {
-        this.threads =
-                Executors.newThreadPerTaskExecutor(
-                        Thread.ofVirtual().name(name + "-", 0).factory());
-        this.heavy =
-                Executors.newThreadPerTaskExecutor(
-                        Thread.ofPlatform().daemon().name(name + "-heavy-", 0).factory());
-        this.timer =
-                new ScheduledThreadPoolExecutor(
-                        1, Thread.ofPlatform().daemon().name(name + "-timer").factory());
+        this.threads = Executors.newThreadPerTaskExecutor(
+                Thread.ofVirtual().name(name + "-", 0).factory());
+        this.heavy = Executors.newThreadPerTaskExecutor(
+                Thread.ofPlatform().daemon().name(name + "-heavy-", 0).factory());
+        this.timer = new ScheduledThreadPoolExecutor(
+                1, Thread.ofPlatform().daemon().name(name + "-timer").factory());
         timer.setRemoveOnCancelPolicy(true);
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
@@ -43,10 +40,7 @@ public final class TaskRunner implements Executor, AutoCloseable {
         on(threads, task);
     }
 
-    /**
-     * Runs a long task on a platform thread. Virtual threads are not preempted, so there it would
-     * delay other work.
-     */
+    /** Runs a long task on a platform thread. Virtual threads are not preempted, so there it would delay other work. */
     public void executeHeavy(Runnable task) {
         on(heavy, task);
     }

@@ -7,9 +7,7 @@ import java.time.InstantSource;
 /** Provides monotonic and wall clock time, and can be replaced in tests. Thread-safe. */
 public interface Clock extends InstantSource {
 
-    /**
-     * Monotonic nanoseconds from an arbitrary origin; never steps, not comparable between nodes.
-     */
+    /** Monotonic nanoseconds from an arbitrary origin; never steps, not comparable between nodes. */
     long nanos();
 
     /** The wall clock: may step at any moment. */

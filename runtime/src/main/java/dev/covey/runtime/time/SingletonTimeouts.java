@@ -3,12 +3,11 @@ package dev.covey.runtime.time;
 import java.time.Duration;
 
 /**
- * The lease timeouts that keep a singleton instance from running twice when its worker is
- * partitioned. The worker counts from when it <em>sent</em> the last acknowledged heartbeat.
- * Masters count from when they <em>received</em> the last one, which is later; a new active master
- * counts from its claim, which is later still. Both use monotonic clocks, whose rates may differ:
- * {@link #DEAD} × (1 + {@link #RATE_ERROR}) / (1 - {@link #RATE_ERROR}) must be less than {@link
- * #RESCHEDULED}.
+ * The lease timeouts that keep a singleton instance from running twice when its worker is partitioned. The worker
+ * counts from when it <em>sent</em> the last acknowledged heartbeat. Masters count from when they <em>received</em> the
+ * last one, which is later; a new active master counts from its claim, which is later still. Both use monotonic clocks,
+ * whose rates may differ: {@link #DEAD} × (1 + {@link #RATE_ERROR}) / (1 - {@link #RATE_ERROR}) must be less than
+ * {@link #RESCHEDULED}.
  */
 public final class SingletonTimeouts {
 
@@ -22,8 +21,8 @@ public final class SingletonTimeouts {
     public static final Duration DEAD = Duration.ofSeconds(11);
 
     /**
-     * When masters stop renewing the already expired lease and record that in the database, which
-     * must precede rescheduling.
+     * When masters stop renewing the already expired lease and record that in the database, which must precede
+     * rescheduling.
      */
     public static final Duration WITHDRAWN = Duration.ofSeconds(9);
 

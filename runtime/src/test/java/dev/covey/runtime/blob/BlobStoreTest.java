@@ -18,7 +18,8 @@ final class BlobStoreTest {
     private static final byte[] CONTENT = "what is to be kept".getBytes(StandardCharsets.UTF_8);
     private static final int LENGTH = CONTENT.length;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private static String digest() throws Exception {
         return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(CONTENT));
@@ -30,11 +31,14 @@ final class BlobStoreTest {
 
     @Test
     void whatCameInPartsIsThereAsAWholeAlsoAfterARestart() throws Exception {
-        assertThat(new BlobStore(directory).append(digest(), LENGTH, 0, part(0, 5))).isEqualTo(5);
+        assertThat(new BlobStore(directory).append(digest(), LENGTH, 0, part(0, 5)))
+                .isEqualTo(5);
         BlobStore again = new BlobStore(directory);
         assertThat(again.receivedBytes(digest())).isEqualTo(5);
         assertThat(again.append(digest(), LENGTH, 3, part(3, 9))).isEqualTo(9);
-        assertThat(again.append(digest(), LENGTH, 0, part(0, 4))).as("once more").isEqualTo(9);
+        assertThat(again.append(digest(), LENGTH, 0, part(0, 4)))
+                .as("once more")
+                .isEqualTo(9);
         assertThat(again.find(digest())).isEmpty();
         assertThat(again.append(digest(), LENGTH, 9, part(9, LENGTH))).isEqualTo(LENGTH);
         assertThat(again.find(digest()).orElseThrow()).hasBinaryContent(CONTENT);
@@ -44,10 +48,8 @@ final class BlobStoreTest {
     @Test
     void nothingIsTakenThatDoesNotFit() throws Exception {
         BlobStore blobs = new BlobStore(directory);
-        assertThatThrownBy(() -> blobs.append(digest(), LENGTH, 3, part(3, 9)))
-                .isInstanceOf(IOException.class);
-        assertThatThrownBy(() -> blobs.append(digest(), 4, 0, part(0, 5)))
-                .isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> blobs.append(digest(), LENGTH, 3, part(3, 9))).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> blobs.append(digest(), 4, 0, part(0, 5))).isInstanceOf(IOException.class);
         blobs.append(digest(), LENGTH, 0, part(1, 2));
         assertThatThrownBy(() -> blobs.append(digest(), LENGTH, 1, part(1, LENGTH)))
                 .hasMessageContaining("digest");

@@ -201,9 +201,7 @@ class ClusterTimeTest {
         clock.advance(Duration.ofSeconds(30));
         ClusterTime.Mark mark = time.mark().orElseThrow();
         assertThat(mark.time()).isEqualTo(right.plusSeconds(30));
-        assertThat(time.jump())
-                .map(ClockJump::why)
-                .contains("is ahead of the last recorded time by 365 d");
+        assertThat(time.jump()).map(ClockJump::why).contains("is ahead of the last recorded time by 365 d");
 
         clock.step(Duration.ofDays(-365));
         ClusterTime next = new ClusterTime(clock);
@@ -224,24 +222,22 @@ class ClusterTimeTest {
 
     @Test
     void alone_a_month_of_downtime_is_believed_if_ntp_keeps_the_clock() {
-        ClusterTime kept =
-                new ClusterTime(
-                        new Clock() {
-                            @Override
-                            public long nanos() {
-                                return clock.nanos();
-                            }
+        ClusterTime kept = new ClusterTime(new Clock() {
+            @Override
+            public long nanos() {
+                return clock.nanos();
+            }
 
-                            @Override
-                            public Instant instant() {
-                                return clock.instant();
-                            }
+            @Override
+            public Instant instant() {
+                return clock.instant();
+            }
 
-                            @Override
-                            public boolean isSynchronized() {
-                                return true;
-                            }
-                        });
+            @Override
+            public boolean isSynchronized() {
+                return true;
+            }
+        });
         recorded(START.minus(Duration.ofDays(30)));
         kept.resume(new ClusterTime.Mark(START.minus(Duration.ofDays(30)), 0));
         kept.begin(store.view(), false);

@@ -37,8 +37,7 @@ class ControllerEngineTest {
     private record Call(String id, String row) implements Effect {}
 
     /** Copies the rows {@code in/KEY} to {@code out/KEY}. */
-    private record Copier(
-            String name, BiFunction<String, ReconcileContext, ReconcilePlan> judgement)
+    private record Copier(String name, BiFunction<String, ReconcileContext, ReconcilePlan> judgement)
             implements Controller {
         @Override
         public Set<String> inputs() {
@@ -76,26 +75,18 @@ class ControllerEngineTest {
             return ReconcilePlan.NOTHING;
         }
         byte[] value = Bytes.of(wanted).toArray();
-        return ReconcilePlan.of(
-                context.newTransaction().put("out/" + key, value), "copy " + wanted);
+        return ReconcilePlan.of(context.newTransaction().put("out/" + key, value), "copy " + wanted);
     }
 
     private ControllerEngine engine(BiFunction<String, ReconcileContext, ReconcilePlan> judgement) {
-        EffectExecutor executor =
-                (effect, scope) -> {
-                    CompletableFuture<String> end = new CompletableFuture<>();
-                    started.add(new Started(effect, scope, end));
-                    return end;
-                };
-        ControllerEngine.Ports ports =
-                new ControllerEngine.Ports(
-                        store,
-                        new ResourceCache(),
-                        new ClusterTime(clock),
-                        new SeededIdGenerator(1),
-                        executor);
-        ControllerRegistry registry =
-                new ControllerRegistry(List.of(new Copier("copier", judgement)));
+        EffectExecutor executor = (effect, scope) -> {
+            CompletableFuture<String> end = new CompletableFuture<>();
+            started.add(new Started(effect, scope, end));
+            return end;
+        };
+        ControllerEngine.Ports ports = new ControllerEngine.Ports(
+                store, new ResourceCache(), new ClusterTime(clock), new SeededIdGenerator(1), executor);
+        ControllerRegistry registry = new ControllerRegistry(List.of(new Copier("copier", judgement)));
         return new ControllerEngine(EPOCH, registry, ports, () -> {}, journal::add).start();
     }
 
@@ -209,12 +200,10 @@ class ControllerEngineTest {
     void a_key_is_looked_at_again_when_it_asked_for_it() {
         store.put("in/a", "1");
         List<Long> looks = new ArrayList<>();
-        ControllerEngine engine =
-                engine(
-                        (key, context) -> {
-                            looks.add(Duration.ofNanos(context.nanos()).toSeconds());
-                            return ReconcilePlan.later(Duration.ofSeconds(30));
-                        });
+        ControllerEngine engine = engine((key, context) -> {
+            looks.add(Duration.ofNanos(context.nanos()).toSeconds());
+            return ReconcilePlan.later(Duration.ofSeconds(30));
+        });
         for (int i = 0; i < 61; i++) {
             engine.step(clock.nanos());
             clock.advance(Duration.ofSeconds(1));
@@ -227,14 +216,12 @@ class ControllerEngineTest {
     void a_controller_that_throws_does_not_stop_the_others_keys() {
         store.put("in/a", "1");
         store.put("in/b", "1");
-        settle(
-                engine(
-                        (key, context) -> {
-                            if (key.equals("a")) {
-                                throw new IllegalStateException("on purpose");
-                            }
-                            return copy(key, context);
-                        }));
+        settle(engine((key, context) -> {
+            if (key.equals("a")) {
+                throw new IllegalStateException("on purpose");
+            }
+            return copy(key, context);
+        }));
 
         assertThat(store.text("out/b")).isEqualTo("1");
     }
@@ -271,8 +258,7 @@ class ControllerEngineTest {
         for (EffectUpdate update : context.news()) {
             if (!(update instanceof EffectUpdate.Progress)) {
                 byte[] value = Bytes.of(update.getClass().getSimpleName()).toArray();
-                return ReconcilePlan.of(
-                                context.newTransaction().put("out/" + key + "/end", value), "ended")
+                return ReconcilePlan.of(context.newTransaction().put("out/" + key + "/end", value), "ended")
                         .with(new Call("never", "in/" + key));
             }
         }
@@ -307,10 +293,7 @@ class ControllerEngineTest {
     void an_effect_whose_row_is_from_an_earlier_reign_does_not_start() {
         store.put("in/a", "1");
         store.put("out/a", "1");
-        settle(
-                engine(
-                        (key, context) ->
-                                ReconcilePlan.NOTHING.with(new Call("call " + key, "out/" + key))));
+        settle(engine((key, context) -> ReconcilePlan.NOTHING.with(new Call("call " + key, "out/" + key))));
 
         assertThat(started).isEmpty();
     }
@@ -334,14 +317,10 @@ class ControllerEngineTest {
     @Test
     void a_plan_that_writes_what_is_anothers_is_not_committed() {
         store.put("in/a", "1");
-        settle(
-                engine(
-                        (key, context) -> {
-                            context.view().get("r/node/x");
-                            return ReconcilePlan.of(
-                                    context.newTransaction().put("r/node/x", new byte[0]),
-                                    "trespass");
-                        }));
+        settle(engine((key, context) -> {
+            context.view().get("r/node/x");
+            return ReconcilePlan.of(context.newTransaction().put("r/node/x", new byte[0]), "trespass");
+        }));
 
         assertThat(store.transactions).isEmpty();
     }
@@ -349,12 +328,8 @@ class ControllerEngineTest {
     @Test
     void a_plan_that_asserts_nothing_it_changes_is_not_committed() {
         store.put("in/a", "1");
-        settle(
-                engine(
-                        (key, context) ->
-                                ReconcilePlan.of(
-                                        context.newTransaction().put("out/x", new byte[0]),
-                                        "blind")));
+        settle(engine(
+                (key, context) -> ReconcilePlan.of(context.newTransaction().put("out/x", new byte[0]), "blind")));
 
         assertThat(store.transactions).isEmpty();
     }

@@ -55,18 +55,14 @@ public final class EngineFixture {
     private ControllerEngine start() {
         time.begin(store.view(), false);
         Epoch epoch = store.leadershipState().epoch().orElseThrow();
-        EffectExecutor executor =
-                (effect, scope) -> {
-                    CompletableFuture<String> end = new CompletableFuture<>();
-                    started.add(new Started(effect, scope, end));
-                    return end;
-                };
+        EffectExecutor executor = (effect, scope) -> {
+            CompletableFuture<String> end = new CompletableFuture<>();
+            started.add(new Started(effect, scope, end));
+            return end;
+        };
         ControllerEngine.Ports ports =
-                new ControllerEngine.Ports(
-                        store, new ResourceCache(), time, new SeededIdGenerator(1), executor);
-        return new ControllerEngine(
-                        epoch, new ControllerRegistry(controllers), ports, () -> {}, journal::add)
-                .start();
+                new ControllerEngine.Ports(store, new ResourceCache(), time, new SeededIdGenerator(1), executor);
+        return new ControllerEngine(epoch, new ControllerRegistry(controllers), ports, () -> {}, journal::add).start();
     }
 
     /** The same member begins a new reign with a new engine. */
@@ -97,8 +93,7 @@ public final class EngineFixture {
     public EngineFixture pass(Duration time) {
         Duration left = time;
         while (left.isPositive()) {
-            Duration step =
-                    left.compareTo(Duration.ofSeconds(1)) < 0 ? left : Duration.ofSeconds(1);
+            Duration step = left.compareTo(Duration.ofSeconds(1)) < 0 ? left : Duration.ofSeconds(1);
             clock.advance(step);
             left = left.minus(step);
             settle();

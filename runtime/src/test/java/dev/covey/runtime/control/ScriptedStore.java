@@ -27,8 +27,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * A store in one map whose answers a test writes: each planned fate replaces the true outcome of
- * the next commit. For one thread.
+ * A store in one map whose answers a test writes: each planned fate replaces the true outcome of the next commit. For
+ * one thread.
  */
 public final class ScriptedStore implements Store, StoreLeadership {
     /** What becomes of a commit. */
@@ -162,8 +162,7 @@ public final class ScriptedStore implements Store, StoreLeadership {
 
     @Override
     public LeadershipState leadershipState() {
-        return new LeadershipState(
-                LeadershipState.Role.LEADER, Optional.of(claimed), Optional.empty());
+        return new LeadershipState(LeadershipState.Role.LEADER, Optional.of(claimed), Optional.empty());
     }
 
     @Override

@@ -18,8 +18,7 @@ class ConnectionLimiterTest {
 
     @Test
     void aNetworkOverItsLimitLosesItsOldestConnection() {
-        List.of("2001:db8:0:1::1", "2001:db8::1", "2001:db8::2", "2001:db8::3")
-                .forEach(this::connect);
+        List.of("2001:db8:0:1::1", "2001:db8::1", "2001:db8::2", "2001:db8::3").forEach(this::connect);
         assertThat(closed).containsExactly("2001:db8::1");
     }
 

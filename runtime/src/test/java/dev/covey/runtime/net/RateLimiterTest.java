@@ -18,7 +18,8 @@ class RateLimiterTest {
     void aNetworkGetsItsBurstAndThenItsRate() {
         assertThat(limiter.tryAcquire(CLIENT, 10)).isTrue();
         assertThat(limiter.tryAcquire(InetAddress.ofLiteral("2001:db8::2"), 1)).isFalse();
-        assertThat(limiter.tryAcquire(InetAddress.ofLiteral("2001:db8:0:1::1"), 1)).isTrue();
+        assertThat(limiter.tryAcquire(InetAddress.ofLiteral("2001:db8:0:1::1"), 1))
+                .isTrue();
         clock.advance(Duration.ofSeconds(1));
         assertThat(limiter.tryAcquire(CLIENT, 3)).isFalse();
         assertThat(limiter.tryAcquire(CLIENT, 2)).isTrue();

@@ -19,16 +19,13 @@ class SocketAcceptorTest {
         try (TaskRunner tasks = new TaskRunner("acceptor");
                 ServerSocket listener = new ServerSocket(0, 1, loopback);
                 Socket client = new Socket(loopback, listener.getLocalPort())) {
-            var acceptor =
-                    new SocketAcceptor(
-                            new ConnectionLimiter(1, 1),
-                            RateLimiter.forConnections(new FakeClock()),
-                            Duration.ofMillis(10),
-                            tasks);
-            tasks.executeHeavy(
-                    () ->
-                            acceptor.serve(
-                                    listener, socket -> socket.getInputStream().readAllBytes()));
+            var acceptor = new SocketAcceptor(
+                    new ConnectionLimiter(1, 1),
+                    RateLimiter.forConnections(new FakeClock()),
+                    Duration.ofMillis(10),
+                    tasks);
+            tasks.executeHeavy(() ->
+                    acceptor.serve(listener, socket -> socket.getInputStream().readAllBytes()));
             client.setSoTimeout(30_000);
             assertThat(client.getInputStream().read()).isNegative();
         }

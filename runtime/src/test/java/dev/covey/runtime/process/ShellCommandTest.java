@@ -18,11 +18,9 @@ final class ShellCommandTest {
     }
 
     @Test
-    void aCommandSeesOnlyTheGivenEnvironmentAndCannotControlTheTerminal()
-            throws InterruptedException {
-        var result =
-                new ShellCommand(List.of(), Duration.ofSeconds(30))
-                        .run("printf \"$HOME$FILE\\033c\" >&2; exit 3", Map.of("FILE", "a"));
+    void aCommandSeesOnlyTheGivenEnvironmentAndCannotControlTheTerminal() throws InterruptedException {
+        var result = new ShellCommand(List.of(), Duration.ofSeconds(30))
+                .run("printf \"$HOME$FILE\\033c\" >&2; exit 3", Map.of("FILE", "a"));
         assertThat(result).isEqualTo(new ShellCommand.Result(3, "a c"));
     }
 }

@@ -12,10 +12,9 @@ import org.junit.jupiter.api.Test;
 class FaultToleranceTest {
 
     private static final int LARGEST = 5;
-    private static final List<Vote> KINDS =
-            Stream.of("", "a", "b", "c")
-                    .flatMap(zone -> Stream.of(new Vote(zone, true), new Vote(zone, false)))
-                    .toList();
+    private static final List<Vote> KINDS = Stream.of("", "a", "b", "c")
+            .flatMap(zone -> Stream.of(new Vote(zone, true), new Vote(zone, false)))
+            .toList();
 
     @Test
     void whatItSaysIsWhatHappens() {

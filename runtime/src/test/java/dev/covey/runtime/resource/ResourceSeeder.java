@@ -29,8 +29,8 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * Writes resources as the API would, for tests and simulations. Ids are names; secrets are "sealed"
- * by a prefix, see {@link #open}. The store must commit at once.
+ * Writes resources as the API would, for tests and simulations. Ids are names; secrets are "sealed" by a prefix, see
+ * {@link #open}. The store must commit at once.
  */
 public final class ResourceSeeder {
     private static final Instant BORN = Instant.parse("2030-01-01T00:00:00Z");
@@ -65,15 +65,8 @@ public final class ResourceSeeder {
 
     /** Has a cluster send mail through this machine. */
     public ResourceSeeder mail(String cluster, String... to) {
-        MailSettings settings =
-                new MailSettings(
-                        "127.0.0.1",
-                        25,
-                        MailSettings.Security.NONE,
-                        "",
-                        Optional.empty(),
-                        "covey@example.org",
-                        List.of(to));
+        MailSettings settings = new MailSettings(
+                "127.0.0.1", 25, MailSettings.Security.NONE, "", Optional.empty(), "covey@example.org", List.of(to));
         return change(Type.OWN_CLUSTER, cluster, spec -> spec.with(Optional.of(settings)));
     }
 
@@ -125,8 +118,7 @@ public final class ResourceSeeder {
     }
 
     /** What a user is given; 0 for no limit. */
-    public static UserSpec userSpec(
-            long number, long limit, Optional<Instant> expiresAt, String... routes) {
+    public static UserSpec userSpec(long number, long limit, Optional<Instant> expiresAt, String... routes) {
         return new UserSpec(
                 number,
                 true,
@@ -142,9 +134,7 @@ public final class ResourceSeeder {
 
     /** A resource whose name is its id. */
     public ResourceSeeder create(String id, ResourceSpec spec) {
-        return commit(
-                new TransactionBuilder(store.view())
-                        .create(ResourceMeta.first(id, id, BORN), spec));
+        return commit(new TransactionBuilder(store.view()).create(ResourceMeta.first(id, id, BORN), spec));
     }
 
     /** Changes a specification. */
@@ -156,9 +146,7 @@ public final class ResourceSeeder {
 
     /** Deletes a resource. */
     public ResourceSeeder delete(Type<?, ?> type, String id) {
-        return commit(
-                new TransactionBuilder(store.view())
-                        .delete(new Resources(store.view()).require(type, id)));
+        return commit(new TransactionBuilder(store.view()).delete(new Resources(store.view()).require(type, id)));
     }
 
     /** Writes a status, which is a controller's right where one runs. */
@@ -171,12 +159,10 @@ public final class ResourceSeeder {
         if (builder.isEmpty()) {
             return this;
         }
-        CommitOutcome outcome =
-                store.commit(
-                                StoreTransaction.of(
-                                        builder.conditions(), builder.changes(), "seed", "a test"))
-                        .toCompletableFuture()
-                        .join();
+        CommitOutcome outcome = store.commit(
+                        StoreTransaction.of(builder.conditions(), builder.changes(), "seed", "a test"))
+                .toCompletableFuture()
+                .join();
         if (!(outcome instanceof CommitOutcome.Done)) {
             throw new AssertionError("could not seed: " + outcome);
         }

@@ -20,12 +20,8 @@ class TransactionBuilderTest {
         StoreView read = store.view();
         seed.status(Kind.ROUTE, "west", new RouteStatus(0, 0));
 
-        seed.commit(
-                new TransactionBuilder(read)
-                        .delete(new Resources(read).require(Type.ROUTE, "west")));
+        seed.commit(new TransactionBuilder(read).delete(new Resources(read).require(Type.ROUTE, "west")));
 
-        assertThat(store.view().list(""))
-                .extracting(row -> row.key())
-                .noneMatch(k -> k.endsWith("west"));
+        assertThat(store.view().list("")).extracting(row -> row.key()).noneMatch(k -> k.endsWith("west"));
     }
 }

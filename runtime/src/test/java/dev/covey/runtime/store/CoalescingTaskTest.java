@@ -11,14 +11,11 @@ class CoalescingTaskTest {
     @Test
     void aStepThatWakesItselfRunsOnceMore() {
         CoalescingTask[] self = new CoalescingTask[1];
-        self[0] =
-                new CoalescingTask(
-                        Runnable::run,
-                        () -> {
-                            if (runs.incrementAndGet() == 1) {
-                                self[0].wake();
-                            }
-                        });
+        self[0] = new CoalescingTask(Runnable::run, () -> {
+            if (runs.incrementAndGet() == 1) {
+                self[0].wake();
+            }
+        });
         self[0].wake();
 
         assertThat(runs).hasValue(2);
@@ -26,13 +23,10 @@ class CoalescingTaskTest {
 
     @Test
     void aStepThatFailedRunsAgainWhenItIsWoken() {
-        CoalescingTask failing =
-                new CoalescingTask(
-                        Runnable::run,
-                        () -> {
-                            runs.incrementAndGet();
-                            throw new IllegalStateException("a fault");
-                        });
+        CoalescingTask failing = new CoalescingTask(Runnable::run, () -> {
+            runs.incrementAndGet();
+            throw new IllegalStateException("a fault");
+        });
         failing.wake();
         failing.wake();
 

@@ -13,7 +13,8 @@ class RequestLogTest {
 
     private RequestId applied(String name) {
         RequestId id = new RequestId("test", name, 0, store.view().revision());
-        StoreTestDsl.done(store, StoreTestDsl.change(StoreTestDsl.put("a", name)).withId(id));
+        StoreTestDsl.done(
+                store, StoreTestDsl.change(StoreTestDsl.put("a", name)).withId(id));
         return id;
     }
 
@@ -30,22 +31,19 @@ class RequestLogTest {
         assertThat(RequestLog.outcome(pruned, kept)).containsInstanceOf(CommitOutcome.Done.class);
         assertThat(RequestLog.outcome(pruned, new RequestId("test", "new", 0, pruned.revision())))
                 .isEmpty();
-        var delayed =
-                new PreparedTransaction(
-                        StoreTestDsl.change(StoreTestDsl.put("a", "again")).withId(old),
-                        LeaderClaim.of(before).orElseThrow(),
-                        before);
+        var delayed = new PreparedTransaction(
+                StoreTestDsl.change(StoreTestDsl.put("a", "again")).withId(old),
+                LeaderClaim.of(before).orElseThrow(),
+                before);
         assertThat(pruned.execute(delayed.txn())).isEmpty();
-        assertThat(delayed.explainFailure(pruned))
-                .isEqualTo(new CommitOutcome.Unknown(Optional.of(old)));
+        assertThat(delayed.explainFailure(pruned)).isEqualTo(new CommitOutcome.Unknown(Optional.of(old)));
     }
 
     @Test
     void aRestoreForgetsRequestsAndTheClaim() {
         RequestId old = applied("old");
         KeySpace next = StoreIncarnation.next(store.view().keys(), 2);
-        assertThat(RequestLog.outcome(next, old))
-                .contains(new CommitOutcome.Unknown(Optional.of(old)));
+        assertThat(RequestLog.outcome(next, old)).contains(new CommitOutcome.Unknown(Optional.of(old)));
         assertThat(LeaderClaim.of(next)).isEmpty();
         assertThat(StoreIncarnation.of(next)).isEqualTo(2);
     }

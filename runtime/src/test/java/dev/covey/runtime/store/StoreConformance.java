@@ -49,8 +49,7 @@ public abstract class StoreConformance {
     void rowsAreListedInTheOrderOfTheirKeys() {
         done(store(), put("r/node/b", ""), put("r/node/a", ""), put("r/nodes", ""), put("r/m", ""));
         assertThat(keys(store().view(), "r/node/")).containsExactly("r/node/a", "r/node/b");
-        assertThat(keys(store().view(), "r/"))
-                .containsExactly("r/m", "r/node/a", "r/node/b", "r/nodes");
+        assertThat(keys(store().view(), "r/")).containsExactly("r/m", "r/node/a", "r/node/b", "r/nodes");
     }
 
     @Test
@@ -79,9 +78,7 @@ public abstract class StoreConformance {
     @Test
     void theChangesOfATransactionHappenAllAtOneRevisionOrNotAtAll() {
         long revision = done(store(), put("a", "1"), put("b", "1"));
-        assertThat(store().view().list(""))
-                .extracting(StoreRow::modRevision)
-                .containsOnly(revision);
+        assertThat(store().view().list("")).extracting(StoreRow::modRevision).containsOnly(revision);
         CommitCondition stale = new CommitCondition.RowAt("a", revision - 1);
         assertThat(refused(store(), change(stale, put("a", "2"), delete("b"))))
                 .isEqualTo(new StoreRefusal.Conflict(Optional.of(stale)));
@@ -93,8 +90,7 @@ public abstract class StoreConformance {
     void aTransactionAssertsTheRowsThatItRead() {
         CommitCondition absent = new CommitCondition.RowAt("a", 0);
         long first = done(store(), change(absent, put("a", "1")));
-        assertThat(refused(store(), change(absent, put("a", "2"))))
-                .isInstanceOf(StoreRefusal.Conflict.class);
+        assertThat(refused(store(), change(absent, put("a", "2")))).isInstanceOf(StoreRefusal.Conflict.class);
         done(store(), change(new CommitCondition.RowAt("a", first), put("a", "2")));
         assertThat(refused(store(), change(new CommitCondition.RowAt("a", first), delete("a"))))
                 .isInstanceOf(StoreRefusal.Conflict.class);
@@ -114,16 +110,15 @@ public abstract class StoreConformance {
         CommitCondition afterDelete =
                 new CommitCondition.PrefixUnchanged("p/", store().view().revision());
         done(store(), put("p/c", "1"));
-        assertThat(refused(store(), change(afterDelete, put("q", "3"))))
-                .isInstanceOf(StoreRefusal.Conflict.class);
+        assertThat(refused(store(), change(afterDelete, put("q", "3")))).isInstanceOf(StoreRefusal.Conflict.class);
     }
 
     @Test
     void aConditionOnAPrefixOfAnyDepthSeesPutsAndDeletions() {
         for (String prefix : List.of("", "r", "r/", "r/us", "r/user/", "r/user/x", "r/user/x/")) {
             for (RowMutation mutation : List.of(put("r/user/x/y", "1"), delete("r/user/x/y"))) {
-                CommitCondition unchanged =
-                        new CommitCondition.PrefixUnchanged(prefix, store().view().revision());
+                CommitCondition unchanged = new CommitCondition.PrefixUnchanged(
+                        prefix, store().view().revision());
                 done(store(), change(unchanged, mutation));
                 assertThat(refused(store(), change(unchanged, put("q", "1"))))
                         .isEqualTo(new StoreRefusal.Conflict(Optional.of(unchanged)));
@@ -133,8 +128,8 @@ public abstract class StoreConformance {
 
     @Test
     void aRequestIdIsAppliedOnce() {
-        RequestId id =
-                RequestId.of("test", requestId, StoreTestDsl.bytes(3), store().view().revision());
+        RequestId id = RequestId.of(
+                "test", requestId, StoreTestDsl.bytes(3), store().view().revision());
         assertThat(store().view().outcomeOf(id)).isEmpty();
         long revision = done(store(), change(put("a", "1")).withId(id));
         done(store(), put("a", "2"));
@@ -159,8 +154,8 @@ public abstract class StoreConformance {
 
     @Test
     void aRefusedTransactionMayBeBuiltAnewUnderTheSameId() {
-        RequestId id =
-                RequestId.of("test", requestId, StoreTestDsl.bytes(3), store().view().revision());
+        RequestId id = RequestId.of(
+                "test", requestId, StoreTestDsl.bytes(3), store().view().revision());
         CommitCondition absent = new CommitCondition.RowAt("a", 0);
         done(store(), put("a", "1"));
         assertThat(refused(store(), change(absent, put("a", "2")).withId(id)))
@@ -177,11 +172,10 @@ public abstract class StoreConformance {
     void onlyTheCurrentEpochMayAct() {
         Epoch epoch = store().leadership().leadershipState().epoch().orElseThrow();
         done(store(), change(put("a", "1")).under(epoch));
-        for (Epoch stale :
-                List.of(
-                        new Epoch(epoch.incarnation(), epoch.term() - 1),
-                        new Epoch(epoch.incarnation(), epoch.term() + 1),
-                        new Epoch(epoch.incarnation() + 1, epoch.term()))) {
+        for (Epoch stale : List.of(
+                new Epoch(epoch.incarnation(), epoch.term() - 1),
+                new Epoch(epoch.incarnation(), epoch.term() + 1),
+                new Epoch(epoch.incarnation() + 1, epoch.term()))) {
             assertThat(refused(store(), change(put("a", "2")).under(stale)))
                     .isEqualTo(new StoreRefusal.StaleEpoch(Optional.of(epoch)));
         }
@@ -195,24 +189,16 @@ public abstract class StoreConformance {
                 .isEqualTo(new StoreRefusal.TooMany(StoreTransaction.MAX_CHANGES + 1));
         int most = StoreTransaction.MAX_BYTES - 100;
         done(store(), new RowMutation.Put("big", StoreTestDsl.bytes(most)));
-        assertThat(
-                        refused(
-                                store(),
-                                change(new RowMutation.Put("big", StoreTestDsl.bytes(most + 100)))))
+        assertThat(refused(store(), change(new RowMutation.Put("big", StoreTestDsl.bytes(most + 100)))))
                 .isInstanceOf(StoreRefusal.TooLarge.class);
-        assertThat(refused(store(), change(put("a", "1"), put("a", "2"))))
-                .isEqualTo(new StoreRefusal.Malformed("a"));
-        assertThat(refused(store(), change(put("", "1"))))
-                .isEqualTo(new StoreRefusal.Malformed(""));
-        assertThat(refused(store(), change(put("~claim", "1"))))
-                .isEqualTo(new StoreRefusal.Malformed("~claim"));
+        assertThat(refused(store(), change(put("a", "1"), put("a", "2")))).isEqualTo(new StoreRefusal.Malformed("a"));
+        assertThat(refused(store(), change(put("", "1")))).isEqualTo(new StoreRefusal.Malformed(""));
+        assertThat(refused(store(), change(put("~claim", "1")))).isEqualTo(new StoreRefusal.Malformed("~claim"));
         assertThat(store().view().get("big").orElseThrow().version()).isEqualTo(1);
     }
 
     private static RowMutation[] puts(int count) {
-        return IntStream.range(0, count)
-                .mapToObj(i -> put("k" + i, ""))
-                .toArray(RowMutation[]::new);
+        return IntStream.range(0, count).mapToObj(i -> put("k" + i, "")).toArray(RowMutation[]::new);
     }
 
     @Test
@@ -226,8 +212,7 @@ public abstract class StoreConformance {
         for (Thread thread : threads) {
             thread.join();
         }
-        assertThat(text(get(store().confirmedView()), "counter"))
-                .isEqualTo(Integer.toString(writers * each));
+        assertThat(text(get(store().confirmedView()), "counter")).isEqualTo(Integer.toString(writers * each));
     }
 
     private void increment(int times) {
@@ -269,11 +254,9 @@ public abstract class StoreConformance {
     void aMemberThatDoesNotLeadSaysWhoDoes() {
         Optional<String> leader = store().leadership().leadershipState().leader();
         for (Store other : others()) {
-            assertThat(get(other.commit(change(put("a", "1")))))
-                    .isEqualTo(new CommitOutcome.NotLeader(leader));
+            assertThat(get(other.commit(change(put("a", "1"))))).isEqualTo(new CommitOutcome.NotLeader(leader));
             assertThat(other.leadership().leadershipState().isActive()).isFalse();
-            assertThatThrownBy(() -> get(other.leadership().confirm()))
-                    .isInstanceOf(UnavailableException.class);
+            assertThatThrownBy(() -> get(other.leadership().confirm())).isInstanceOf(UnavailableException.class);
         }
         assertThat(get(store().confirmedView()).get("a")).isEmpty();
     }

@@ -20,8 +20,7 @@ final class StoreIncarnationTest {
     void theLaterRestoreIsHigherEvenIfItsBackupIsOlder() {
         KeySpace recoveredTwice = restore(restore(backup, NOW), NOW.plusSeconds(3600));
         KeySpace restored = restore(backup, NOW.plusSeconds(3601));
-        assertThat(StoreIncarnation.of(restored))
-                .isGreaterThan(StoreIncarnation.of(recoveredTwice));
+        assertThat(StoreIncarnation.of(restored)).isGreaterThan(StoreIncarnation.of(recoveredTwice));
         assertThat(restored.revision()).isGreaterThan(recoveredTwice.revision());
     }
 

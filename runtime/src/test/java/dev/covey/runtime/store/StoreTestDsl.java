@@ -68,7 +68,9 @@ public final class StoreTestDsl {
 
     /** What a row holds; "" if there is none. */
     public static String text(StoreView view, String key) {
-        return view.get(key).map(row -> new String(row.value(), StandardCharsets.UTF_8)).orElse("");
+        return view.get(key)
+                .map(row -> new String(row.value(), StandardCharsets.UTF_8))
+                .orElse("");
     }
 
     /** The keys under a prefix. */

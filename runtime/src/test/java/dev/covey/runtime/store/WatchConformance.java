@@ -14,8 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * What the watches of a store keep: ordered, unique, reliable, atomic, resumable and bookmarkable,
- * in the words of etcd's API guarantees. Each test begins with a store that has no rows.
+ * What the watches of a store keep: ordered, unique, reliable, atomic, resumable and bookmarkable, in the words of
+ * etcd's API guarantees. Each test begins with a store that has no rows.
  */
 public abstract class WatchConformance {
 

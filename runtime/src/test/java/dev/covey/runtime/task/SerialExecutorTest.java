@@ -44,10 +44,9 @@ class SerialExecutorTest {
 
     @Test
     void oneThatFailsKeepsNobodyFromRunning() {
-        executor.execute(
-                () -> {
-                    throw new IllegalStateException("on purpose");
-                });
+        executor.execute(() -> {
+            throw new IllegalStateException("on purpose");
+        });
         executor.execute(() -> ran.add("next"));
         work();
         assertThat(ran).containsExactly("next");
@@ -62,17 +61,15 @@ class SerialExecutorTest {
         AtomicInteger most = new AtomicInteger();
         SerialExecutor shared = new SerialExecutor(Thread::startVirtualThread);
         for (int i = 0; i < threads; i++) {
-            Thread.startVirtualThread(
-                    () -> {
-                        for (int n = 0; n < each; n++) {
-                            shared.execute(
-                                    () -> {
-                                        most.accumulateAndGet(inside.incrementAndGet(), Math::max);
-                                        inside.decrementAndGet();
-                                        done.countDown();
-                                    });
-                        }
+            Thread.startVirtualThread(() -> {
+                for (int n = 0; n < each; n++) {
+                    shared.execute(() -> {
+                        most.accumulateAndGet(inside.incrementAndGet(), Math::max);
+                        inside.decrementAndGet();
+                        done.countDown();
                     });
+                }
+            });
         }
         assertThat(done.await(30, TimeUnit.SECONDS)).isTrue();
         assertThat(most).hasValue(1);

@@ -18,11 +18,10 @@ final class StepLoopTest {
     @Test
     void wakingMakesASleepingLoopStepAgain() throws InterruptedException {
         CountDownLatch steps = new CountDownLatch(2);
-        StepLoop.Step step =
-                now -> {
-                    steps.countDown();
-                    return FOR_EVER;
-                };
+        StepLoop.Step step = now -> {
+            steps.countDown();
+            return FOR_EVER;
+        };
         try (StepLoop loop = new StepLoop("test", step, Clock.system()).start()) {
             loop.wake();
             while (!steps.await(10, TimeUnit.MILLISECONDS)) {
@@ -36,14 +35,13 @@ final class StepLoopTest {
     void aStepThatThrowsIsSteppedAgain() throws InterruptedException {
         AtomicInteger runs = new AtomicInteger();
         CountDownLatch second = new CountDownLatch(1);
-        StepLoop.Step step =
-                now -> {
-                    if (runs.incrementAndGet() == 1) {
-                        throw new IllegalStateException("planned by this test");
-                    }
-                    second.countDown();
-                    return FOR_EVER;
-                };
+        StepLoop.Step step = now -> {
+            if (runs.incrementAndGet() == 1) {
+                throw new IllegalStateException("planned by this test");
+            }
+            second.countDown();
+            return FOR_EVER;
+        };
         try (StepLoop _ = new StepLoop("test", step, Clock.system()).start()) {
             assertThat(second.await(30, TimeUnit.SECONDS)).isTrue();
         }
@@ -52,13 +50,12 @@ final class StepLoopTest {
     @Test
     void loopsWithMuchToDoKeepNoRequestWaiting() throws InterruptedException {
         CountDownLatch served = new CountDownLatch(1);
-        StepLoop.Step busy =
-                now -> {
-                    while (served.getCount() > 0) {
-                        Thread.onSpinWait();
-                    }
-                    return FOR_EVER;
-                };
+        StepLoop.Step busy = now -> {
+            while (served.getCount() > 0) {
+                Thread.onSpinWait();
+            }
+            return FOR_EVER;
+        };
         List<StepLoop> loops = new ArrayList<>();
         try {
             for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
@@ -75,14 +72,13 @@ final class StepLoopTest {
     @Test
     void nothingStepsAfterClosing() {
         AtomicInteger runs = new AtomicInteger();
-        StepLoop loop =
-                new StepLoop(
-                        "test",
-                        now -> {
-                            runs.incrementAndGet();
-                            return Duration.ZERO;
-                        },
-                        Clock.system());
+        StepLoop loop = new StepLoop(
+                "test",
+                now -> {
+                    runs.incrementAndGet();
+                    return Duration.ZERO;
+                },
+                Clock.system());
         loop.start();
         loop.close();
         int atClose = runs.get();
@@ -94,12 +90,10 @@ final class StepLoopTest {
     void aTaskThatThrowsDoesNotEndARepetition() throws InterruptedException {
         CountDownLatch three = new CountDownLatch(3);
         try (TaskRunner tasks = new TaskRunner("test")) {
-            tasks.every(
-                    Duration.ofMillis(1),
-                    () -> {
-                        three.countDown();
-                        throw new IllegalStateException("planned by this test");
-                    });
+            tasks.every(Duration.ofMillis(1), () -> {
+                three.countDown();
+                throw new IllegalStateException("planned by this test");
+            });
             assertThat(three.await(30, TimeUnit.SECONDS)).isTrue();
         }
     }

@@ -10,16 +10,13 @@ final class SingletonTimeoutsTest {
     @Test
     void aSingletonIsDeadBeforeItIsPlacedAnewWhateverTheClocks() {
         double dead = SingletonTimeouts.DEAD.toMillis() / (1 - SingletonTimeouts.RATE_ERROR);
-        double again =
-                SingletonTimeouts.RESCHEDULED.toMillis() / (1 + SingletonTimeouts.RATE_ERROR);
+        double again = SingletonTimeouts.RESCHEDULED.toMillis() / (1 + SingletonTimeouts.RATE_ERROR);
         assertThat(dead).isLessThan(again);
     }
 
     @Test
     void itIsWithdrawnOnlyWhenItsTimeIsOverAnyway() {
-        assertThat(SingletonTimeouts.WITHDRAWN)
-                .isBetween(SingletonTimeouts.STOPPED, SingletonTimeouts.RESCHEDULED);
-        assertThat(SingletonTimeouts.KILLED)
-                .isBetween(SingletonTimeouts.STOPPED, SingletonTimeouts.DEAD);
+        assertThat(SingletonTimeouts.WITHDRAWN).isBetween(SingletonTimeouts.STOPPED, SingletonTimeouts.RESCHEDULED);
+        assertThat(SingletonTimeouts.KILLED).isBetween(SingletonTimeouts.STOPPED, SingletonTimeouts.DEAD);
     }
 }

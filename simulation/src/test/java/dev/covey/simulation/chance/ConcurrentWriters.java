@@ -9,10 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * Administrators who write the same things at the same moment, and what must come of it. For one
- * thread.
- */
+/** Administrators who write the same things at the same moment, and what must come of it. For one thread. */
 final class ConcurrentWriters {
 
     /** A user whom nobody else writes. */
@@ -39,12 +36,10 @@ final class ConcurrentWriters {
         void write(String value) {
             asking = true;
             due = Optional.empty();
-            workload.contend(
-                    "user update %s %s %s".formatted(USER, name, value),
-                    () -> {
-                        due = Optional.of(value);
-                        asking = false;
-                    });
+            workload.contend("user update %s %s %s".formatted(USER, name, value), () -> {
+                due = Optional.of(value);
+                asking = false;
+            });
         }
 
         boolean holds(UserSpec spec) {
@@ -78,12 +73,10 @@ final class ConcurrentWriters {
 
     /** One changes what another deletes. */
     private void lastWords() {
-        workload.somebody()
-                .ifPresent(
-                        person -> {
-                            workload.update(person);
-                            workload.delete(person);
-                        });
+        workload.somebody().ifPresent(person -> {
+            workload.update(person);
+            workload.delete(person);
+        });
     }
 
     /** Two make a route of the same name, and an inbound on the same port. */
@@ -92,8 +85,7 @@ final class ConcurrentWriters {
         for (String who : List.of("a", "b")) {
             workload.contend("route create same-%d".formatted(count), () -> {});
             workload.contend(
-                    "inbound create in-%d-%s on %s port %d"
-                            .formatted(count, who, node, 20_000 + random.below(3)),
+                    "inbound create in-%d-%s on %s port %d".formatted(count, who, node, 20_000 + random.below(3)),
                     () -> {});
         }
     }
@@ -101,12 +93,10 @@ final class ConcurrentWriters {
     /** An inbound enters the route that another deletes. */
     private void routeGoes() {
         String route = "brief-" + count;
-        workload.contend(
-                "route create " + route,
-                () -> {
-                    workload.contend("inbound update in3 route " + route, () -> {});
-                    workload.contend("route delete " + route, () -> {});
-                });
+        workload.contend("route create " + route, () -> {
+            workload.contend("inbound update in3 route " + route, () -> {});
+            workload.contend("route delete " + route, () -> {});
+        });
     }
 
     /** What was acknowledged is so. */
@@ -114,14 +104,8 @@ final class ConcurrentWriters {
         Resource<UserSpec, UserStatus> user = store.named(Type.USER, USER).orElseThrow();
         return List.of(limit, enabled).stream()
                 .filter(field -> !field.holds(user.spec()))
-                .map(
-                        field ->
-                                "%s of %s is %s, but %s was acknowledged"
-                                        .formatted(
-                                                field.name,
-                                                USER,
-                                                field.reading.apply(user.spec()),
-                                                field.due.orElseThrow()))
+                .map(field -> "%s of %s is %s, but %s was acknowledged"
+                        .formatted(field.name, USER, field.reading.apply(user.spec()), field.due.orElseThrow()))
                 .toList();
     }
 }

@@ -57,7 +57,10 @@ final class ConvergenceChecks {
     private void nodes() {
         for (SimulatedMachine machine : simulation.machines()) {
             check(
-                    machine.agent().map(SimulatedAgent::standing).filter(s -> s.live()).isPresent(),
+                    machine.agent()
+                            .map(SimulatedAgent::standing)
+                            .filter(s -> s.live())
+                            .isPresent(),
                     machine.name() + " has no session");
             check(
                     store.require(Type.NODE, machine.name())
@@ -72,35 +75,26 @@ final class ConvergenceChecks {
     private void workers() {
         for (SimulatedMachine machine : simulation.machines()) {
             Map<String, Set<Long>> served = machine.core().admitted();
-            Map<String, Set<Long>> due =
-                    store.list(Type.INBOUND).stream()
-                            .filter(inbound -> inbound.spec().node().equals(machine.name()))
-                            .collect(Collectors.toMap(Resource::id, this::users));
-            check(
-                    served.equals(due),
-                    "%s serves %s, expected %s".formatted(machine.name(), served, due));
+            Map<String, Set<Long>> due = store.list(Type.INBOUND).stream()
+                    .filter(inbound -> inbound.spec().node().equals(machine.name()))
+                    .collect(Collectors.toMap(Resource::id, this::users));
+            check(served.equals(due), "%s serves %s, expected %s".formatted(machine.name(), served, due));
         }
     }
 
     /** Each instance runs where the store says, and nowhere else. */
     private void instances() {
-        store.list(Type.INSTANCE)
-                .forEach(
-                        instance -> {
-                            Set<String> places =
-                                    simulation.machines().stream()
-                                            .filter(m -> m.dock().running().contains(instance.id()))
-                                            .map(SimulatedMachine::name)
-                                            .collect(Collectors.toCollection(TreeSet::new));
-                            InstanceStatus status = instance.status().orElseThrow();
-                            check(
-                                    places.equals(Set.of(status.node())),
-                                    "%s runs on %s, expected %s"
-                                            .formatted(instance.name(), places, status));
-                            check(
-                                    status.state() == InstanceStatus.State.RUNNING,
-                                    instance.name() + " is " + status);
-                        });
+        store.list(Type.INSTANCE).forEach(instance -> {
+            Set<String> places = simulation.machines().stream()
+                    .filter(m -> m.dock().running().contains(instance.id()))
+                    .map(SimulatedMachine::name)
+                    .collect(Collectors.toCollection(TreeSet::new));
+            InstanceStatus status = instance.status().orElseThrow();
+            check(
+                    places.equals(Set.of(status.node())),
+                    "%s runs on %s, expected %s".formatted(instance.name(), places, status));
+            check(status.state() == InstanceStatus.State.RUNNING, instance.name() + " is " + status);
+        });
     }
 
     private Set<Long> users(Resource<InboundSpec, InboundStatus> inbound) {
@@ -123,12 +117,8 @@ final class ConvergenceChecks {
         for (Resource<UserSpec, UserStatus> user : store.list(Type.USER)) {
             long number = user.spec().number();
             long counted = counted(store, number);
-            long due =
-                    sum(simulation, SimulatedCore::carried, number)
-                            - sum(simulation, SimulatedCore::lost, number);
-            check(
-                    counted == due,
-                    "%s: %d bytes counted of %d".formatted(user.name(), counted, due));
+            long due = sum(simulation, SimulatedCore::carried, number) - sum(simulation, SimulatedCore::lost, number);
+            check(counted == due, "%s: %d bytes counted of %d".formatted(user.name(), counted, due));
         }
     }
 
@@ -137,10 +127,7 @@ final class ConvergenceChecks {
         return counter.up() + counter.down();
     }
 
-    static long sum(
-            ClusterSimulation simulation,
-            Function<SimulatedCore, Map<Long, Long>> figures,
-            long number) {
+    static long sum(ClusterSimulation simulation, Function<SimulatedCore, Map<Long, Long>> figures, long number) {
         return simulation.machines().stream()
                 .mapToLong(m -> figures.apply(m.core()).getOrDefault(number, 0L))
                 .sum();

@@ -46,12 +46,12 @@ final class IntegrityChecks {
                 check(ids.contains(text(name)), name.key() + " is the name of nothing");
             }
             for (StoreRow spec : store.view().list(Key.specPrefix(kind))) {
-                String name = RowCodec.read(kind, spec.value(), 0, Optional.empty()).name();
-                boolean its =
-                        store.view()
-                                .get(Key.nameRow(kind, name))
-                                .filter(row -> text(row).equals(spec.id()))
-                                .isPresent();
+                String name =
+                        RowCodec.read(kind, spec.value(), 0, Optional.empty()).name();
+                boolean its = store.view()
+                        .get(Key.nameRow(kind, name))
+                        .filter(row -> text(row).equals(spec.id()))
+                        .isPresent();
                 check(its, "%s has lost its name %s".formatted(spec.key(), name));
             }
         }
@@ -64,30 +64,20 @@ final class IntegrityChecks {
     private void numbers() {
         Set<Long> numbers = new HashSet<>();
         store.list(Type.USER)
-                .forEach(
-                        user ->
-                                check(
-                                        numbers.add(user.spec().number()),
-                                        user.name() + " has the number of another"));
+                .forEach(user -> check(numbers.add(user.spec().number()), user.name() + " has the number of another"));
     }
 
     private void inbounds() {
         Set<String> places = new HashSet<>();
         Set<String> nodes = Set.copyOf(store.view().ids(Kind.NODE));
         Set<String> routes = Set.copyOf(store.view().ids(Kind.ROUTE));
-        store.list(Type.INBOUND)
-                .forEach(
-                        inbound -> {
-                            InboundSpec spec = inbound.spec();
-                            String name = inbound.name();
-                            check(nodes.contains(spec.node()), name + " is on no node");
-                            check(
-                                    spec.route().isEmpty() || routes.contains(spec.route()),
-                                    name + " is in a route that is gone");
-                            check(
-                                    places.add(spec.node() + ":" + spec.port()),
-                                    name + " has the port of another");
-                        });
+        store.list(Type.INBOUND).forEach(inbound -> {
+            InboundSpec spec = inbound.spec();
+            String name = inbound.name();
+            check(nodes.contains(spec.node()), name + " is on no node");
+            check(spec.route().isEmpty() || routes.contains(spec.route()), name + " is in a route that is gone");
+            check(places.add(spec.node() + ":" + spec.port()), name + " has the port of another");
+        });
     }
 
     private void check(boolean holds, String otherwise) {

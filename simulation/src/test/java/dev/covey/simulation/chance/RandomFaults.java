@@ -66,12 +66,10 @@ final class RandomFaults {
         machine.clock().right();
         links(machine.name(), simulation.network()::heal);
         machine.powerOn();
-        machine.master()
-                .ifPresent(
-                        master -> {
-                            master.store().undeafen();
-                            master.store().cutOffWatches();
-                        });
+        machine.master().ifPresent(master -> {
+            master.store().undeafen();
+            master.store().cutOffWatches();
+        });
     }
 
     private void say(String what, Runnable fault) {
@@ -124,7 +122,9 @@ final class RandomFaults {
     private void run(SimulatedMachine machine) {
         int most = (int) (SingletonTimeouts.RATE_ERROR * 1000);
         double rate = 1 + (random.below(2 * most + 1) - most) / 1000.0;
-        say("clock of %s at %.3f".formatted(machine.name(), rate), () -> machine.clock().run(rate));
+        say(
+                "clock of %s at %.3f".formatted(machine.name(), rate),
+                () -> machine.clock().run(rate));
     }
 
     private void loseAnswers() {
@@ -143,15 +143,11 @@ final class RandomFaults {
         simulation
                 .group()
                 .leader()
-                .ifPresent(
-                        leader ->
-                                say(
-                                        "re-elect " + leader,
-                                        () -> {
-                                            trick(leader, MasterStore::deafen);
-                                            simulation.group().leadIfAble(other);
-                                            simulation.group().leadIfAble(leader);
-                                        }));
+                .ifPresent(leader -> say("re-elect " + leader, () -> {
+                    trick(leader, MasterStore::deafen);
+                    simulation.group().leadIfAble(other);
+                    simulation.group().leadIfAble(leader);
+                }));
     }
 
     private void trick(String name, Consumer<MasterStore> trick) {

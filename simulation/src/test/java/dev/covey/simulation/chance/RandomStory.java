@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * One story from a seed: three storms, after each a lull in which only one worker is missing, and a
- * calm. For one thread.
+ * One story from a seed: three storms, after each a lull in which only one worker is missing, and a calm. For one
+ * thread.
  */
 final class RandomStory {
 
@@ -144,18 +144,13 @@ final class RandomStory {
 
     /** Somebody moves some bytes, where that somebody is let in. */
     private void traffic() {
-        List<Long> numbers =
-                SafetyInvariants.newest(simulation).list(Type.USER).stream()
-                        .map(Resource::spec)
-                        .map(spec -> spec.number())
-                        .sorted()
-                        .toList();
+        List<Long> numbers = SafetyInvariants.newest(simulation).list(Type.USER).stream()
+                .map(Resource::spec)
+                .map(spec -> spec.number())
+                .sorted()
+                .toList();
         if (!numbers.isEmpty()) {
-            var _ =
-                    simulation
-                            .machine(random.of(WORKERS))
-                            .core()
-                            .carry(random.of(numbers), 1 + random.below(900));
+            var _ = simulation.machine(random.of(WORKERS)).core().carry(random.of(numbers), 1 + random.below(900));
         }
     }
 }

@@ -16,10 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * {@code -Dcovey.seed=N} tells one story again; its seed is in the failure, with the end of its
- * log.
- */
+/** {@code -Dcovey.seed=N} tells one story again; its seed is in the failure, with the end of its log. */
 final class RandomStoryTest {
 
     private static final long FEW = 8;
@@ -43,30 +40,25 @@ final class RandomStoryTest {
 
     @Test
     void theSameSeedTellsTheSameStory() {
-        assertThat(RandomStory.play(7, InjectedBug.NONE))
-                .isEqualTo(RandomStory.play(7, InjectedBug.NONE));
+        assertThat(RandomStory.play(7, InjectedBug.NONE)).isEqualTo(RandomStory.play(7, InjectedBug.NONE));
     }
 
-    /**
-     * Each JVM has its own order of {@code Map.of} and {@code Set.of}; no decision may depend on
-     * it.
-     */
+    /** Each JVM has its own order of {@code Map.of} and {@code Set.of}; no decision may depend on it. */
     @Test
     void anotherJvmTellsTheSameStory(@TempDir Path directory) throws Exception {
         Path told = directory.resolve("story");
         Path log = directory.resolve("log");
-        Process other =
-                new ProcessBuilder(
-                                System.getProperty("java.home") + "/bin/java",
-                                "-XX:TieredStopAtLevel=1",
-                                "-XX:+UseSerialGC",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                OtherJvm.class.getName(),
-                                told.toString())
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile())
-                        .start();
+        Process other = new ProcessBuilder(
+                        System.getProperty("java.home") + "/bin/java",
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        OtherJvm.class.getName(),
+                        told.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
         try {
             assertThat(other.waitFor(Duration.ofMinutes(5))).isTrue();
             assertThat(told).as(Files.readString(log)).hasContent(OtherJvm.story());
@@ -90,11 +82,10 @@ final class RandomStoryTest {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void aPlantedFlawIsFound(InjectedBug bug) {
-        Optional<RandomStory.Course> found =
-                LongStream.rangeClosed(1, TO_FIND_A_FLAW)
-                        .mapToObj(seed -> RandomStory.play(seed, bug))
-                        .filter(course -> !course.breaches().isEmpty())
-                        .findFirst();
+        Optional<RandomStory.Course> found = LongStream.rangeClosed(1, TO_FIND_A_FLAW)
+                .mapToObj(seed -> RandomStory.play(seed, bug))
+                .filter(course -> !course.breaches().isEmpty())
+                .findFirst();
         assertThat(found).as("a story that shows %s", bug).isPresent();
     }
 
@@ -104,9 +95,7 @@ final class RandomStoryTest {
         assertThat(course.breaches())
                 .as(
                         "seed %d; again with -Dcovey.seed=%d; the end of its log:%n%s",
-                        seed,
-                        seed,
-                        String.join("\n", log.subList(Math.max(0, log.size() - TAIL), log.size())))
+                        seed, seed, String.join("\n", log.subList(Math.max(0, log.size() - TAIL), log.size())))
                 .isEmpty();
     }
 }

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What administrators ask for at random, and what they were promised in answer. What was not
- * answered is often asked again under the same id. For one thread.
+ * What administrators ask for at random, and what they were promised in answer. What was not answered is often asked
+ * again under the same id. For one thread.
  */
 final class RandomWorkload {
 
@@ -100,10 +100,9 @@ final class RandomWorkload {
                     doubtful = true;
                     askAgain();
                 }
-                case SimulatedClient.Result.Refused(Problem.Unavailable _) when doubtful ->
-                        askAgain();
-                case SimulatedClient.Result.Refused(Problem.AlreadyExists exists) when alone ->
-                        breaches.add("the same was done twice: " + words + ": " + exists.message());
+                case SimulatedClient.Result.Refused(Problem.Unavailable _) when doubtful -> askAgain();
+                case SimulatedClient.Result.Refused(Problem.AlreadyExists exists)
+                when alone -> breaches.add("the same was done twice: " + words + ": " + exists.message());
                 case SimulatedClient.Result.Refused _ when !doubtful -> refused.run();
                 case SimulatedClient.Result.Refused _ -> {}
             }
@@ -175,9 +174,7 @@ final class RandomWorkload {
 
     /** Anybody who was ever asked for. */
     Optional<Person> somebody() {
-        return people.isEmpty()
-                ? Optional.empty()
-                : Optional.of(random.of(List.copyOf(people.values())));
+        return people.isEmpty() ? Optional.empty() : Optional.of(random.of(List.copyOf(people.values())));
     }
 
     /** Asks for the deletion of a user. */
@@ -193,9 +190,7 @@ final class RandomWorkload {
                 switch (random.below(4)) {
                     case 0 -> "user update %s enabled false".formatted(person.name);
                     case 1 -> "user update %s enabled true".formatted(person.name);
-                    case 2 ->
-                            "user update %s limit %d"
-                                    .formatted(person.name, 1000 + random.below(9000));
+                    case 2 -> "user update %s limit %d".formatted(person.name, 1000 + random.below(9000));
                     default -> "user reset " + person.name;
                 });
     }

@@ -29,8 +29,7 @@ final class SafetyInvariants {
     /** What one life of a core serves: numbers of users by inbound. */
     private record Serving(String life, Map<String, Set<Long>> users) {}
 
-    SafetyInvariants(
-            ClusterSimulation simulation, RandomWorkload workload, ConcurrentWriters writers) {
+    SafetyInvariants(ClusterSimulation simulation, RandomWorkload workload, ConcurrentWriters writers) {
         this.simulation = simulation;
         this.workload = workload;
         this.writers = writers;
@@ -73,11 +72,9 @@ final class SafetyInvariants {
         }
         Set<String> subjects = new HashSet<>();
         newest.list(Type.OPERATION)
-                .forEach(
-                        operation ->
-                                check(
-                                        subjects.add(operation.spec().subject()),
-                                        "done twice: " + operation.spec().subject()));
+                .forEach(operation -> check(
+                        subjects.add(operation.spec().subject()),
+                        "done twice: " + operation.spec().subject()));
     }
 
     /** Nobody is charged for more than was carried. */
@@ -86,9 +83,7 @@ final class SafetyInvariants {
             long number = user.spec().number();
             long counted = ConvergenceChecks.counted(newest, number);
             long carried = ConvergenceChecks.sum(simulation, SimulatedCore::carried, number);
-            check(
-                    counted <= carried,
-                    "%s: %d bytes counted of %d".formatted(user.name(), counted, carried));
+            check(counted <= carried, "%s: %d bytes counted of %d".formatted(user.name(), counted, carried));
         }
     }
 
@@ -106,32 +101,26 @@ final class SafetyInvariants {
             if (now.isPresent() && was != null && was.life().equals(now.get().life())) {
                 compare(machine.name(), was, now.get(), untouched);
             }
-            now.ifPresentOrElse(
-                    serving -> before.put(machine.name(), serving),
-                    () -> before.remove(machine.name()));
+            now.ifPresentOrElse(serving -> before.put(machine.name(), serving), () -> before.remove(machine.name()));
         }
     }
 
-    private void compare(
-            String machine, Serving was, Serving now, Map<Long, RandomWorkload.Person> untouched) {
-        was.users()
-                .forEach(
-                        (inbound, users) -> {
-                            Set<Long> still = now.users().getOrDefault(inbound, Set.of());
-                            check(
-                                    now.users().containsKey(inbound),
-                                    machine + " stopped serving " + inbound);
-                            for (Long user : users) {
-                                check(
-                                        still.contains(user) || !untouched.containsKey(user),
-                                        "%s cut user number %d off".formatted(machine, user));
-                            }
-                        });
+    private void compare(String machine, Serving was, Serving now, Map<Long, RandomWorkload.Person> untouched) {
+        was.users().forEach((inbound, users) -> {
+            Set<Long> still = now.users().getOrDefault(inbound, Set.of());
+            check(now.users().containsKey(inbound), machine + " stopped serving " + inbound);
+            for (Long user : users) {
+                check(
+                        still.contains(user) || !untouched.containsKey(user),
+                        "%s cut user number %d off".formatted(machine, user));
+            }
+        });
     }
 
     private static Optional<Serving> serving(SimulatedCore core) {
         Map<String, Set<Long>> users = new HashMap<>();
-        core.served().forEach((id, gate) -> users.put(id, Set.copyOf(gate.users().keySet())));
+        core.served()
+                .forEach((id, gate) -> users.put(id, Set.copyOf(gate.users().keySet())));
         return core.life().map(life -> new Serving(life, users));
     }
 

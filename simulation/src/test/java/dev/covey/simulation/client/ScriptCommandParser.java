@@ -45,18 +45,17 @@ import tools.jackson.databind.node.ObjectNode;
 /** Makes commands of words, such as {@code user create anna limit 1000}. For one thread. */
 public final class ScriptCommandParser {
 
-    private static final StoreSealer SEALS =
-            new StoreSealer() {
-                @Override
-                public SealedSecret seal(String row, String secret) {
-                    return ResourceSeeder.sealed(secret);
-                }
+    private static final StoreSealer SEALS = new StoreSealer() {
+        @Override
+        public SealedSecret seal(String row, String secret) {
+            return ResourceSeeder.sealed(secret);
+        }
 
-                @Override
-                public String open(String row, SealedSecret sealed) {
-                    return ResourceSeeder.open(sealed);
-                }
-            };
+        @Override
+        public String open(String row, SealedSecret sealed) {
+            return ResourceSeeder.open(sealed);
+        }
+    };
 
     private static final ElasticSecrets NO_SECRETS = new ElasticSecrets(Map.of(), Optional.empty());
 
@@ -86,23 +85,19 @@ public final class ScriptCommandParser {
         String name = line.at(2);
         return switch (line.at(0) + " " + line.at(1)) {
             case "user create" -> new CreateUser(user(line, Optional.of(name)), SEALS);
-            case "user update" ->
-                    new ChangeUser(name, OptionalLong.empty(), user(line, Optional.empty()));
+            case "user update" -> new ChangeUser(name, OptionalLong.empty(), user(line, Optional.empty()));
             case "user delete" -> new DeleteUser(name, OptionalLong.empty());
             case "user reset" -> new ResetUsage(name);
             case "route create" -> new CreateRoute(name, RouteSpec.Algorithm.LEAST_LOADED);
             case "route delete" -> new DeleteRoute(name, OptionalLong.empty());
             case "inbound create" ->
-                    new CreateInbound(
-                            line.after("on").orElseThrow(),
-                            inbound(line, Optional.of(name), Optional.of("www.example.com")),
-                            RealityKeys.generate(ids::secret),
-                            SEALS);
+                new CreateInbound(
+                        line.after("on").orElseThrow(),
+                        inbound(line, Optional.of(name), Optional.of("www.example.com")),
+                        RealityKeys.generate(ids::secret),
+                        SEALS);
             case "inbound update" ->
-                    new ChangeInbound(
-                            name,
-                            OptionalLong.empty(),
-                            inbound(line, Optional.empty(), Optional.empty()));
+                new ChangeInbound(name, OptionalLong.empty(), inbound(line, Optional.empty(), Optional.empty()));
             case "inbound delete" -> new DeleteInbound(name, OptionalLong.empty());
             case "join-string create" -> SimulatedJoins.create(line);
             case "node join" -> joins.join(line);
@@ -118,8 +113,7 @@ public final class ScriptCommandParser {
             case "node resume" -> availability(name, NodeSpec.Availability.ACTIVE);
             case "node remove" -> new DeleteNode(name, OptionalLong.empty());
             case "operation start" ->
-                    new StartOperation(
-                            name, line.after("type").orElse("chore"), line.line(), Map.of());
+                new StartOperation(name, line.after("type").orElse("chore"), line.line(), Map.of());
             case "operation retry" -> new RetryOperation(name);
             case "operation cancel" -> new CancelOperation(name);
             default -> throw new IllegalArgumentException("no such order: " + line.line());
@@ -148,13 +142,12 @@ public final class ScriptCommandParser {
     /** As many instances as it says behind a port; it is found by its name, which is its id. */
     private Command elastic(ScriptLine line) {
         long size = Long.parseLong(line.after("size").orElseThrow());
-        ObjectNode form =
-                Json.object()
-                        .put("image", line.after("image").orElseThrow())
-                        .put("flavor", "small")
-                        .put("port", Integer.parseInt(line.after("port").orElseThrow()))
-                        .put("minSize", size)
-                        .put("maxSize", size);
+        ObjectNode form = Json.object()
+                .put("image", line.after("image").orElseThrow())
+                .put("flavor", "small")
+                .put("port", Integer.parseInt(line.after("port").orElseThrow()))
+                .put("minSize", size)
+                .put("maxSize", size);
         String name = line.at(2);
         return new CreateElasticCluster(name, ids.id(), name, form, NO_SECRETS, SEALS);
     }
@@ -197,8 +190,7 @@ public final class ScriptCommandParser {
                 LabelPatch.UNCHANGED);
     }
 
-    private static InboundInput inbound(
-            ScriptLine line, Optional<String> name, Optional<String> masquerade) {
+    private static InboundInput inbound(ScriptLine line, Optional<String> name, Optional<String> masquerade) {
         return new InboundInput(
                 name,
                 line.after("port").map(Integer::parseInt),

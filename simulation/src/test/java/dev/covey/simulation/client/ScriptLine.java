@@ -59,15 +59,14 @@ public record ScriptLine(String line, List<String> all) {
     public static Duration duration(String word) {
         String unit = word.replaceAll("[-+.0-9]", "");
         double count = Double.parseDouble(word.substring(0, word.length() - unit.length()));
-        double seconds =
-                switch (unit) {
-                    case "ms" -> count / 1_000;
-                    case "s" -> count;
-                    case "m" -> count * 60;
-                    case "h" -> count * 3_600;
-                    case "d" -> count * 86_400;
-                    default -> throw new IllegalArgumentException("no duration: " + word);
-                };
+        double seconds = switch (unit) {
+            case "ms" -> count / 1_000;
+            case "s" -> count;
+            case "m" -> count * 60;
+            case "h" -> count * 3_600;
+            case "d" -> count * 86_400;
+            default -> throw new IllegalArgumentException("no duration: " + word);
+        };
         return Duration.ofNanos(Math.round(seconds * 1e9));
     }
 }

@@ -22,8 +22,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody who asks masters. A master that stands by passes requests on to the active one, as the
- * API does. For one thread.
+ * Somebody who asks masters. A master that stands by passes requests on to the active one, as the API does. For one
+ * thread.
  */
 public final class SimulatedClient {
 
@@ -89,14 +89,8 @@ public final class SimulatedClient {
         }
 
         void begin() {
-            in.trace()
-                    .say(
-                            "admin",
-                            "asks %s to %s (%s)"
-                                    .formatted(request.via(), request.words(), request.id()));
-            in.network()
-                    .agenda()
-                    .after(LONGEST, "admin", () -> end(new Result.Unknown("no answer")));
+            in.trace().say("admin", "asks %s to %s (%s)".formatted(request.via(), request.words(), request.id()));
+            in.network().agenda().after(LONGEST, "admin", () -> end(new Result.Unknown("no answer")));
             later(() -> arrive(request.via(), "admin", true));
         }
 
@@ -130,20 +124,14 @@ public final class SimulatedClient {
 
         private void run(Office office, String at, String from) {
             IdempotencyKey key =
-                    new IdempotencyKey(
-                            request.id(), request.words().getBytes(StandardCharsets.UTF_8));
+                    new IdempotencyKey(request.id(), request.words().getBytes(StandardCharsets.UTF_8));
             office.master()
                     .commands()
                     .run(ACTOR, key, request.command())
-                    .whenComplete(
-                            (commandResult, failure) -> ended(at, from, commandResult, failure));
+                    .whenComplete((commandResult, failure) -> ended(at, from, commandResult, failure));
         }
 
-        private void ended(
-                String at,
-                String from,
-                @Nullable CommandResult commandResult,
-                @Nullable Throwable failure) {
+        private void ended(String at, String from, @Nullable CommandResult commandResult, @Nullable Throwable failure) {
             try {
                 answer(at, from, result(commandResult, failure));
             } catch (RuntimeException e) {
@@ -152,12 +140,11 @@ public final class SimulatedClient {
         }
 
         private void answer(String at, String from, Result result) {
-            later(
-                    () -> {
-                        if (in.network().open(at, from)) {
-                            end(result);
-                        }
-                    });
+            later(() -> {
+                if (in.network().open(at, from)) {
+                    end(result);
+                }
+            });
         }
     }
 
@@ -167,12 +154,10 @@ public final class SimulatedClient {
     }
 
     private static Problem unavailable(String why) {
-        return new Problem.Unavailable(
-                "Expected an active master, but " + why + ".", Duration.ofSeconds(1));
+        return new Problem.Unavailable("Expected an active master, but " + why + ".", Duration.ofSeconds(1));
     }
 
-    private static Result result(
-            @Nullable CommandResult commandResult, @Nullable Throwable failure) {
+    private static Result result(@Nullable CommandResult commandResult, @Nullable Throwable failure) {
         if (commandResult != null) {
             return new Result.Made(commandResult);
         }
@@ -190,8 +175,7 @@ public final class SimulatedClient {
 
     private String shown(Result result) {
         return switch (result) {
-            case Result.Made(var commandResult) ->
-                    commandResult.repeated() ? "was done before" : "done";
+            case Result.Made(var commandResult) -> commandResult.repeated() ? "was done before" : "done";
             case Result.Refused(var problem) -> "refused: " + in.names().in(problem.message());
             case Result.Unknown(var why) -> "unknown: " + why;
         };

@@ -48,11 +48,7 @@ final class SimulatedJoins {
             seed.create(
                     EVERYBODY,
                     JoinStringSpec.withoutApproval(
-                            Set.of(NodeRole.values()),
-                            common.hash(),
-                            NodeClock.BEGINNING.plus(VALID),
-                            1000,
-                            ""));
+                            Set.of(NodeRole.values()), common.hash(), NodeClock.BEGINNING.plus(VALID), 1000, ""));
         }
     }
 
@@ -94,15 +90,13 @@ final class SimulatedJoins {
     }
 
     private JoinAttempt attempt(ScriptLine line) {
-        return new JoinAttempt(
-                ticket(line).secret(), InetAddress.getLoopbackAddress(), roles(line));
+        return new JoinAttempt(ticket(line).secret(), InetAddress.getLoopbackAddress(), roles(line));
     }
 
     private static Set<NodeRole> roles(ScriptLine line) {
-        NodeRole role =
-                line.after("as")
-                        .map(word -> EnumNames.parse("role", word, NodeRole.class))
-                        .orElse(NodeRole.WORKER);
+        NodeRole role = line.after("as")
+                .map(word -> EnumNames.parse("role", word, NodeRole.class))
+                .orElse(NodeRole.WORKER);
         return role == NodeRole.OBSERVER ? Set.of(role, NodeRole.MASTER) : Set.of(role);
     }
 

@@ -16,10 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * A client that lists the users once and from then on goes by what a master's store tells it. For
- * one thread.
- */
+/** A client that lists the users once and from then on goes by what a master's store tells it. For one thread. */
 public final class WatchingClient {
 
     private static final String USERS = Key.specPrefix(Kind.USER);
@@ -34,8 +31,7 @@ public final class WatchingClient {
     private final Set<String> users = new TreeSet<>();
 
     /** Lists, and watches from there. */
-    public WatchingClient(
-            Store store, VirtualTimeScheduler scheduler, SimulationTrace trace, TraceNames names) {
+    public WatchingClient(Store store, VirtualTimeScheduler scheduler, SimulationTrace trace, TraceNames names) {
         this.store = store;
         this.scheduler = scheduler;
         this.trace = trace;
@@ -53,11 +49,7 @@ public final class WatchingClient {
         users.clear();
         new Resources(view).list(Type.USER).forEach(user -> users.add(user.id()));
         trace.say("watcher", "lists " + users());
-        var _ =
-                store.watch(
-                        view.revision(),
-                        USERS,
-                        batch -> scheduler.after(HOP, "watcher", () -> take(batch)));
+        var _ = store.watch(view.revision(), USERS, batch -> scheduler.after(HOP, "watcher", () -> take(batch)));
     }
 
     private void take(WatchBatch batch) {

@@ -14,9 +14,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Jobs with effects outside that can be seen: a {@code chore} can be taken over by the next active
- * master, an {@code errand} cannot. Who waits for a roll-out has no part in it, and is told at
- * once. For one thread.
+ * Jobs with effects outside that can be seen: a {@code chore} can be taken over by the next active master, an
+ * {@code errand} cannot. Who waits for a roll-out has no part in it, and is told at once. For one thread.
  */
 public final class SimulatedJobs {
 
@@ -34,8 +33,7 @@ public final class SimulatedJobs {
 
     /** Both of them. */
     public JobRegistry jobs() {
-        return new JobRegistry(
-                List.of(new Chore("chore", true), new Chore("errand", false), new Following()));
+        return new JobRegistry(List.of(new Chore("chore", true), new Chore("errand", false), new Following()));
     }
 
     /** Has a stage fail from now on, or no longer. */
@@ -97,8 +95,7 @@ public final class SimulatedJobs {
                     context.stage(stage);
                     if (failing.contains(stage)) {
                         throw new ProblemException(
-                                new Problem.Failed(
-                                        "broken", "Expected to " + stage + ", but it broke."));
+                                new Problem.Failed("broken", "Expected to " + stage + ", but it broke."));
                     }
                     trace.say(
                             who,

@@ -52,28 +52,24 @@ public final class SimulatedMaster {
         ResourceCache cache = new ResourceCache();
         this.commands = new CommandRunner(store, time::now, body.ids(), cache);
         this.reader = new StoreReader(store, cache, body.clock());
-        this.plane =
-                new ControlPlane(
-                                new MasterContext(
-                                        body.machine(),
-                                        new MasterContext.Storage(store, cache, group),
-                                        new MasterContext.Timing(body.clock(), time),
-                                        body.ids(),
-                                        secrets(),
-                                        new ClusterMetrics(),
-                                        jobs,
-                                        job ->
-                                                process.later(
-                                                        SPAWN, () -> store.withoutWaiting(job))),
-                                process)
-                        .start();
+        this.plane = new ControlPlane(
+                        new MasterContext(
+                                body.machine(),
+                                new MasterContext.Storage(store, cache, group),
+                                new MasterContext.Timing(body.clock(), time),
+                                body.ids(),
+                                secrets(),
+                                new ClusterMetrics(),
+                                jobs,
+                                job -> process.later(SPAWN, () -> store.withoutWaiting(job))),
+                        process)
+                .start();
     }
 
     private MasterContext.Secrets secrets() {
         return new MasterContext.Secrets(
                 (row, secret) -> ResourceSeeder.open(secret),
-                (node, request, keys) ->
-                        CompletableFuture.completedStage(SimulatedCertificates.issue(time.now())),
+                (node, request, keys) -> CompletableFuture.completedStage(SimulatedCertificates.issue(time.now())),
                 SimulatedCertificates::sign);
     }
 
@@ -94,13 +90,12 @@ public final class SimulatedMaster {
 
     /** What the API would answer a reader from: up to date, or marked with its age. */
     public ReadResult read() {
-        ApiRequest request =
-                new ApiRequest(
-                        RequestMethod.GET,
-                        RequestTarget.parse("/", ""),
-                        _ -> Optional.empty(),
-                        RequestBodySource.NONE,
-                        new RequestPeer(InetAddress.getLoopbackAddress(), List.of()));
+        ApiRequest request = new ApiRequest(
+                RequestMethod.GET,
+                RequestTarget.parse("/", ""),
+                _ -> Optional.empty(),
+                RequestBodySource.NONE,
+                new RequestPeer(InetAddress.getLoopbackAddress(), List.of()));
         List<ReadResult> readings = new ArrayList<>();
         store.withoutWaiting(() -> readings.add(reader.reading(request)));
         return readings.getFirst();

@@ -52,18 +52,12 @@ public final class SimulatedConnection {
 
     /** Dials from an agent to a machine's port. */
     public SimulatedConnection(
-            SimulatedNetwork network,
-            AuthenticatedNode node,
-            End agent,
-            String machine,
-            MasterStreamListener toAgent) {
+            SimulatedNetwork network, AuthenticatedNode node, End agent, String machine, MasterStreamListener toAgent) {
         this.node = node;
         this.machine = machine;
         this.agent = agent;
         this.toAgent = toAgent;
-        this.up =
-                new SimulatedPipe(
-                        network, agent.machine(), machine, () -> agentHears("it was lost"));
+        this.up = new SimulatedPipe(network, agent.machine(), machine, () -> agentHears("it was lost"));
         this.down = new SimulatedPipe(network, machine, agent.machine(), this::masterHears);
     }
 
@@ -91,11 +85,10 @@ public final class SimulatedConnection {
         if (there != null && !there.isAlive()) {
             reset("the master's process is gone");
         } else if (there != null) {
-            there.enter(
-                    () -> {
-                        inbox.addLast(message);
-                        pump();
-                    });
+            there.enter(() -> {
+                inbox.addLast(message);
+                pump();
+            });
         }
     }
 
@@ -154,13 +147,11 @@ public final class SimulatedConnection {
         SimulatedProcess there = master;
         if (masterOpen && there != null) {
             masterOpen = false;
-            there.later(
-                    Duration.ZERO,
-                    () -> {
-                        if (toMaster != null) {
-                            toMaster.closed();
-                        }
-                    });
+            there.later(Duration.ZERO, () -> {
+                if (toMaster != null) {
+                    toMaster.closed();
+                }
+            });
             down.send(() -> agentHears("it was lost"));
             down.end();
         }

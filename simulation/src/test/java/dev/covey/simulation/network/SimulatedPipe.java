@@ -45,15 +45,11 @@ final class SimulatedPipe {
     }
 
     private void waitFor(long first) {
-        network.agenda()
-                .after(
-                        PATIENCE,
-                        from,
-                        () -> {
-                            if (!stuck.isEmpty() && sent < first) {
-                                lost.run();
-                            }
-                        });
+        network.agenda().after(PATIENCE, from, () -> {
+            if (!stuck.isEmpty() && sent < first) {
+                lost.run();
+            }
+        });
     }
 
     private void deliver(Runnable arrival) {

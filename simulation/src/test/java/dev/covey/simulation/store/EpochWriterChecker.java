@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Who wrote in which epoch: the promise is that it was one process for each, and never a lower
- * epoch after a higher one. For one thread.
+ * Who wrote in which epoch: the promise is that it was one process for each, and never a lower epoch after a higher
+ * one. For one thread.
  */
 public final class EpochWriterChecker {
 
@@ -32,9 +32,8 @@ public final class EpochWriterChecker {
             breaches.add("two wrote in epoch " + epoch + ": " + first + " and " + writer);
         }
         if (epoch.compareTo(highest) < 0 && revision > highestFrom) {
-            breaches.add(
-                    "epoch %s wrote revision %d after epoch %s was claimed at %d"
-                            .formatted(epoch, revision, highest, highestFrom));
+            breaches.add("epoch %s wrote revision %d after epoch %s was claimed at %d"
+                    .formatted(epoch, revision, highest, highestFrom));
         }
     }
 

@@ -25,8 +25,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The store as the process of one master sees it: everything takes a moment, and nothing comes
- * after the process has ended. For one thread.
+ * The store as the process of one master sees it: everything takes a moment, and nothing comes after the process has
+ * ended. For one thread.
  */
 public final class MasterStore implements Store, StoreLeadership {
 
@@ -71,8 +71,7 @@ public final class MasterStore implements Store, StoreLeadership {
     /** It hears again, first of all what it missed. */
     public void undeafen() {
         deaf = false;
-        listeners.forEach(
-                listener -> process.later(HOP, () -> listener.accept(inner.leadershipState())));
+        listeners.forEach(listener -> process.later(HOP, () -> listener.accept(inner.leadershipState())));
     }
 
     /** From now on changes wait in front of the process's watches. */
@@ -87,8 +86,8 @@ public final class MasterStore implements Store, StoreLeadership {
     }
 
     /**
-     * Does something that waits for confirmations on the spot, as a thread of its own would: they
-     * take no time meanwhile.
+     * Does something that waits for confirmations on the spot, as a thread of its own would: they take no time
+     * meanwhile.
      */
     public void withoutWaiting(Runnable what) {
         atOnce = true;
@@ -113,21 +112,13 @@ public final class MasterStore implements Store, StoreLeadership {
     public CompletionStage<CommitOutcome> commit(StoreTransaction request) {
         CompletableFuture<CommitOutcome> answer = new CompletableFuture<>();
         process.later(
-                HOP,
-                () ->
-                        inner.commit(bug.on(request))
-                                .thenAccept(a -> process.later(HOP, () -> answer.complete(a))));
+                HOP, () -> inner.commit(bug.on(request)).thenAccept(a -> process.later(HOP, () -> answer.complete(a))));
         process.later(
-                MAX_WRITE,
-                () ->
-                        answer.complete(
-                                new CommitOutcome.Unknown(
-                                        Optional.ofNullable(request.requestId()))));
-        return answer.thenApply(
-                known -> {
-                    note(request, known);
-                    return known;
-                });
+                MAX_WRITE, () -> answer.complete(new CommitOutcome.Unknown(Optional.ofNullable(request.requestId()))));
+        return answer.thenApply(known -> {
+            note(request, known);
+            return known;
+        });
     }
 
     private void note(StoreTransaction request, CommitOutcome outcome) {
@@ -139,14 +130,14 @@ public final class MasterStore implements Store, StoreLeadership {
             }
             case CommitOutcome.Refused(StoreRefusal.Conflict _) -> {}
             case CommitOutcome.Refused(StoreRefusal.StaleEpoch _) ->
-                    say(
-                            request,
-                            "is refused: its epoch is %s, but the claim is that of %s"
-                                    .formatted(
-                                            request.epoch(),
-                                            LeaderClaim.of(view().keys())
-                                                    .map(c -> c.node() + " in " + c.epoch())
-                                                    .orElse("nobody")));
+                say(
+                        request,
+                        "is refused: its epoch is %s, but the claim is that of %s"
+                                .formatted(
+                                        request.epoch(),
+                                        LeaderClaim.of(view().keys())
+                                                .map(c -> c.node() + " in " + c.epoch())
+                                                .orElse("nobody")));
             case CommitOutcome.Refused(var refusal) -> say(request, "is refused: " + refusal);
             case CommitOutcome.NotLeader _ -> say(request, "is not submitted: it does not lead");
             case CommitOutcome.Unknown _ -> say(request, "has an unknown outcome");
@@ -154,15 +145,12 @@ public final class MasterStore implements Store, StoreLeadership {
     }
 
     private void say(StoreTransaction request, String what) {
-        trace.say(
-                "master " + member,
-                "the write of %s (%s) %s".formatted(request.actor(), request.reason(), what));
+        trace.say("master " + member, "the write of %s (%s) %s".formatted(request.actor(), request.reason(), what));
     }
 
     @Override
     public StoreWatch watch(KeyRange keys, long after, Consumer<WatchBatch> consumer) {
-        SlowWatch watch =
-                new SlowWatch(opened++, consumer, taker -> inner.watch(keys, after, taker));
+        SlowWatch watch = new SlowWatch(opened++, consumer, taker -> inner.watch(keys, after, taker));
         watches.add(watch);
         return watch;
     }
@@ -180,15 +168,11 @@ public final class MasterStore implements Store, StoreLeadership {
     @Override
     public Registration onChange(Consumer<LeadershipState> consumer) {
         listeners.add(consumer);
-        return inner.onChange(
-                state ->
-                        process.later(
-                                HOP,
-                                () -> {
-                                    if (!deaf) {
-                                        consumer.accept(state);
-                                    }
-                                }));
+        return inner.onChange(state -> process.later(HOP, () -> {
+            if (!deaf) {
+                consumer.accept(state);
+            }
+        }));
     }
 
     @Override
@@ -200,12 +184,8 @@ public final class MasterStore implements Store, StoreLeadership {
         CompletableFuture<T> answer = new CompletableFuture<>();
         process.later(
                 HOP,
-                () ->
-                        ask.get()
-                                .whenComplete(
-                                        (value, failure) ->
-                                                process.later(
-                                                        HOP, () -> end(answer, value, failure))));
+                () -> ask.get()
+                        .whenComplete((value, failure) -> process.later(HOP, () -> end(answer, value, failure))));
         return answer;
     }
 
@@ -231,10 +211,7 @@ public final class MasterStore implements Store, StoreLeadership {
         private boolean lost;
         private boolean closed;
 
-        SlowWatch(
-                int number,
-                Consumer<WatchBatch> consumer,
-                Function<Consumer<WatchBatch>, StoreWatch> opening) {
+        SlowWatch(int number, Consumer<WatchBatch> consumer, Function<Consumer<WatchBatch>, StoreWatch> opening) {
             this.rank = " watch %06d".formatted(number);
             this.consumer = consumer;
             this.inner = opening.apply(this::take);
@@ -260,13 +237,10 @@ public final class MasterStore implements Store, StoreLeadership {
         void cutOff() {
             if (lost) {
                 WatchBatch last = new WatchBatch.CutOff(delivered);
-                process.later(
-                        HOP,
-                        rank,
-                        () -> {
-                            give(last);
-                            close();
-                        });
+                process.later(HOP, rank, () -> {
+                    give(last);
+                    close();
+                });
             }
         }
 

@@ -54,9 +54,7 @@ public final class SimulatedQuorum implements QuorumMembership {
                 group.leader().equals(Optional.of(name)),
                 OptionalLong.of(0),
                 Optional.of(Duration.ZERO),
-                group.answers(name, group.leader().orElse(self))
-                        ? MemberHealth.REACHABLE
-                        : MemberHealth.UNREACHABLE);
+                group.answers(name, group.leader().orElse(self)) ? MemberHealth.REACHABLE : MemberHealth.UNREACHABLE);
     }
 
     @Override
@@ -77,8 +75,7 @@ public final class SimulatedQuorum implements QuorumMembership {
     @Override
     public CompletionStage<Void> promote(List<String> nodes) {
         return change(
-                Set.copyOf(nodes),
-                () -> new TreeSet<>(nodes).forEach(node -> group.seat(node, VotingRole.VOTER)));
+                Set.copyOf(nodes), () -> new TreeSet<>(nodes).forEach(node -> group.seat(node, VotingRole.VOTER)));
     }
 
     @Override
@@ -90,32 +87,22 @@ public final class SimulatedQuorum implements QuorumMembership {
     private CompletionStage<Void> change(Set<String> concerned, Runnable what) {
         CompletableFuture<Void> answer = new CompletableFuture<>();
         changing = true;
-        group.agenda()
-                .after(
-                        TIME,
-                        self,
-                        () -> {
-                            changing = false;
-                            end(answer, concerned, what);
-                        });
+        group.agenda().after(TIME, self, () -> {
+            changing = false;
+            end(answer, concerned, what);
+        });
         return answer;
     }
 
     private void end(CompletableFuture<Void> answer, Set<String> concerned, Runnable what) {
         if (!group.decides(self)) {
-            answer.completeExceptionally(
-                    new ProblemException(new Problem.Unknown("a change of the group")));
+            answer.completeExceptionally(new ProblemException(new Problem.Unknown("a change of the group")));
         } else if (concerned.stream().allMatch(node -> group.answers(node, self))) {
             what.run();
             answer.complete(null);
         } else {
-            answer.completeExceptionally(
-                    new ProblemException(
-                            new Problem.Unavailable(
-                                    "Expected "
-                                            + String.join(", ", new TreeSet<>(concerned))
-                                            + " to answer.",
-                                    TIME)));
+            answer.completeExceptionally(new ProblemException(new Problem.Unavailable(
+                    "Expected " + String.join(", ", new TreeSet<>(concerned)) + " to answer.", TIME)));
         }
     }
 }

@@ -30,8 +30,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The group of masters: who can reach a majority, and who leads. A leader that cannot be reached is
- * replaced after a while; until it is reached again it does not know. For one thread.
+ * The group of masters: who can reach a majority, and who leads. A leader that cannot be reached is replaced after a
+ * while; until it is reached again it does not know. For one thread.
  */
 public final class SimulatedRaftGroup {
 
@@ -306,8 +306,10 @@ public final class SimulatedRaftGroup {
 
     /** The next one by name after the last leader. */
     private Optional<String> next(Set<String> able) {
-        List<String> masters =
-                able.stream().filter(this::votes).filter(m -> !witnesses.contains(m)).toList();
+        List<String> masters = able.stream()
+                .filter(this::votes)
+                .filter(m -> !witnesses.contains(m))
+                .toList();
         return masters.stream()
                 .filter(m -> leader.isEmpty() || m.compareTo(leader.get()) > 0)
                 .findFirst()

@@ -16,23 +16,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What must be so at a moment of a story: a log that is written again must not hide that it no
- * longer is. For one thread.
+ * What must be so at a moment of a story: a log that is written again must not hide that it no longer is. For one
+ * thread.
  *
- * <p>{@code expect QUESTION is ANSWER}; the questions are {@code KIND NAME FIELD}, {@code nodes},
- * {@code users}, {@code voters}, {@code served at MACHINE}, {@code watched}, {@code certificate
- * MACHINE}, {@code answer ID}, {@code lost}, {@code led PORT}, which is how many instances its
- * clients find, and {@code fewest PORT}, the fewest since the same was asked before.
+ * <p>{@code expect QUESTION is ANSWER}; the questions are {@code KIND NAME FIELD}, {@code nodes}, {@code users},
+ * {@code voters}, {@code served at MACHINE}, {@code watched}, {@code certificate MACHINE}, {@code answer ID},
+ * {@code lost}, {@code led PORT}, which is how many instances its clients find, and {@code fewest PORT}, the fewest
+ * since the same was asked before.
  */
 final class StoryAssertions {
 
     private static final Pattern LOST = Pattern.compile(" node (\\S+): .*→ Lost");
-    private static final Map<String, Type<?, ?>> TYPES =
-            Map.of(
-                    "cluster", Type.CLUSTER,
-                    "node", Type.NODE,
-                    "inbound", Type.INBOUND,
-                    "user", Type.USER);
+    private static final Map<String, Type<?, ?>> TYPES = Map.of(
+            "cluster", Type.CLUSTER,
+            "node", Type.NODE,
+            "inbound", Type.INBOUND,
+            "user", Type.USER);
 
     private final ClusterSimulation simulation;
     private final StoryRequests requests;
@@ -90,11 +89,10 @@ final class StoryAssertions {
     }
 
     private String served(String machine) {
-        return all(
-                simulation.machine(machine).core().admitted().values().stream()
-                        .flatMap(users -> users.stream())
-                        .distinct()
-                        .map(simulation.names()::user));
+        return all(simulation.machine(machine).core().admitted().values().stream()
+                .flatMap(users -> users.stream())
+                .distinct()
+                .map(simulation.names()::user));
     }
 
     private String certificate(String machine) {
@@ -103,12 +101,11 @@ final class StoryAssertions {
 
     /** Which nodes were ever taken for Lost. */
     private String lost() {
-        return all(
-                simulation.chronicle().lines().stream()
-                        .map(LOST::matcher)
-                        .filter(Matcher::find)
-                        .map(line -> line.group(1))
-                        .distinct());
+        return all(simulation.chronicle().lines().stream()
+                .map(LOST::matcher)
+                .filter(Matcher::find)
+                .map(line -> line.group(1))
+                .distinct());
     }
 
     /** What a status says under a name, or else the specification. */

@@ -10,16 +10,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class StoryAssertionsTest {
 
     private static List<String> broken(String expectation) {
-        List<String> script =
-                List.of(
-                        "masters n1",
-                        "workers w1",
-                        "inbound in1 on w1",
-                        "user anna",
-                        "at 5s ask R1 n1 to user delete ben",
-                        "at 6s expect " + expectation,
-                        "end 7s");
-        return StoryRunner.play(script).stream().filter(line -> line.startsWith("BROKEN")).toList();
+        List<String> script = List.of(
+                "masters n1",
+                "workers w1",
+                "inbound in1 on w1",
+                "user anna",
+                "at 5s ask R1 n1 to user delete ben",
+                "at 6s expect " + expectation,
+                "end 7s");
+        return StoryRunner.play(script).stream()
+                .filter(line -> line.startsWith("BROKEN"))
+                .toList();
     }
 
     @ParameterizedTest

@@ -29,16 +29,14 @@ final class StoryFaults {
             case "cut" -> links(line, simulation.network()::cut);
             case "heal" -> links(line, simulation.network()::heal);
             case "slow" ->
-                    links(
-                            line,
-                            (from, to) ->
-                                    simulation
-                                            .network()
-                                            .slow(
-                                                    from,
-                                                    to,
-                                                    ScriptLine.duration(
-                                                            line.after("by").orElseThrow())));
+                links(
+                        line,
+                        (from, to) -> simulation
+                                .network()
+                                .slow(
+                                        from,
+                                        to,
+                                        ScriptLine.duration(line.after("by").orElseThrow())));
             case "move" -> machine(line).move(line.at(3));
             case "kill" -> machine(line).kill();
             case "stop" -> machine(line).stop();
@@ -83,10 +81,7 @@ final class StoryFaults {
         return machine(line).master().orElseThrow().store();
     }
 
-    /**
-     * {@code A} from and to all, {@code A from B} both ways, {@code A to B} one way, {@code
-     * everybody} all.
-     */
+    /** {@code A} from and to all, {@code A from B} both ways, {@code A to B} one way, {@code everybody} all. */
     private void links(ScriptLine line, BiConsumer<String, String> link) {
         String one = line.at(1);
         if (one.equals("everybody")) {
@@ -97,14 +92,11 @@ final class StoryFaults {
             link.accept(one, line.after("to").orElseThrow());
             return;
         }
-        List<String> others =
-                line.after("from")
-                        .map(List::of)
-                        .orElseGet(
-                                () ->
-                                        simulation.machines().stream()
-                                                .map(SimulatedMachine::name)
-                                                .toList());
+        List<String> others = line.after("from")
+                .map(List::of)
+                .orElseGet(() -> simulation.machines().stream()
+                        .map(SimulatedMachine::name)
+                        .toList());
         for (String other : others) {
             if (!other.equals(one)) {
                 link.accept(one, other);
@@ -123,8 +115,8 @@ final class StoryFaults {
     }
 
     /**
-     * {@code remember MACHINE epoch 2.7}: its disk holds an epoch that these masters never had, as
-     * after a restore of theirs that was undone.
+     * {@code remember MACHINE epoch 2.7}: its disk holds an epoch that these masters never had, as after a restore of
+     * theirs that was undone.
      */
     private static void remember(SimulatedMachine machine, String text) {
         String[] parts = text.split("\\.", -1);
@@ -144,18 +136,15 @@ final class StoryFaults {
         String user = line.at(1);
         String where = line.after("at").orElseThrow();
         long bytes = line.number(2);
-        String result =
-                simulation
-                        .machine(where)
-                        .core()
-                        .carry(simulation.names().number(user), bytes)
-                        .map(
-                                inbound ->
-                                        "moves "
-                                                + bytes
-                                                + " bytes through "
-                                                + simulation.names().of(Kind.INBOUND, inbound))
-                        .orElse("is not let in");
+        String result = simulation
+                .machine(where)
+                .core()
+                .carry(simulation.names().number(user), bytes)
+                .map(inbound -> "moves "
+                        + bytes
+                        + " bytes through "
+                        + simulation.names().of(Kind.INBOUND, inbound))
+                .orElse("is not let in");
         simulation.chronicle().say("user " + user, result + " at " + where);
     }
 }

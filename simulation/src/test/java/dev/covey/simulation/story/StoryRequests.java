@@ -51,14 +51,10 @@ final class StoryRequests {
         String via = line.at(named ? 2 : 1);
         ScriptLine scriptLine = again ? known(id) : line.rest(named ? 4 : 3);
         asked.put(id, scriptLine);
-        simulation.ask(
-                id,
-                via,
-                scriptLine,
-                result -> {
-                    answers.put(id, word(result));
-                    answered(scriptLine, result);
-                });
+        simulation.ask(id, via, scriptLine, result -> {
+            answers.put(id, word(result));
+            answered(scriptLine, result);
+        });
     }
 
     /** {@code done}, {@code unknown}, {@code refused CODE}, or {@code none} so far. */
@@ -76,12 +72,11 @@ final class StoryRequests {
 
     /** {@code watch MASTER}: a client follows who is a user. */
     private void watch(String master) {
-        client =
-                new WatchingClient(
-                        simulation.group().cluster().store(master),
-                        simulation.network().agenda(),
-                        simulation.chronicle(),
-                        simulation.names());
+        client = new WatchingClient(
+                simulation.group().cluster().store(master),
+                simulation.network().agenda(),
+                simulation.chronicle(),
+                simulation.names());
     }
 
     /** Whom the client that watches takes for a user. */
@@ -110,15 +105,14 @@ final class StoryRequests {
     /** {@code read NAME at MASTER}: how a user stands. */
     private void read(ScriptLine line) {
         String master = line.after("at").orElseThrow();
-        ReadResult readResult = simulation.machine(master).master().orElseThrow().read();
+        ReadResult readResult =
+                simulation.machine(master).master().orElseThrow().read();
         Resource<UserSpec, UserStatus> user = readResult.resources().find(Type.USER, line.at(1));
-        long used =
-                UsageCounter.of(readResult.resources().view(), user.spec().number())
-                        .used(user.spec().usedOffsetBytes());
-        String age =
-                readResult.staleSeconds().isPresent()
-                        ? "stale for %d seconds".formatted(readResult.staleSeconds().getAsLong())
-                        : "up to date";
+        long used = UsageCounter.of(readResult.resources().view(), user.spec().number())
+                .used(user.spec().usedOffsetBytes());
+        String age = readResult.staleSeconds().isPresent()
+                ? "stale for %d seconds".formatted(readResult.staleSeconds().getAsLong())
+                : "up to date";
         String state = user.status().map(s -> EnumNames.of(s.state())).orElse("new");
         simulation
                 .chronicle()

@@ -16,11 +16,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plays a script. Its first lines say what there is: {@code masters A…}, {@code workers A…}, {@code
- * route NAME}, {@code inbound NAME on WORKER [route NAME]}, {@code user NAME …}, {@code instance
- * NAME class CLASS}, {@code image NAME}. Then come lines {@code at TIME VERB…} in the order of
- * time, and {@code end TIME}. Empty lines and those that begin with {@code #} are passed over. For
- * one thread; used once.
+ * Plays a script. Its first lines say what there is: {@code masters A…}, {@code workers A…}, {@code route NAME},
+ * {@code inbound NAME on WORKER [route NAME]}, {@code user NAME …}, {@code instance NAME class CLASS}, {@code image
+ * NAME}. Then come lines {@code at TIME VERB…} in the order of time, and {@code end TIME}. Empty lines and those that
+ * begin with {@code #} are passed over. For one thread; used once.
  */
 public final class StoryRunner {
 
@@ -151,8 +150,7 @@ public final class StoryRunner {
     private void user(ScriptLine line) {
         long limit = line.after("limit").map(Long::parseLong).orElse(0L);
         Optional<Instant> expiry =
-                line.after("expires")
-                        .map(after -> NodeClock.BEGINNING.plus(ScriptLine.duration(after)));
+                line.after("expires").map(after -> NodeClock.BEGINNING.plus(ScriptLine.duration(after)));
         String[] routes = line.after("route").stream().toArray(String[]::new);
         ResourceSeeder seed = simulation().seed();
         seed.create(line.at(1), ResourceSeeder.userSpec(++users, limit, expiry, routes));

@@ -8,8 +8,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A process on a machine: steps its machines, can be frozen, and takes everything along when it
- * ends. For one thread.
+ * A process on a machine: steps its machines, can be frozen, and takes everything along when it ends. For one thread.
  */
 public final class SimulatedProcess implements StepScheduler {
 
@@ -32,11 +31,7 @@ public final class SimulatedProcess implements StepScheduler {
      * @param name of its machine: decides who goes first at one moment
      * @param faults is told of what a step threw, which must not happen
      */
-    public SimulatedProcess(
-            VirtualTimeScheduler scheduler,
-            String name,
-            NodeClock clock,
-            Consumer<Throwable> faults) {
+    public SimulatedProcess(VirtualTimeScheduler scheduler, String name, NodeClock clock, Consumer<Throwable> faults) {
         this.scheduler = scheduler;
         this.name = name;
         this.clock = clock;

@@ -13,10 +13,7 @@ public final class RecordFormatter {
 
     private RecordFormatter() {}
 
-    /**
-     * What differs between two of one type, such as {@code dataLimitBytes 0 → 1000}; secrets
-     * without their content.
-     */
+    /** What differs between two of one type, such as {@code dataLimitBytes 0 → 1000}; secrets without their content. */
     static List<String> changed(Record before, Record after) {
         List<String> changes = new ArrayList<>();
         for (RecordComponent field : before.getClass().getRecordComponents()) {
@@ -26,8 +23,7 @@ public final class RecordFormatter {
                 continue;
             }
             boolean secret = was instanceof SealedSecret || field.getName().endsWith("Hash");
-            changes.add(
-                    field.getName() + (secret ? " renewed" : " " + shown(was) + " → " + shown(is)));
+            changes.add(field.getName() + (secret ? " renewed" : " " + shown(was) + " → " + shown(is)));
         }
         return changes;
     }
@@ -49,15 +45,13 @@ public final class RecordFormatter {
     }
 
     private static String shown(Object value) {
-        Object bare =
-                value instanceof Optional<?> maybe
-                        ? maybe.map(Object.class::cast).orElse("")
-                        : value;
+        Object bare = value instanceof Optional<?> maybe
+                ? maybe.map(Object.class::cast).orElse("")
+                : value;
         // A set has another order each time.
-        String text =
-                bare instanceof Set<?> set
-                        ? set.stream().map(String::valueOf).sorted().toList().toString()
-                        : String.valueOf(bare);
+        String text = bare instanceof Set<?> set
+                ? set.stream().map(String::valueOf).sorted().toList().toString()
+                : String.valueOf(bare);
         return text.isEmpty() ? "none" : text;
     }
 }

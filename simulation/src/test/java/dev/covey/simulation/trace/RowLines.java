@@ -101,13 +101,7 @@ public final class RowLines {
         }
         Resource<ResourceSpec, ResourceStatus> now = spec(key, change.row().get());
         if (now.spec() instanceof EventSpec event) {
-            trace.say(
-                    "event",
-                    EnumNames.of(event.severity())
-                            + " "
-                            + event.reason()
-                            + ": "
-                            + names.in(event.text()));
+            trace.say("event", EnumNames.of(event.severity()) + " " + event.reason() + ": " + names.in(event.text()));
             return;
         }
         learn(now);
@@ -137,10 +131,7 @@ public final class RowLines {
 
     private String leads(LoadBalancerSpec balancer) {
         return balancer.members().stream()
-                .map(
-                        member ->
-                                names.of(Kind.INSTANCE, member.instance())
-                                        + (member.leaving() ? " (leaving)" : ""))
+                .map(member -> names.of(Kind.INSTANCE, member.instance()) + (member.leaving() ? " (leaving)" : ""))
                 .sorted()
                 .collect(Collectors.joining(", ", "leads to ", ""));
     }
@@ -155,16 +146,13 @@ public final class RowLines {
             case NodeStatus s -> node(key, before.map(NodeStatus.class::cast), s);
             case ClusterStatus s -> cluster(key, before.map(ClusterStatus.class::cast), s);
             case InboundStatus s -> inbound(key, before.map(InboundStatus.class::cast), s);
-            case RouteStatus s ->
-                    trace.say(who(key), s.live() + " of " + s.inbounds() + " inbounds live");
-            case UserStatus s ->
-                    moved(key, before.map(b -> ((UserStatus) b).state()), s.state(), "");
+            case RouteStatus s -> trace.say(who(key), s.live() + " of " + s.inbounds() + " inbounds live");
+            case UserStatus s -> moved(key, before.map(b -> ((UserStatus) b).state()), s.state(), "");
             case OperationStatus s -> operation(key, before.map(OperationStatus.class::cast), s);
             case JoinStringStatus s ->
-                    trace.say(who(key), "used by " + s.usedBy().size() + " machines");
+                trace.say(who(key), "used by " + s.usedBy().size() + " machines");
             case InstanceStatus s -> instance(key, before.map(InstanceStatus.class::cast), s);
-            case VolumeStatus s ->
-                    moved(key, before.map(b -> ((VolumeStatus) b).state()), s.state(), s.why());
+            case VolumeStatus s -> moved(key, before.map(b -> ((VolumeStatus) b).state()), s.state(), s.why());
             case NoStatus _ -> {}
         }
     }
@@ -204,12 +192,8 @@ public final class RowLines {
     }
 
     private void warned(Key key, List<String> before, List<String> now) {
-        now.stream()
-                .filter(w -> !before.contains(w))
-                .forEach(w -> trace.say(who(key), "warns: " + w));
-        before.stream()
-                .filter(w -> !now.contains(w))
-                .forEach(w -> trace.say(who(key), "no longer warns: " + w));
+        now.stream().filter(w -> !before.contains(w)).forEach(w -> trace.say(who(key), "warns: " + w));
+        before.stream().filter(w -> !now.contains(w)).forEach(w -> trace.say(who(key), "no longer warns: " + w));
     }
 
     private void inbound(Key key, Optional<InboundStatus> before, InboundStatus now) {
@@ -222,7 +206,8 @@ public final class RowLines {
 
     private void operation(Key key, Optional<OperationStatus> before, OperationStatus now) {
         List<String> lines = new ArrayList<>(now.log());
-        before.ifPresent(b -> lines.subList(0, Math.min(b.log().size(), lines.size())).clear());
+        before.ifPresent(
+                b -> lines.subList(0, Math.min(b.log().size(), lines.size())).clear());
         lines.forEach(line -> trace.say(who(key), "log: " + names.in(line)));
         moved(key, before.map(OperationStatus::state), now.state(), now.result());
     }
@@ -235,8 +220,10 @@ public final class RowLines {
             return;
         }
         long now = UsageCounter.read(change.row().get()).weighted();
-        long before =
-                change.previous().map(UsageCounter::read).map(UsageCounter::weighted).orElse(0L);
+        long before = change.previous()
+                .map(UsageCounter::read)
+                .map(UsageCounter::weighted)
+                .orElse(0L);
         trace.say(who, "counted %d bytes more, %d in all".formatted(now - before, now));
     }
 
@@ -245,11 +232,7 @@ public final class RowLines {
         String who = "node " + names.of(Kind.NODE, node);
         change.row()
                 .map(UsageMark::read)
-                .ifPresent(
-                        mark ->
-                                trace.say(
-                                        who,
-                                        "traffic counted up to batch %d of core %s"
-                                                .formatted(mark.seq(), mark.coreEpoch())));
+                .ifPresent(mark -> trace.say(
+                        who, "traffic counted up to batch %d of core %s".formatted(mark.seq(), mark.coreEpoch())));
     }
 }

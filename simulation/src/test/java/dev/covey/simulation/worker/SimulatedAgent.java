@@ -61,8 +61,7 @@ public final class SimulatedAgent {
     private final List<Epoch> obeyed = new ArrayList<>();
     private final Set<String> told = new HashSet<>();
     private Optional<TrafficMeter> meter = Optional.empty();
-    private MasterConnector.ConnectionStatus before =
-            new MasterConnector.ConnectionStatus(false, "", UNDIALLED);
+    private MasterConnector.ConnectionStatus before = new MasterConnector.ConnectionStatus(false, "", UNDIALLED);
 
     /**
      * Starts an agent.
@@ -88,30 +87,20 @@ public final class SimulatedAgent {
         UsageJournal journal = open(UsageJournal::new, "journal");
         HeartbeatMetrics metrics = new HeartbeatMetrics();
         SingletonLeases leases = new SingletonLeases(body.clock()::nanos, body.containers());
-        MasterSessionHandler.Dependencies dependencies =
-                new MasterSessionHandler.Dependencies(
-                        new MasterSessionHandler.AgentInfo(
-                                "0.1.0",
-                                body.ids().id(),
-                                List::of,
-                                metrics::metrics,
-                                body.clock(),
-                                body.ids()),
-                        desired,
-                        report,
-                        journal,
-                        body.papers(),
-                        listener,
-                        NodeRequestListener.NONE,
-                        time,
-                        leases,
-                        Optional.empty());
-        this.connector =
-                new MasterConnector(
-                        dialer,
-                        book(roles.contains(NodeRole.MASTER)),
-                        dependencies,
-                        (_, why) -> removed(why));
+        MasterSessionHandler.Dependencies dependencies = new MasterSessionHandler.Dependencies(
+                new MasterSessionHandler.AgentInfo(
+                        "0.1.0", body.ids().id(), List::of, metrics::metrics, body.clock(), body.ids()),
+                desired,
+                report,
+                journal,
+                body.papers(),
+                listener,
+                NodeRequestListener.NONE,
+                time,
+                leases,
+                Optional.empty());
+        this.connector = new MasterConnector(
+                dialer, book(roles.contains(NodeRole.MASTER)), dependencies, (_, why) -> removed(why));
         DesiredStateLog log = open(opener -> new DesiredStateLog(opener, desired), "desired");
         StepScheduler.StepHandle talking = process.start("session", watched(connector));
         connector.onWork(talking::wake);
@@ -124,13 +113,10 @@ public final class SimulatedAgent {
             desired.onChange(keeping::wake);
             leases.onChange(talking::wake, keeping::wake);
             StepScheduler.StepHandle leading =
-                    process.start(
-                            "balancers",
-                            new LoadBalancerReconciler(desired, body.balancers(), report));
+                    process.start("balancers", new LoadBalancerReconciler(desired, body.balancers(), report));
             desired.onChange(leading::wake);
             body.core().onChange(working::wake);
-            TrafficMeter reading =
-                    new TrafficMeter(body.core(), journal, metrics, _ -> HostMetrics.NONE, report);
+            TrafficMeter reading = new TrafficMeter(body.core(), journal, metrics, _ -> HostMetrics.NONE, report);
             reading.onChange(talking::wake);
             process.start("meter", reading);
             meter = Optional.of(reading);
@@ -147,8 +133,7 @@ public final class SimulatedAgent {
                         () -> connector.status().live(),
                         new RestartRequests(),
                         leases,
-                        new InstanceLoadSampler(
-                                new ControlGroups(Path.of("/nowhere")), body.clock()),
+                        new InstanceLoadSampler(new ControlGroups(Path.of("/nowhere")), body.clock()),
                         new DiskQuotaEnforcer(desired, body.containers()),
                         new ExitInspector(new OomKillLog(body.clock()), body.clock()::millis),
                         new InstanceMarks(body.disk().shelf("instance-marks")),
@@ -172,12 +157,9 @@ public final class SimulatedAgent {
     }
 
     private MasterAddressBook book(boolean master) {
-        Optional<MasterAddressBook.LocalMaster> own =
-                master
-                        ? Optional.of(
-                                new MasterAddressBook.LocalMaster(
-                                        body.machine(), new HostPort("127.0.0.1", 8444)))
-                        : Optional.empty();
+        Optional<MasterAddressBook.LocalMaster> own = master
+                ? Optional.of(new MasterAddressBook.LocalMaster(body.machine(), new HostPort("127.0.0.1", 8444)))
+                : Optional.empty();
         return new MasterAddressBook(body.disk().shelf("masters"), body.papers(), own);
     }
 

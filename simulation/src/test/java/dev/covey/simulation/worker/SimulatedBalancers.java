@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The load balancers of one machine, which go on whatever becomes of the agent. They see at once
- * which instances run. For one thread.
+ * The load balancers of one machine, which go on whatever becomes of the agent. They see at once which instances run.
+ * For one thread.
  */
 public final class SimulatedBalancers implements LoadBalancerDriver {
 
@@ -29,13 +29,10 @@ public final class SimulatedBalancers implements LoadBalancerDriver {
     int led(int port) {
         return balancers.values().stream()
                 .filter(balancer -> balancer.getPort() == port)
-                .mapToInt(
-                        balancer ->
-                                (int)
-                                        balancer.getMembersList().stream()
-                                                .filter(member -> !member.getLeaving())
-                                                .filter(tracker::runs)
-                                                .count())
+                .mapToInt(balancer -> (int) balancer.getMembersList().stream()
+                        .filter(member -> !member.getLeaving())
+                        .filter(tracker::runs)
+                        .count())
                 .sum();
     }
 

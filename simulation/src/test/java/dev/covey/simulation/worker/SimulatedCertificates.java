@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Certificates without cryptography: the authority's signature is a digest, and a certificate is
- * the moment at which it expires.
+ * Certificates without cryptography: the authority's signature is a digest, and a certificate is the moment at which it
+ * expires.
  */
 public final class SimulatedCertificates implements AgentCertificates {
 
@@ -91,7 +91,6 @@ public final class SimulatedCertificates implements AgentCertificates {
 
     @Override
     public boolean verify(String heading, byte[] content, byte[] signature) {
-        return MastersList.HEADING.equals(heading)
-                && MessageDigest.isEqual(signature, sign(content));
+        return MastersList.HEADING.equals(heading) && MessageDigest.isEqual(signature, sign(content));
     }
 }

@@ -22,21 +22,20 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The containers of one machine, which go on whatever becomes of the agent, and a leash that ends
- * singletons as late as it may. For one thread.
+ * The containers of one machine, which go on whatever becomes of the agent, and a leash that ends singletons as late as
+ * it may. For one thread.
  */
 public final class SimulatedContainers implements InstanceEngine, ImageFetcher, SingletonWatchdog {
 
     /** What every machine has. */
-    public static final Capacity CAPACITY =
-            Capacity.newBuilder()
-                    .setCpuMillis(8000)
-                    .setMemoryBytes(16L << 30)
-                    .setDiskBytes(100L << 30)
-                    .setBalancer(true)
-                    .setContainers(true)
-                    .setLeash(true)
-                    .build();
+    public static final Capacity CAPACITY = Capacity.newBuilder()
+            .setCpuMillis(8000)
+            .setMemoryBytes(16L << 30)
+            .setDiskBytes(100L << 30)
+            .setBalancer(true)
+            .setContainers(true)
+            .setLeash(true)
+            .build();
 
     /** What is not permitted at all is found at the next look. */
     private static final Duration LOOK = Duration.ofMillis(250);
@@ -81,12 +80,11 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     /** The instances that run here now. */
     public Set<String> running() {
         Set<String> running = new TreeSet<>();
-        containers.forEach(
-                (instance, runs) -> {
-                    if (runs) {
-                        running.add(instance);
-                    }
-                });
+        containers.forEach((instance, runs) -> {
+            if (runs) {
+                running.add(instance);
+            }
+        });
         return running;
     }
 
@@ -118,12 +116,10 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     private void judge() {
         for (String instance : tied.stream().sorted().toList()) {
             if (Boolean.TRUE.equals(containers.get(instance))) {
-                Duration left =
-                        Duration.ofNanos(
-                                        until.getOrDefault(instance, clock.nanos()) - clock.nanos())
-                                .plus(until.containsKey(instance) ? GRACE : LOOK)
-                                .plus(delay)
-                                .plusNanos(1000); // for what is lost when clocks are converted
+                Duration left = Duration.ofNanos(until.getOrDefault(instance, clock.nanos()) - clock.nanos())
+                        .plus(until.containsKey(instance) ? GRACE : LOOK)
+                        .plus(delay)
+                        .plusNanos(1000); // for what is lost when clocks are converted
                 scheduler.after(clock.truly(left), machine + " leash", () -> pull(instance));
             }
         }
@@ -138,8 +134,7 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
         if (!left.isPositive()) {
             put(instance, false, "its leash ends");
         } else if (left.compareTo(SLOWER) < 0) {
-            scheduler.after(
-                    clock.truly(left.plusNanos(1000)), machine + " leash", () -> pull(instance));
+            scheduler.after(clock.truly(left.plusNanos(1000)), machine + " leash", () -> pull(instance));
         }
     }
 

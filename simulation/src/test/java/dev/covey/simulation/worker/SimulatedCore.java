@@ -19,8 +19,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A VPN core in memory. It tells what it is asked to do, carries what users move, and remembers
- * what it truly carried, whatever became of it. For one thread.
+ * A VPN core in memory. It tells what it is asked to do, carries what users move, and remembers what it truly carried,
+ * whatever became of it. For one thread.
  */
 public final class SimulatedCore implements VpnDriver {
 
@@ -58,7 +58,8 @@ public final class SimulatedCore implements VpnDriver {
     }
 
     private String people(Collection<Long> numbers) {
-        List<Long> users = numbers.stream().filter(number -> number != PROBE_USER).toList();
+        List<Long> users =
+                numbers.stream().filter(number -> number != PROBE_USER).toList();
         return users.isEmpty()
                 ? "nobody"
                 : users.stream().map(names::user).sorted().collect(Collectors.joining(", "));
@@ -96,11 +97,10 @@ public final class SimulatedCore implements VpnDriver {
      * @return the inbound they went through; empty if the user is let in nowhere
      */
     public Optional<String> carry(long user, long bytes) {
-        Optional<String> through =
-                gates.entrySet().stream()
-                        .filter(gate -> gate.getValue().users().containsKey(user))
-                        .map(Map.Entry::getKey)
-                        .findFirst();
+        Optional<String> through = gates.entrySet().stream()
+                .filter(gate -> gate.getValue().users().containsKey(user))
+                .map(Map.Entry::getKey)
+                .findFirst();
         if (through.isPresent()) {
             counters.merge(user, new Bytes(0, bytes), Bytes::plus);
             unread.merge(user, bytes, Long::sum);
@@ -157,12 +157,7 @@ public final class SimulatedCore implements VpnDriver {
     @Override
     public Map<String, Served> served() {
         Map<String, Served> served = new HashMap<>();
-        gates.forEach(
-                (id, gate) ->
-                        served.put(
-                                id,
-                                new Served(
-                                        gate.inbound().fingerprint(), Map.copyOf(gate.users()))));
+        gates.forEach((id, gate) -> served.put(id, new Served(gate.inbound().fingerprint(), Map.copyOf(gate.users()))));
         return served;
     }
 

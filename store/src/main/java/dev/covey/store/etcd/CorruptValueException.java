@@ -6,7 +6,8 @@ import java.io.Serial;
 /** A stored value does not match its checksum. */
 public final class CorruptValueException extends RuntimeException {
 
-    @Serial private static final long serialVersionUID = 1;
+    @Serial
+    private static final long serialVersionUID = 1;
 
     CorruptValueException(Bytes key) {
         super("the row '" + key + "' does not match its checksum");

@@ -33,8 +33,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Calls the local etcd over its Unix socket. Thread-safe. Futures complete on the client's only
- * network thread, so what depends on them must not block. A failed write may have been applied.
+ * Calls the local etcd over its Unix socket. Thread-safe. Futures complete on the client's only network thread, so what
+ * depends on them must not block. A failed write may have been applied.
  */
 public final class EtcdClient implements AutoCloseable {
 
@@ -44,27 +44,25 @@ public final class EtcdClient implements AutoCloseable {
     private static final String SCHEME = "unix://";
     private static final String PORT = ":1";
 
-    private final EventLoopGroup thread =
-            new MultiThreadIoEventLoopGroup(
-                    1, new DefaultThreadFactory("etcd-client", true), NioIoHandler.newFactory());
+    private final EventLoopGroup thread = new MultiThreadIoEventLoopGroup(
+            1, new DefaultThreadFactory("etcd-client", true), NioIoHandler.newFactory());
     private final ManagedChannel channel;
     private final Supplier<Duration> timeout;
 
     /** Creates a client whose calls fail after a timeout; etcd need not run yet. */
     public EtcdClient(SocketDirectory sockets, Supplier<Duration> timeout) {
         this.timeout = timeout;
-        this.channel =
-                NettyChannelBuilder.forAddress(sockets.address("client"))
-                        .channelType(NioDomainSocketChannel.class)
-                        .eventLoopGroup(thread)
-                        .directExecutor()
-                        .disableRetry()
-                        .overrideAuthority("etcd")
-                        .withOption(ChannelOption.SO_KEEPALIVE, null)
-                        .flowControlWindow(4 << 20)
-                        .usePlaintext()
-                        .maxInboundMessageSize(MAX_MESSAGE_BYTES)
-                        .build();
+        this.channel = NettyChannelBuilder.forAddress(sockets.address("client"))
+                .channelType(NioDomainSocketChannel.class)
+                .eventLoopGroup(thread)
+                .directExecutor()
+                .disableRetry()
+                .overrideAuthority("etcd")
+                .withOption(ChannelOption.SO_KEEPALIVE, null)
+                .flowControlWindow(4 << 20)
+                .usePlaintext()
+                .maxInboundMessageSize(MAX_MESSAGE_BYTES)
+                .build();
     }
 
     /** Returns the name of the socket at which etcd dials another member. */
@@ -84,9 +82,7 @@ public final class EtcdClient implements AutoCloseable {
                 .thenApply(EtcdClient::byNode);
     }
 
-    /**
-     * A new member that replays the past can list a node twice for a moment; either entry will do.
-     */
+    /** A new member that replays the past can list a node twice for a moment; either entry will do. */
     private static Map<String, MemberEntry> byNode(Rpc.MemberListResponse list) {
         Map<String, MemberEntry> members = new HashMap<>();
         list.getMembersList().forEach(member -> members.put(node(member), entry(member)));
@@ -145,7 +141,8 @@ public final class EtcdClient implements AutoCloseable {
 
     /** Returns a revision that includes every write acknowledged before this call. */
     public CompletableFuture<Long> linearizableRevision() {
-        var anyKey = Rpc.RangeRequest.newBuilder().setKey(EtcdCodec.encode(KeyRange.all().key()));
+        var anyKey = Rpc.RangeRequest.newBuilder()
+                .setKey(EtcdCodec.encode(KeyRange.all().key()));
         return call(KVGrpc.getRangeMethod(), anyKey.build())
                 .thenApply(response -> response.getHeader().getRevision());
     }
@@ -158,13 +155,12 @@ public final class EtcdClient implements AutoCloseable {
      */
     public void scan(long revision, Consumer<KeyValue> consumer) {
         ByteString zero = EtcdCodec.encode(KeyRange.all().key());
-        var request =
-                Rpc.RangeRequest.newBuilder()
-                        .setKey(zero)
-                        .setRangeEnd(zero)
-                        .setRevision(revision)
-                        .setSerializable(true)
-                        .setLimit(PAGE_KEYS);
+        var request = Rpc.RangeRequest.newBuilder()
+                .setKey(zero)
+                .setRangeEnd(zero)
+                .setRevision(revision)
+                .setSerializable(true)
+                .setLimit(PAGE_KEYS);
         while (true) {
             Rpc.RangeResponse page = page(request);
             page.getKvsList().forEach(kv -> consumer.accept(EtcdCodec.decode(kv)));
@@ -181,8 +177,7 @@ public final class EtcdClient implements AutoCloseable {
         try {
             return call(KVGrpc.getRangeMethod(), request.build(), PAGE_TIMEOUT).join();
         } catch (CompletionException e) {
-            if (Status.fromThrowable(e).getCode() != Status.Code.RESOURCE_EXHAUSTED
-                    || request.getLimit() == 1) {
+            if (Status.fromThrowable(e).getCode() != Status.Code.RESOURCE_EXHAUSTED || request.getLimit() == 1) {
                 throw e;
             }
             return page(request.setLimit(Math.ceilDiv(request.getLimit(), 4)));
@@ -193,11 +188,10 @@ public final class EtcdClient implements AutoCloseable {
     CompletableFuture<?> watch(long after, Consumer<Rpc.WatchResponse> consumer) {
         var call = channel.newCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
         ByteString zero = EtcdCodec.encode(KeyRange.all().key());
-        var create =
-                Rpc.WatchCreateRequest.newBuilder()
-                        .setKey(zero)
-                        .setRangeEnd(zero)
-                        .setStartRevision(after + 1);
+        var create = Rpc.WatchCreateRequest.newBuilder()
+                .setKey(zero)
+                .setRangeEnd(zero)
+                .setStartRevision(after + 1);
         CompletableFuture<Void> end = new CompletableFuture<>();
         ClientCalls.asyncBidiStreamingCall(call, new ResponseObserver<>(consumer, end))
                 .onNext(Rpc.WatchRequest.newBuilder().setCreate(create).build());
@@ -209,8 +203,7 @@ public final class EtcdClient implements AutoCloseable {
         return call(method, request, timeout.get());
     }
 
-    private <Q, R> CompletableFuture<R> call(
-            MethodDescriptor<Q, R> method, Q request, Duration deadline) {
+    private <Q, R> CompletableFuture<R> call(MethodDescriptor<Q, R> method, Q request, Duration deadline) {
         CompletableFuture<R> result = new CompletableFuture<>();
         ClientCalls.asyncUnaryCall(
                 channel.newCall(method, CallOptions.DEFAULT.withDeadlineAfter(deadline)),
@@ -219,8 +212,7 @@ public final class EtcdClient implements AutoCloseable {
         return result;
     }
 
-    private record ResponseObserver<R>(Consumer<R> consumer, CompletableFuture<?> end)
-            implements StreamObserver<R> {
+    private record ResponseObserver<R>(Consumer<R> consumer, CompletableFuture<?> end) implements StreamObserver<R> {
         @Override
         public void onNext(R response) {
             try {

@@ -12,8 +12,8 @@ import java.nio.ByteBuffer;
 /**
  * Converts between Covey's types and etcd's messages.
  *
- * <p>etcd's database file has no checksums, so each value ends with a marker byte and its CRC-32C.
- * A value without the marker is taken as it is: one {@code etcdctl put} must not stop all members.
+ * <p>etcd's database file has no checksums, so each value ends with a marker byte and its CRC-32C. A value without the
+ * marker is taken as it is: one {@code etcdctl put} must not stop all members.
  */
 final class EtcdCodec {
 
@@ -39,12 +39,12 @@ final class EtcdCodec {
         Rpc.Compare.Builder mod = Rpc.Compare.newBuilder().setTarget(Rpc.Compare.Target.MOD);
         return switch (compare) {
             case KvTransaction.ModifiedAt(Bytes key, long revision) ->
-                    mod.setKey(encode(key)).setModRevision(revision);
+                mod.setKey(encode(key)).setModRevision(revision);
             case KvTransaction.NotModifiedAfter(KeyRange keys, long revision) ->
-                    mod.setKey(encode(keys.key()))
-                            .setRangeEnd(encode(keys.end()))
-                            .setResult(Rpc.Compare.Result.LESS)
-                            .setModRevision(revision + 1);
+                mod.setKey(encode(keys.key()))
+                        .setRangeEnd(encode(keys.end()))
+                        .setResult(Rpc.Compare.Result.LESS)
+                        .setModRevision(revision + 1);
         };
     }
 
@@ -52,35 +52,27 @@ final class EtcdCodec {
         ByteString key = encode(write.key());
         Bytes value = write.value();
         if (value == null) {
-            return Rpc.RequestOp.newBuilder().setDelete(Rpc.DeleteRequest.newBuilder().setKey(key));
+            return Rpc.RequestOp.newBuilder()
+                    .setDelete(Rpc.DeleteRequest.newBuilder().setKey(key));
         }
-        byte[] stored =
-                ByteBuffer.allocate(value.length() + TRAILER_BYTES)
-                        .put(value.shared())
-                        .put(MARKER)
-                        .putInt(KeyValue.checksum(write.key(), value))
-                        .array();
+        byte[] stored = ByteBuffer.allocate(value.length() + TRAILER_BYTES)
+                .put(value.shared())
+                .put(MARKER)
+                .putInt(KeyValue.checksum(write.key(), value))
+                .array();
         return Rpc.RequestOp.newBuilder()
-                .setPut(
-                        Rpc.PutRequest.newBuilder()
-                                .setKey(key)
-                                .setValue(encode(Bytes.wrap(stored))));
+                .setPut(Rpc.PutRequest.newBuilder().setKey(key).setValue(encode(Bytes.wrap(stored))));
     }
 
     static KeyValue decode(Rpc.KeyValue kv) {
         Bytes key = Bytes.wrap(kv.getKey().toByteArray());
         return new KeyValue(
-                key,
-                verified(key, kv.getValue()),
-                kv.getCreateRevision(),
-                kv.getModRevision(),
-                kv.getVersion());
+                key, verified(key, kv.getValue()), kv.getCreateRevision(), kv.getModRevision(), kv.getVersion());
     }
 
     static KvTransaction.Write decode(Rpc.Event event) {
         KeyValue kv = decode(event.getKv());
-        return new KvTransaction.Write(
-                kv.key(), event.getType() == Rpc.Event.Type.PUT ? kv.value() : null);
+        return new KvTransaction.Write(kv.key(), event.getType() == Rpc.Event.Type.PUT ? kv.value() : null);
     }
 
     private static Bytes verified(Bytes key, ByteString stored) {
@@ -89,8 +81,7 @@ final class EtcdCodec {
             return Bytes.wrap(stored.toByteArray());
         }
         Bytes value = Bytes.wrap(stored.substring(0, length).toByteArray());
-        if (stored.substring(length + 1).asReadOnlyByteBuffer().getInt()
-                != KeyValue.checksum(key, value)) {
+        if (stored.substring(length + 1).asReadOnlyByteBuffer().getInt() != KeyValue.checksum(key, value)) {
             throw new CorruptValueException(key);
         }
         return value;

@@ -17,8 +17,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory copy of the local etcd: one read at a revision, then one watch from the next. Its
- * revision never falls. Thread-safe, but only one thread may call {@link #follow}.
+ * An in-memory copy of the local etcd: one read at a revision, then one watch from the next. Its revision never falls.
+ * Thread-safe, but only one thread may call {@link #follow}.
  */
 public final class EtcdMirror {
 
@@ -67,8 +67,7 @@ public final class EtcdMirror {
                 return;
             }
             if (!current.cancel(false)
-                    && Status.fromThrowable(current.exceptionNow()).getCode()
-                            != Status.Code.UNAVAILABLE) {
+                    && Status.fromThrowable(current.exceptionNow()).getCode() != Status.Code.UNAVAILABLE) {
                 loaded = false;
             }
             watch = null;
@@ -91,13 +90,11 @@ public final class EtcdMirror {
     public void load(long revision) {
         List<KeyValue> all = new ArrayList<>();
         KeySpace old = keys;
-        client.scan(
-                revision,
-                kv -> {
-                    // Sharing unchanged rows keeps a second load from doubling the heap.
-                    KeyValue known = old.get(kv.key());
-                    all.add(known != null && known.equals(kv) ? known : kv);
-                });
+        client.scan(revision, kv -> {
+            // Sharing unchanged rows keeps a second load from doubling the heap.
+            KeyValue known = old.get(kv.key());
+            all.add(known != null && known.equals(kv) ? known : kv);
+        });
         publish(KeySpace.of(revision, all));
         loaded = true;
     }
@@ -111,14 +108,13 @@ public final class EtcdMirror {
             commits.computeIfAbsent(event.getKv().getModRevision(), _ -> new ArrayList<>())
                     .add(EtcdCodec.decode(event));
         }
-        commits.forEach(
-                (revision, writes) -> {
-                    KeySpace next = keys.apply(writes);
-                    if (next.revision() != revision) {
-                        throw new IllegalStateException("the watch skipped or repeated a revision");
-                    }
-                    publish(next);
-                });
+        commits.forEach((revision, writes) -> {
+            KeySpace next = keys.apply(writes);
+            if (next.revision() != revision) {
+                throw new IllegalStateException("the watch skipped or repeated a revision");
+            }
+            publish(next);
+        });
     }
 
     private void publish(KeySpace next) {
@@ -132,9 +128,7 @@ public final class EtcdMirror {
     public void failWaiters() {
         takeWaiters(Long.MAX_VALUE)
                 .forEach(
-                        waiter ->
-                                waiter.completeExceptionally(
-                                        new UnavailableException("the local database is down")));
+                        waiter -> waiter.completeExceptionally(new UnavailableException("the local database is down")));
     }
 
     private synchronized List<CompletableFuture<KeySpace>> takeWaiters(long upTo) {

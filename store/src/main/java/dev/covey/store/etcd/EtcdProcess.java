@@ -19,9 +19,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts, adopts and stops the program that {@code tools/etcd} builds. It recognises the process by
- * its working directory, so there is no pid file that could be stale or copied. Methods block; for
- * one thread at a time.
+ * Starts, adopts and stops the program that {@code tools/etcd} builds. It recognises the process by its working
+ * directory, so there is no pid file that could be stale or copied. Methods block; for one thread at a time.
  */
 public final class EtcdProcess {
 
@@ -43,11 +42,9 @@ public final class EtcdProcess {
      */
     public EtcdProcess(Path program, StoreDirectory directory) {
         if (!Files.isExecutable(program)) {
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "etcd_missing",
-                            "Expected the database program at %s, but it is missing. Install Covey again."
-                                    .formatted(program)));
+            throw new ProblemException(new Problem.Failed(
+                    "etcd_missing",
+                    "Expected the database program at %s, but it is missing. Install Covey again.".formatted(program)));
         }
         this.program = program;
         this.directory = directory;
@@ -82,25 +79,18 @@ public final class EtcdProcess {
                 : adopted.filter(p -> runsFrom(p, directory)).isPresent();
     }
 
-    /**
-     * Returns whether the last process gave up by itself, as opposed to being stopped or killed.
-     */
+    /** Returns whether the last process gave up by itself, as opposed to being stopped or killed. */
     public boolean hasCrashed() {
-        return child != null
-                && !child.isAlive()
-                && child.exitValue() > 0
-                && child.exitValue() < KILLED_BY_SIGNAL;
+        return child != null && !child.isAlive() && child.exitValue() > 0 && child.exitValue() < KILLED_BY_SIGNAL;
     }
 
     /** Starts a member in a session of its own, so that it outlives this process. */
     public void start(String node, List<String> flags) {
-        List<String> launcher =
-                DetachedCommand.of("etcd", List.of(), "CPUWeight=500", "IOWeight=500");
+        List<String> launcher = DetachedCommand.of("etcd", List.of(), "CPUWeight=500", "IOWeight=500");
         try {
-            child =
-                    builder(launcher, node, flags, "serve")
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .start();
+            child = builder(launcher, node, flags, "serve")
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -110,8 +100,7 @@ public final class EtcdProcess {
     public String run(String node, List<String> flags, String command) {
         try {
             Process tool = builder(List.of(), node, flags, command).start();
-            String output =
-                    new String(tool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String output = new String(tool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (tool.onExit().join().exitValue() != 0) {
                 throw new IOException(lastError());
             }
@@ -121,18 +110,15 @@ public final class EtcdProcess {
         }
     }
 
-    private ProcessBuilder builder(
-            List<String> launcher, String node, List<String> flags, String command) {
+    private ProcessBuilder builder(List<String> launcher, String node, List<String> flags, String command) {
         List<String> words = new ArrayList<>(launcher);
-        words.addAll(
-                List.of(program.toString(), "--name=" + node, "--data-dir=" + directory.data()));
+        words.addAll(List.of(program.toString(), "--name=" + node, "--data-dir=" + directory.data()));
         words.addAll(flags);
         words.add(command);
-        ProcessBuilder builder =
-                new ProcessBuilder(words)
-                        .directory(directory.sockets().toFile())
-                        .redirectInput(Path.of("/dev/null").toFile())
-                        .redirectError(ProcessBuilder.Redirect.appendTo(directory.log().toFile()));
+        ProcessBuilder builder = new ProcessBuilder(words)
+                .directory(directory.sockets().toFile())
+                .redirectInput(Path.of("/dev/null").toFile())
+                .redirectError(ProcessBuilder.Redirect.appendTo(directory.log().toFile()));
         // etcd would send its peer traffic to an HTTP_PROXY, and needs none of Covey's secrets.
         builder.environment().keySet().retainAll(Set.of("PATH"));
         return builder;
@@ -167,11 +153,10 @@ public final class EtcdProcess {
     /** Returns the last fatal line of etcd's log. */
     public String lastError() {
         try {
-            String line =
-                    new String(Files.readAllBytes(directory.log()), StandardCharsets.UTF_8)
-                            .lines()
-                            .filter(each -> each.matches("(\\S+\t)?(fatal|panic)[: \t].*"))
-                            .reduce("see " + directory.log(), (_, later) -> later);
+            String line = new String(Files.readAllBytes(directory.log()), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(each -> each.matches("(\\S+\t)?(fatal|panic)[: \t].*"))
+                    .reduce("see " + directory.log(), (_, later) -> later);
             return line.substring(0, Math.min(line.length(), MAX_REASON_LENGTH));
         } catch (IOException e) {
             return e.toString();

@@ -9,8 +9,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.stream.Stream;
 
 /**
- * The on-disk layout of one database member: etcd's data, sockets and log. Thread-safe; failures
- * are {@link UncheckedIOException}s.
+ * The on-disk layout of one database member: etcd's data, sockets and log. Thread-safe; failures are
+ * {@link UncheckedIOException}s.
  */
 public record StoreDirectory(Path root) {
 
@@ -57,10 +57,7 @@ public record StoreDirectory(Path root) {
     public void copyDataFrom(Path source) {
         try (Stream<Path> files = Files.walk(source)) {
             for (Path file : files.toList()) {
-                Files.copy(
-                        file,
-                        data().resolve(source.relativize(file)),
-                        StandardCopyOption.COPY_ATTRIBUTES);
+                Files.copy(file, data().resolve(source.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

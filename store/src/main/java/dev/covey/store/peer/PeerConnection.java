@@ -17,8 +17,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
 /**
- * A mutual TLS connection to another member. The caller's first byte is {@link #STATUS} or {@link
- * #TUNNEL}. One thread may read while another writes; any may close.
+ * A mutual TLS connection to another member. The caller's first byte is {@link #STATUS} or {@link #TUNNEL}. One thread
+ * may read while another writes; any may close.
  */
 final class PeerConnection implements Closeable {
 
@@ -45,21 +45,14 @@ final class PeerConnection implements Closeable {
         this.socket = socket;
         socket.setTcpNoDelay(true);
         setReadTimeout(HANDSHAKE_TIMEOUT);
-        SSLSocket tls =
-                (SSLSocket)
-                        context.getSocketFactory()
-                                .createSocket(
-                                        socket,
-                                        socket.getInetAddress().getHostAddress(),
-                                        socket.getPort(),
-                                        true);
+        SSLSocket tls = (SSLSocket) context.getSocketFactory()
+                .createSocket(socket, socket.getInetAddress().getHostAddress(), socket.getPort(), true);
         tls.setUseClientMode(client);
         tls.setSSLParameters(client ? TlsContexts.memberClient() : TlsContexts.memberServer());
         tls.startHandshake();
-        node =
-                PeerName.of((X509Certificate) tls.getSession().getPeerCertificates()[0])
-                        .orElseThrow(() -> new IOException("the certificate names no node"))
-                        .id();
+        node = PeerName.of((X509Certificate) tls.getSession().getPeerCertificates()[0])
+                .orElseThrow(() -> new IOException("the certificate names no node"))
+                .id();
         in = new DataInputStream(tls.getInputStream());
         out = new DataOutputStream(new BufferedOutputStream(tls.getOutputStream(), BUFFER_BYTES));
     }
@@ -68,13 +61,10 @@ final class PeerConnection implements Closeable {
         return new PeerConnection(socket, tls, false);
     }
 
-    static PeerConnection dial(String node, HostPort address, SSLContext tls, Duration timeout)
-            throws IOException {
+    static PeerConnection dial(String node, HostPort address, SSLContext tls, Duration timeout) throws IOException {
         Socket socket = new Socket();
         try {
-            socket.connect(
-                    new InetSocketAddress(address.host(), address.port()),
-                    (int) timeout.toMillis());
+            socket.connect(new InetSocketAddress(address.host(), address.port()), (int) timeout.toMillis());
             PeerConnection connection = new PeerConnection(socket, tls, true);
             if (!connection.node.equals(node)) {
                 throw new IOException("reached a different node: " + connection.node);

@@ -69,12 +69,7 @@ final class PeerLink implements AutoCloseable {
 
     private record Session(PeerConnection connection, HostPort address, List<HostPort> choices) {}
 
-    PeerLink(
-            String node,
-            PeerNetwork network,
-            UnixDomainSocketAddress local,
-            TaskRunner tasks,
-            Clock clock)
+    PeerLink(String node, PeerNetwork network, UnixDomainSocketAddress local, TaskRunner tasks, Clock clock)
             throws IOException {
         this.node = node;
         this.network = network;
@@ -112,8 +107,7 @@ final class PeerLink implements AutoCloseable {
     /** Giving up on a slow member costs it several TLS handshakes, which make it slower still. */
     private Duration timeout() {
         Duration least = network.timeout();
-        return delays.between(
-                least, least.multipliedBy(OwnClusterSpec.SLOW_NODE_FACTOR), clock.nanos());
+        return delays.between(least, least.multipliedBy(OwnClusterSpec.SLOW_NODE_FACTOR), clock.nanos());
     }
 
     /** Polls now instead of at the next interval. */
@@ -138,15 +132,8 @@ final class PeerLink implements AutoCloseable {
         } catch (IOException e) {
             disconnect();
             // A proxy for several links accepts the connection and then closes it.
-            boolean refused =
-                    old == null
-                            && (e instanceof ConnectException
-                                    || e.getCause() instanceof EOFException);
-            update(
-                    state.lost(
-                            refused
-                                    ? PeerState.Reachability.REFUSED
-                                    : PeerState.Reachability.SILENT));
+            boolean refused = old == null && (e instanceof ConnectException || e.getCause() instanceof EOFException);
+            update(state.lost(refused ? PeerState.Reachability.REFUSED : PeerState.Reachability.SILENT));
             if (socket.isOpen() && !lastError.equals(e.toString())) {
                 lastError = e.toString();
                 LOG.info("member {} is not responding: {}", node, lastError);
@@ -198,21 +185,19 @@ final class PeerLink implements AutoCloseable {
         network.heard(node, status);
         boolean rolledBack = network.isRolledBack(node, status);
         boolean healthy = status.getRunning() && !rolledBack;
-        boolean caughtUp =
-                healthy
-                        && status.getRevision() >= Math.max(1, revisionAtLastPoll)
-                        && !status.getLeader().isEmpty()
-                        && committedAtLastPoll - status.getApplied() <= MAX_LAG_ENTRIES;
+        boolean caughtUp = healthy
+                && status.getRevision() >= Math.max(1, revisionAtLastPoll)
+                && !status.getLeader().isEmpty()
+                && committedAtLastPoll - status.getApplied() <= MAX_LAG_ENTRIES;
         recovering = status.getDiskStalled() || (recovering && !caughtUp);
         lastError = "";
         answeredAt = clock.nanos();
-        update(
-                new PeerState(
-                        PeerState.Reachability.CONNECTED,
-                        status,
-                        rolledBack,
-                        caughtUp,
-                        healthy ? Optional.of(clock.nanos()) : state.healthyAt()));
+        update(new PeerState(
+                PeerState.Reachability.CONNECTED,
+                status,
+                rolledBack,
+                caughtUp,
+                healthy ? Optional.of(clock.nanos()) : state.healthyAt()));
     }
 
     private void update(PeerState next) {
@@ -250,9 +235,7 @@ final class PeerLink implements AutoCloseable {
         try {
             Pooled idle = pool.pollFirst();
             PeerConnection remote =
-                    idle != null
-                            ? idle.connection()
-                            : network.dial(node, current.address(), PeerConnection.TUNNEL);
+                    idle != null ? idle.connection() : network.dial(node, current.address(), PeerConnection.TUNNEL);
             tasks.executeHeavy(() -> tunnelOut(etcd, remote));
         } catch (IOException e) {
             etcd.close();

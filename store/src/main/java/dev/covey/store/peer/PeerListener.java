@@ -17,9 +17,7 @@ import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Accepts connections from other database members, and limits unauthenticated ones. Thread-safe.
- */
+/** Accepts connections from other database members, and limits unauthenticated ones. Thread-safe. */
 final class PeerListener implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerListener.class);
@@ -39,12 +37,11 @@ final class PeerListener implements Closeable {
 
     /** Hands each authenticated connection to a platform thread, which no request can starve. */
     void start(SSLContext tls, Consumer<PeerConnection> handler) {
-        tasks.executeHeavy(
-                () -> {
-                    while (!server.isClosed()) {
-                        accept(tls, handler);
-                    }
-                });
+        tasks.executeHeavy(() -> {
+            while (!server.isClosed()) {
+                accept(tls, handler);
+            }
+        });
     }
 
     private void accept(SSLContext tls, Consumer<PeerConnection> handler) {
@@ -55,24 +52,16 @@ final class PeerListener implements Closeable {
                 return;
             }
             ConnectionLimiter.Permit permit = handshakes.admit(socket.getInetAddress(), socket);
-            tasks.execute(
-                    () ->
-                            authenticate(socket, permit, tls)
-                                    .ifPresent(
-                                            peer ->
-                                                    tasks.executeHeavy(
-                                                            () -> handler.accept(peer))));
+            tasks.execute(() -> authenticate(socket, permit, tls)
+                    .ifPresent(peer -> tasks.executeHeavy(() -> handler.accept(peer))));
         } catch (IOException e) {
             TaskRunner.pause(ACCEPT_RETRY);
         }
     }
 
-    private Optional<PeerConnection> authenticate(
-            Socket socket, ConnectionLimiter.Permit permit, SSLContext tls) {
+    private Optional<PeerConnection> authenticate(Socket socket, ConnectionLimiter.Permit permit, SSLContext tls) {
         TaskRunner.Cancel deadline =
-                tasks.after(
-                        PeerConnection.HANDSHAKE_TIMEOUT,
-                        () -> PeerConnection.closeQuietly(socket));
+                tasks.after(PeerConnection.HANDSHAKE_TIMEOUT, () -> PeerConnection.closeQuietly(socket));
         try {
             PeerConnection peer = PeerConnection.accept(socket, tls);
             rate.refund(socket.getInetAddress(), 1);

@@ -23,10 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Maintains a link to every other database member and serves their incoming connections.
- * Thread-safe.
- */
+/** Maintains a link to every other database member and serves their incoming connections. Thread-safe. */
 public final class PeerNetwork implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerNetwork.class);
@@ -60,11 +57,7 @@ public final class PeerNetwork implements AutoCloseable {
 
     /** Creates a network without links; {@code onPeerDown} must not block. */
     public PeerNetwork(
-            Owner owner,
-            PeerDirectory directory,
-            SocketDirectory sockets,
-            Runnable onPeerDown,
-            Clock clock) {
+            Owner owner, PeerDirectory directory, SocketDirectory sockets, Runnable onPeerDown, Clock clock) {
         this.owner = owner;
         this.directory = directory;
         this.sockets = sockets;
@@ -81,39 +74,28 @@ public final class PeerNetwork implements AutoCloseable {
 
     /** Opens and closes links as members come and go. Call it regularly from one thread. */
     public void reconcile() {
-        reports.values()
-                .removeIf(report -> clock.since(report.at()).compareTo(REPORT_LIFETIME) > 0);
+        reports.values().removeIf(report -> clock.since(report.at()).compareTo(REPORT_LIFETIME) > 0);
         Set<String> wanted = members();
         wanted.remove(owner.node());
-        links.forEach(
-                (node, link) -> {
-                    if (!wanted.remove(node)) {
-                        links.remove(node);
-                        link.close();
-                    }
-                });
+        links.forEach((node, link) -> {
+            if (!wanted.remove(node)) {
+                links.remove(node);
+                link.close();
+            }
+        });
         for (String node : wanted) {
             try {
-                links.put(
-                        node,
-                        new PeerLink(
-                                node,
-                                this,
-                                sockets.address(EtcdClient.peerSocket(node)),
-                                tasks,
-                                clock));
+                links.put(node, new PeerLink(node, this, sockets.address(EtcdClient.peerSocket(node)), tasks, clock));
             } catch (IOException e) {
                 LOG.debug("no socket for member {} yet: {}", node, e.toString());
             }
         }
-        inbound.stream()
-                .filter(peer -> directory.isRemoved(peer.node))
-                .forEach(PeerConnection::close);
+        inbound.stream().filter(peer -> directory.isRemoved(peer.node)).forEach(PeerConnection::close);
     }
 
     /**
-     * Returns the members that this one knows, and those of the peer that is furthest ahead of it.
-     * A member that missed a change could otherwise never talk to the new leader.
+     * Returns the members that this one knows, and those of the peer that is furthest ahead of it. A member that missed
+     * a change could otherwise never talk to the new leader.
      */
     public Set<String> members() {
         Set<String> members = new HashSet<>(owner.status().getMembersMap().keySet());
@@ -138,13 +120,12 @@ public final class PeerNetwork implements AutoCloseable {
     /** Returns the reports of the members that answer, by node id. */
     public Map<String, MemberStatus> connected() {
         Map<String, MemberStatus> all = new TreeMap<>();
-        links.forEach(
-                (node, link) -> {
-                    PeerState state = link.state();
-                    if (state.isConnected()) {
-                        all.put(node, state.status());
-                    }
-                });
+        links.forEach((node, link) -> {
+            PeerState state = link.state();
+            if (state.isConnected()) {
+                all.put(node, state.status());
+            }
+        });
         return all;
     }
 
@@ -165,33 +146,28 @@ public final class PeerNetwork implements AutoCloseable {
     /** Returns whether a member, which may be this one, has a running database and answers. */
     public boolean isReachable(String node) {
         PeerLink link = links.get(node);
-        return link == null
-                ? node.equals(owner.node()) && owner.status().getRunning()
-                : link.isReachable();
+        return link == null ? node.equals(owner.node()) && owner.status().getRunning() : link.isReachable();
     }
 
     /**
-     * Returns where to dial a member. What any peer reports comes last: one that was told of new
-     * addresses while there was no quorum passes them on this way.
+     * Returns where to dial a member. What any peer reports comes last: one that was told of new addresses while there
+     * was no quorum passes them on this way.
      */
     List<HostPort> addresses(String node) {
-        Stream<HostPort> direct =
-                Stream.of(
-                                reported(newerReport().stream(), node),
-                                directory.addresses(node).stream(),
-                                reported(
-                                        new TreeMap<>(reports)
-                                                .values().stream().map(Report::status),
-                                        node))
-                        .flatMap(addresses -> addresses)
-                        .distinct()
-                        .limit(MAX_ADDRESSES)
-                        .map(address -> directory.route(node, address));
+        Stream<HostPort> direct = Stream.of(
+                        reported(newerReport().stream(), node),
+                        directory.addresses(node).stream(),
+                        reported(new TreeMap<>(reports).values().stream().map(Report::status), node))
+                .flatMap(addresses -> addresses)
+                .distinct()
+                .limit(MAX_ADDRESSES)
+                .map(address -> directory.route(node, address));
         return Stream.concat(directory.proxy(node).stream(), direct).distinct().toList();
     }
 
     private static Stream<HostPort> reported(Stream<MemberStatus> reports, String node) {
-        return reports.flatMap(status -> Stream.ofNullable(status.getMembersMap().get(node)))
+        return reports.flatMap(
+                        status -> Stream.ofNullable(status.getMembersMap().get(node)))
                 .flatMap(entry -> entry.getAddressesList().stream())
                 .map(text -> HostPort.parse("address", text, 0));
     }
@@ -199,28 +175,22 @@ public final class PeerNetwork implements AutoCloseable {
     MemberStatus report() {
         MemberStatus own = owner.status();
         MemberStatus.Builder report = own.toBuilder();
-        own.getMembersMap()
-                .forEach(
-                        (node, entry) -> {
-                            List<String> addresses =
-                                    directory.addresses(node).stream()
-                                            .map(HostPort::toString)
-                                            .toList();
-                            report.putMembers(
-                                    node,
-                                    entry.toBuilder()
-                                            .addAllAddresses(addresses)
-                                            .setUnreachable(!isReachable(node))
-                                            .build());
-                        });
-        links.forEach(
-                (node, link) -> {
-                    PeerState state = link.state();
-                    if (state.isConnected()) {
-                        report.putObservations(
-                                node, observation(state.status(), state.rolledBack()));
-                    }
-                });
+        own.getMembersMap().forEach((node, entry) -> {
+            List<String> addresses =
+                    directory.addresses(node).stream().map(HostPort::toString).toList();
+            report.putMembers(
+                    node,
+                    entry.toBuilder()
+                            .addAllAddresses(addresses)
+                            .setUnreachable(!isReachable(node))
+                            .build());
+        });
+        links.forEach((node, link) -> {
+            PeerState state = link.state();
+            if (state.isConnected()) {
+                report.putObservations(node, observation(state.status(), state.rolledBack()));
+            }
+        });
         return report.build();
     }
 

@@ -20,12 +20,7 @@ public record PeerState(
 
     /** A member that has never answered. */
     public static final PeerState UNKNOWN =
-            new PeerState(
-                    Reachability.SILENT,
-                    MemberStatus.getDefaultInstance(),
-                    false,
-                    false,
-                    Optional.empty());
+            new PeerState(Reachability.SILENT, MemberStatus.getDefaultInstance(), false, false, Optional.empty());
 
     /** How the last poll ended. */
     public enum Reachability {

@@ -11,9 +11,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 
 /**
- * Carries one of etcd's connections over a {@link PeerConnection}, as length-prefixed chunks. An
- * empty chunk closes a direction. The next tunnel then reuses the TLS connection, because etcd
- * reconnects for every probe and a handshake each time would overload a busy machine.
+ * Carries one of etcd's connections over a {@link PeerConnection}, as length-prefixed chunks. An empty chunk closes a
+ * direction. The next tunnel then reuses the TLS connection, because etcd reconnects for every probe and a handshake
+ * each time would overload a busy machine.
  */
 final class PeerTunnel implements Closeable {
 
@@ -74,9 +74,7 @@ final class PeerTunnel implements Closeable {
 
     private void receive() throws IOException {
         try (etcd) {
-            for (int length = remote.in.readUnsignedShort();
-                    length > 0;
-                    length = remote.in.readUnsignedShort()) {
+            for (int length = remote.in.readUnsignedShort(); length > 0; length = remote.in.readUnsignedShort()) {
                 byte[] chunk = new byte[length];
                 remote.in.readFully(chunk);
                 writeToEtcd(ByteBuffer.wrap(chunk));

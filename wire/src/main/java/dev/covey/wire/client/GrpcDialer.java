@@ -29,8 +29,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * Opens agent sessions and link streams to other nodes over gRPC with mutual TLS. One thread serves
- * all connections.
+ * Opens agent sessions and link streams to other nodes over gRPC with mutual TLS. One thread serves all connections.
  */
 public final class GrpcDialer implements MasterDialer, MultipathClient.Dialer, AutoCloseable {
 
@@ -46,16 +45,15 @@ public final class GrpcDialer implements MasterDialer, MultipathClient.Dialer, A
     /**
      * Creates a dialer.
      *
-     * @param tls called for every connection, so that no TLS session is resumed; its trust manager
-     *     receives the master's node id as the host name
+     * @param tls called for every connection, so that no TLS session is resumed; its trust manager receives the
+     *     master's node id as the host name
      * @param executor runs the listeners
      */
     public GrpcDialer(Supplier<SSLContext> tls, Executor executor) {
         this.tls = tls;
         this.executor = executor;
-        this.group =
-                new MultiThreadIoEventLoopGroup(
-                        1, new DefaultThreadFactory("agent-wire", true), NioIoHandler.newFactory());
+        this.group = new MultiThreadIoEventLoopGroup(
+                1, new DefaultThreadFactory("agent-wire", true), NioIoHandler.newFactory());
     }
 
     @Override
@@ -88,12 +86,11 @@ public final class GrpcDialer implements MasterDialer, MultipathClient.Dialer, A
     }
 
     private SslContext sslContext() {
-        ApplicationProtocolConfig http2 =
-                new ApplicationProtocolConfig(
-                        ApplicationProtocolConfig.Protocol.ALPN,
-                        ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
-                        ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
-                        "h2");
+        ApplicationProtocolConfig http2 = new ApplicationProtocolConfig(
+                ApplicationProtocolConfig.Protocol.ALPN,
+                ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+                ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+                "h2");
         return new JdkSslContext(
                 tls.get(),
                 true,

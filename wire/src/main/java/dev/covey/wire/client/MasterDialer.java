@@ -7,8 +7,8 @@ import dev.covey.model.HostPort;
 public interface MasterDialer {
 
     /**
-     * Starts connecting and returns immediately. Messages are queued until the connection is
-     * established; a failure is reported to the listener as a close.
+     * Starts connecting and returns immediately. Messages are queued until the connection is established; a failure is
+     * reported to the listener as a close.
      *
      * @param master the node id that the master's certificate must have
      */

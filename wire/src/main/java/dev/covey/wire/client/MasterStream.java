@@ -5,9 +5,7 @@ import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.NodeRequestInput;
 
-/**
- * The stream on which an agent sends session messages to a master. Non-blocking and thread-safe.
- */
+/** The stream on which an agent sends session messages to a master. Non-blocking and thread-safe. */
 public interface MasterStream {
 
     /** Sends a message, in order. Unsent messages are lost if the connection fails. */

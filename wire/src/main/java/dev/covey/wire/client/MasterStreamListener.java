@@ -2,9 +2,7 @@ package dev.covey.wire.client;
 
 import dev.covey.wire.v1.FromMaster;
 
-/**
- * Receives a master's messages on an agent. Calls come one at a time, on the connection's threads.
- */
+/** Receives a master's messages on an agent. Calls come one at a time, on the connection's threads. */
 public interface MasterStreamListener {
 
     /** Handles a message from the master. */

@@ -1,6 +1,6 @@
 /**
- * The client with which agents connect to a master, authenticated by its node id. It only
- * transports messages; retries and state are up to the caller.
+ * The client with which agents connect to a master, authenticated by its node id. It only transports messages; retries
+ * and state are up to the caller.
  */
 @NullMarked
 package dev.covey.wire.client;

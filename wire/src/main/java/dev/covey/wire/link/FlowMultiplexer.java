@@ -15,8 +15,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Multiplexes all forwarded connections between two nodes onto the active link. When the link
- * changes, it resends all unacknowledged parcels. Thread-safe.
+ * Multiplexes all forwarded connections between two nodes onto the active link. When the link changes, it resends all
+ * unacknowledged parcels. Thread-safe.
  */
 final class FlowMultiplexer {
 
@@ -75,15 +75,13 @@ final class FlowMultiplexer {
     }
 
     /** Sends data, blocking while the flow's window is full. */
-    void sendData(MultipathFlow flow, ByteString content, DataSegment.End end)
-            throws InterruptedException {
+    void sendData(MultipathFlow flow, ByteString content, DataSegment.End end) throws InterruptedException {
         flow.enqueue(content, end).map(FlowMultiplexer::frame).ifPresent(this::send);
     }
 
     /** Acknowledges the parcels that a flow has delivered. */
     void sendReceipt(MultipathFlow flow) {
-        Receipt.Builder receipt =
-                Receipt.newBuilder().setFlow(flow.id()).setNumber(flow.delivered());
+        Receipt.Builder receipt = Receipt.newBuilder().setFlow(flow.id()).setNumber(flow.delivered());
         send(Frame.newBuilder().setReceipt(receipt).build());
         endIfDone(flow);
     }
@@ -137,7 +135,10 @@ final class FlowMultiplexer {
     }
 
     private void sendAbort(long flow) {
-        send(frame(DataSegment.newBuilder().setFlow(flow).setEnd(DataSegment.End.BROKEN).build()));
+        send(frame(DataSegment.newBuilder()
+                .setFlow(flow)
+                .setEnd(DataSegment.End.BROKEN)
+                .build()));
     }
 
     /** Aborts all connections locally, because the peer is gone. */

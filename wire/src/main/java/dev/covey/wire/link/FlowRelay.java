@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies data in both directions between a local socket and a {@link MultipathFlow}. It blocks two
- * threads for the lifetime of the connection.
+ * Copies data in both directions between a local socket and a {@link MultipathFlow}. It blocks two threads for the
+ * lifetime of the connection.
  */
 record FlowRelay(Socket socket, MultipathFlow flow, FlowMultiplexer multiplexer) {
 

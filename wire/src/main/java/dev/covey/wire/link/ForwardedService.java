@@ -25,6 +25,8 @@ public enum ForwardedService {
 
     /** Returns the service with a number; empty if this version does not know it. */
     static Optional<ForwardedService> of(int number) {
-        return Arrays.stream(values()).filter(service -> service.number == number).findFirst();
+        return Arrays.stream(values())
+                .filter(service -> service.number == number)
+                .findFirst();
     }
 }

@@ -11,5 +11,4 @@ import java.time.Duration;
  * @param roundTrip the round-trip time; zero if the node never responded
  * @param late the share of about the last hundred heartbeats that were answered late or never, 0-1
  */
-public record LinkHealth(
-        HostPort address, boolean healthy, boolean active, Duration roundTrip, double late) {}
+public record LinkHealth(HostPort address, boolean healthy, boolean active, Duration roundTrip, double late) {}

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Accepts connections on a loopback port for forwarding to another node. They are encrypted end to
- * end, so other local users gain nothing by connecting.
+ * Accepts connections on a loopback port for forwarding to another node. They are encrypted end to end, so other local
+ * users gain nothing by connecting.
  */
 record LoopbackListener(ServerSocket socket) implements AutoCloseable {
 

@@ -8,10 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tracks the stream and health of one link to another node, and decides when to redial. Not
- * thread-safe.
- */
+/** Tracks the stream and health of one link to another node, and decides when to redial. Not thread-safe. */
 final class MonitoredLink {
 
     /** A stream that does not respond for this long is redialled. */
@@ -123,7 +120,6 @@ final class MonitoredLink {
 
     /** Returns the link's health for display. */
     LinkHealth health(boolean carries, long now) {
-        return new LinkHealth(
-                address, isHealthy(now), carries, estimator.roundTrip(), estimator.late(now));
+        return new LinkHealth(address, isHealthy(now), carries, estimator.roundTrip(), estimator.late(now));
     }
 }

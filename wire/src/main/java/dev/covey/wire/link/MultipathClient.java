@@ -17,9 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Forwards connections to another node over the best of its healthy links. It keeps a stream open
- * on every link, fails over when the active one stops responding, and fails back once a better one
- * is stable. Thread-safe.
+ * Forwards connections to another node over the best of its healthy links. It keeps a stream open on every link, fails
+ * over when the active one stops responding, and fails back once a better one is stable. Thread-safe.
  */
 public final class MultipathClient implements AutoCloseable {
 
@@ -30,10 +29,8 @@ public final class MultipathClient implements AutoCloseable {
 
     private final String node;
     private final Dependencies dependencies;
-    private final FlowMultiplexer multiplexer =
-            new FlowMultiplexer((multiplexer, flow) -> multiplexer.abort(flow));
-    private final Map<ForwardedService, LoopbackListener> listeners =
-            new EnumMap<>(ForwardedService.class);
+    private final FlowMultiplexer multiplexer = new FlowMultiplexer((multiplexer, flow) -> multiplexer.abort(flow));
+    private final Map<ForwardedService, LoopbackListener> listeners = new EnumMap<>(ForwardedService.class);
     private List<MonitoredLink> links = List.of();
     private String process = "";
     private long flows;
@@ -54,11 +51,7 @@ public final class MultipathClient implements AutoCloseable {
      * @param silence the minimum time without a response before a link counts as down
      */
     public record Dependencies(
-            Dialer dialer,
-            Executor threads,
-            LongSupplier nanos,
-            String process,
-            Supplier<Duration> silence) {}
+            Dialer dialer, Executor threads, LongSupplier nanos, String process, Supplier<Duration> silence) {}
 
     /** Creates a client without links; see {@link #setAddresses}. */
     public MultipathClient(String node, Dependencies dependencies) {
@@ -69,19 +62,12 @@ public final class MultipathClient implements AutoCloseable {
     /** Sets the addresses of the node's links, best first. Connections survive the change. */
     public synchronized void setAddresses(List<HostPort> addresses) {
         List<MonitoredLink> before = links;
-        links =
-                addresses.stream()
-                        .map(
-                                address ->
-                                        before.stream()
-                                                .filter(link -> link.address().equals(address))
-                                                .findFirst()
-                                                .orElseGet(
-                                                        () ->
-                                                                new MonitoredLink(
-                                                                        address,
-                                                                        dependencies.silence)))
-                        .toList();
+        links = addresses.stream()
+                .map(address -> before.stream()
+                        .filter(link -> link.address().equals(address))
+                        .findFirst()
+                        .orElseGet(() -> new MonitoredLink(address, dependencies.silence)))
+                .toList();
         before.stream()
                 .filter(link -> !links.contains(link))
                 .forEach(link -> link.path().ifPresent(LinkStream::close));
@@ -109,7 +95,9 @@ public final class MultipathClient implements AutoCloseable {
 
     /** Returns the first frame of a stream. */
     static Frame hello(String process) {
-        return Frame.newBuilder().setHello(Hello.newBuilder().setProcess(process)).build();
+        return Frame.newBuilder()
+                .setHello(Hello.newBuilder().setProcess(process))
+                .build();
     }
 
     private boolean isActive(MonitoredLink link) {

@@ -12,9 +12,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /**
- * One end of a forwarded connection, which delivers data once and in order across link changes.
- * Sequence numbers and acknowledgements work as in TCP (RFC 9293, 3.4). There is no retransmission
- * timer, because an open link is reliable. Thread-safe.
+ * One end of a forwarded connection, which delivers data once and in order across link changes. Sequence numbers and
+ * acknowledgements work as in TCP (RFC 9293, 3.4). There is no retransmission timer, because an open link is reliable.
+ * Thread-safe.
  */
 final class MultipathFlow {
 
@@ -55,25 +55,21 @@ final class MultipathFlow {
         return service;
     }
 
-    /**
-     * Numbers and buffers a parcel, blocking while the window is full. Returns empty once closed.
-     */
-    synchronized Optional<DataSegment> enqueue(ByteString content, DataSegment.End end)
-            throws InterruptedException {
+    /** Numbers and buffers a parcel, blocking while the window is full. Returns empty once closed. */
+    synchronized Optional<DataSegment> enqueue(ByteString content, DataSegment.End end) throws InterruptedException {
         while (inFlight.size() >= WINDOW && !over) {
             wait();
         }
         if (over) {
             return Optional.empty();
         }
-        DataSegment parcel =
-                DataSegment.newBuilder()
-                        .setFlow(id)
-                        .setNumber(++given)
-                        .setDoor(service)
-                        .setContent(content)
-                        .setEnd(end)
-                        .build();
+        DataSegment parcel = DataSegment.newBuilder()
+                .setFlow(id)
+                .setNumber(++given)
+                .setDoor(service)
+                .setContent(content)
+                .setEnd(end)
+                .build();
         inFlight.add(parcel);
         gaveLast |= end == DataSegment.End.LAST;
         return Optional.of(parcel);
@@ -97,14 +93,11 @@ final class MultipathFlow {
         if (parcel.getNumber() <= inOrder) {
             return true; // duplicate
         }
-        if (parcel.getNumber() > delivered + WINDOW
-                || parcel.getContent().size() > MAX_PARCEL_BYTES) {
+        if (parcel.getNumber() > delivered + WINDOW || parcel.getContent().size() > MAX_PARCEL_BYTES) {
             return false;
         }
         early.put(parcel.getNumber(), parcel);
-        for (DataSegment next = early.remove(inOrder + 1);
-                next != null;
-                next = early.remove(inOrder + 1)) {
+        for (DataSegment next = early.remove(inOrder + 1); next != null; next = early.remove(inOrder + 1)) {
             inOrder++;
             arrived.add(next);
         }

@@ -14,10 +14,7 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Accepts link streams from other nodes and forwards the connections on them to this node's
- * services. Thread-safe.
- */
+/** Accepts link streams from other nodes and forwards the connections on them to this node's services. Thread-safe. */
 public final class MultipathServer {
 
     private static final Logger LOG = LoggerFactory.getLogger(MultipathServer.class);
@@ -41,8 +38,7 @@ public final class MultipathServer {
      * @param threads each connection blocks two for its lifetime
      * @param process a random id of this process
      */
-    public MultipathServer(
-            Map<ForwardedService, HostPort> doors, Executor threads, String process) {
+    public MultipathServer(Map<ForwardedService, HostPort> doors, Executor threads, String process) {
         this.services = Map.copyOf(doors);
         this.threads = threads;
         this.process = process;
@@ -59,13 +55,13 @@ public final class MultipathServer {
     }
 
     private PeerStreams newPeerStreams() {
-        FlowMultiplexer multiplexer =
-                new FlowMultiplexer((where, flow) -> threads.execute(() -> forward(flow, where)));
+        FlowMultiplexer multiplexer = new FlowMultiplexer((where, flow) -> threads.execute(() -> forward(flow, where)));
         return new PeerStreams(multiplexer, ConcurrentHashMap.newKeySet());
     }
 
     private void forward(MultipathFlow flow, FlowMultiplexer multiplexer) {
-        HostPort address = ForwardedService.of(flow.service()).map(services::get).orElse(null);
+        HostPort address =
+                ForwardedService.of(flow.service()).map(services::get).orElse(null);
         Socket socket = new Socket();
         try {
             if (address == null) {

@@ -9,8 +9,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A blocking interface to one end of a bidirectional gRPC stream, with back-pressure. Masters and
- * agents use it for node requests. Thread-safe.
+ * A blocking interface to one end of a bidirectional gRPC stream, with back-pressure. Masters and agents use it for
+ * node requests. Thread-safe.
  *
  * @param <I> the type of incoming messages
  * @param <O> the type of outgoing messages

@@ -1,6 +1,6 @@
 /**
- * Provides the blocking bidirectional streams that carry node requests' input and output. Masters
- * and agents use the same class.
+ * Provides the blocking bidirectional streams that carry node requests' input and output. Masters and agents use the
+ * same class.
  */
 @NullMarked
 package dev.covey.wire.request;

@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Tracks the open connections to the agent port so that removed nodes can be disconnected. TLS
- * checks a node only during the handshake. Thread-safe.
+ * Tracks the open connections to the agent port so that removed nodes can be disconnected. TLS checks a node only
+ * during the handshake. Thread-safe.
  */
 final class AgentPortConnections {
 
@@ -42,10 +42,7 @@ final class AgentPortConnections {
         }
     }
 
-    /**
-     * Disconnects a removed node on the second call that finds it, so it can first receive the
-     * reason.
-     */
+    /** Disconnects a removed node on the second call that finds it, so it can first receive the reason. */
     void disconnectRemoved(Predicate<String> gone) {
         for (Channel connection : open) {
             if (nodeOf(connection).filter(gone).isPresent()
@@ -66,8 +63,8 @@ final class AgentPortConnections {
         if (tls == null || !tls.handshakeFuture().isSuccess()) {
             return Optional.empty();
         }
-        Optional<String> node =
-                PeerIdentity.of(tls.engine().getSession()).map(peer -> peer.name().id());
+        Optional<String> node = PeerIdentity.of(tls.engine().getSession())
+                .map(peer -> peer.name().id());
         node.ifPresent(connection.attr(NODE)::set);
         return node;
     }

@@ -2,9 +2,7 @@ package dev.covey.wire.server;
 
 import dev.covey.wire.v1.FromMaster;
 
-/**
- * The stream on which a master sends session messages to an agent. Non-blocking and thread-safe.
- */
+/** The stream on which a master sends session messages to an agent. Non-blocking and thread-safe. */
 public interface AgentStream {
     /** Returns the agent's verified identity. */
     AuthenticatedNode caller();

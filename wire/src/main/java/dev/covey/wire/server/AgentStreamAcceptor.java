@@ -5,10 +5,7 @@ import dev.covey.wire.v1.FromAgent;
 /** Accepts agents' session streams on a master. Its methods must not block. */
 @FunctionalInterface
 public interface AgentStreamAcceptor {
-    /**
-     * Returns the listener for a new stream. No message arrives before {@link
-     * AgentStream#requestNext}.
-     */
+    /** Returns the listener for a new stream. No message arrives before {@link AgentStream#requestNext}. */
     Listener opened(AgentStream stream);
 
     /** Receives one agent's messages, one call at a time. */

@@ -39,8 +39,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSession;
 
 /**
- * Serves the agent port over gRPC with mutual TLS. Two threads serve all connections; listeners run
- * on them and must not block.
+ * Serves the agent port over gRPC with mutual TLS. Two threads serve all connections; listeners run on them and must
+ * not block.
  */
 public final class GrpcAgentServer implements AutoCloseable {
     /** The maximum size of a message from an agent, in bytes. */
@@ -78,31 +78,27 @@ public final class GrpcAgentServer implements AutoCloseable {
             Clock clock)
             throws IOException {
         HandshakeLimiter handshakes = new HandshakeLimiter(clock);
-        this.threads =
-                new MultiThreadIoEventLoopGroup(
-                        THREADS,
-                        new DefaultThreadFactory("agents-port", true),
-                        NioIoHandler.newFactory());
-        this.server =
-                NettyServerBuilder.forAddress(at)
-                        .sslContext(sslContext(tls))
-                        .bossEventLoopGroup(threads)
-                        .workerEventLoopGroup(threads)
-                        .channelFactory(() -> handshakes.install(connections.listening()))
-                        .addTransportFilter(handshakes)
-                        .directExecutor()
-                        .maxInboundMessageSize(MAX_BYTES)
-                        .maxInboundMetadataSize(MAX_METADATA_BYTES)
-                        .maxConcurrentCallsPerConnection(MAX_CALLS_A_CONNECTION)
-                        .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
-                        .maxConnectionIdle(IDLE_SECONDS, TimeUnit.SECONDS)
-                        .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
-                        .keepAliveTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
-                        .intercept(new AuthenticationInterceptor())
-                        .addService(new Agents(acceptor))
-                        .addService(new NodeRequestGrpcService(replyListener, CALLER::get))
-                        .addService(new LinkGrpcService(links, CALLER::get))
-                        .build();
+        this.threads = new MultiThreadIoEventLoopGroup(
+                THREADS, new DefaultThreadFactory("agents-port", true), NioIoHandler.newFactory());
+        this.server = NettyServerBuilder.forAddress(at)
+                .sslContext(sslContext(tls))
+                .bossEventLoopGroup(threads)
+                .workerEventLoopGroup(threads)
+                .channelFactory(() -> handshakes.install(connections.listening()))
+                .addTransportFilter(handshakes)
+                .directExecutor()
+                .maxInboundMessageSize(MAX_BYTES)
+                .maxInboundMetadataSize(MAX_METADATA_BYTES)
+                .maxConcurrentCallsPerConnection(MAX_CALLS_A_CONNECTION)
+                .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
+                .maxConnectionIdle(IDLE_SECONDS, TimeUnit.SECONDS)
+                .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
+                .keepAliveTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
+                .intercept(new AuthenticationInterceptor())
+                .addService(new Agents(acceptor))
+                .addService(new NodeRequestGrpcService(replyListener, CALLER::get))
+                .addService(new LinkGrpcService(links, CALLER::get))
+                .build();
         try {
             server.start();
         } catch (IOException e) {
@@ -117,8 +113,8 @@ public final class GrpcAgentServer implements AutoCloseable {
     }
 
     /**
-     * Disconnects removed nodes. Call it periodically: a node is disconnected on the second call
-     * that finds it removed, so it can first receive the reason.
+     * Disconnects removed nodes. Call it periodically: a node is disconnected on the second call that finds it removed,
+     * so it can first receive the reason.
      */
     public void disconnectRemoved(Predicate<String> gone) {
         connections.disconnectRemoved(gone);
@@ -132,12 +128,11 @@ public final class GrpcAgentServer implements AutoCloseable {
     }
 
     private static SslContext sslContext(SSLContext tls) {
-        ApplicationProtocolConfig http2 =
-                new ApplicationProtocolConfig(
-                        ApplicationProtocolConfig.Protocol.ALPN,
-                        ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
-                        ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
-                        "h2");
+        ApplicationProtocolConfig http2 = new ApplicationProtocolConfig(
+                ApplicationProtocolConfig.Protocol.ALPN,
+                ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+                ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+                "h2");
         return new JdkSslContext(
                 tls,
                 false,
@@ -155,18 +150,14 @@ public final class GrpcAgentServer implements AutoCloseable {
         public <Q, A> ServerCall.Listener<Q> interceptCall(
                 ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
             SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-            Optional<PeerIdentity> peer =
-                    Optional.ofNullable(session)
-                            .flatMap(PeerIdentity::of)
-                            .filter(p -> p.name().kind() == PeerName.Kind.NODE);
+            Optional<PeerIdentity> peer = Optional.ofNullable(session)
+                    .flatMap(PeerIdentity::of)
+                    .filter(p -> p.name().kind() == PeerName.Kind.NODE);
             if (peer.isEmpty()) {
-                call.close(
-                        Status.UNAUTHENTICATED.withDescription("not a node's certificate"),
-                        new Metadata());
+                call.close(Status.UNAUTHENTICATED.withDescription("not a node's certificate"), new Metadata());
                 return new ServerCall.Listener<>() {};
             }
-            String address =
-                    String.valueOf(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+            String address = String.valueOf(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
             AuthenticatedNode node =
                     new AuthenticatedNode(peer.get().name().id(), peer.get().keyPin(), address);
             Context context = Context.current().withValue(CALLER, node);
@@ -193,13 +184,10 @@ public final class GrpcAgentServer implements AutoCloseable {
             GrpcAgentStream line = new GrpcAgentStream(CALLER.get(), call);
             call.disableAutoRequest();
             AgentStreamAcceptor.Listener listener = opened(line);
-            CloseNotifier notifier =
-                    new CloseNotifier(
-                            line,
-                            () -> {
-                                sessions.decrementAndGet();
-                                listener.closed();
-                            });
+            CloseNotifier notifier = new CloseNotifier(line, () -> {
+                sessions.decrementAndGet();
+                listener.closed();
+            });
             call.setOnReadyHandler(listener::ready);
             call.setOnCancelHandler(notifier::end);
             call.setOnCloseHandler(notifier::end);

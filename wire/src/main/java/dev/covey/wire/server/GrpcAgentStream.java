@@ -3,10 +3,7 @@ package dev.covey.wire.server;
 import dev.covey.wire.v1.FromMaster;
 import io.grpc.stub.ServerCallStreamObserver;
 
-/**
- * A master's gRPC session stream to an agent. It serializes calls, because gRPC streams are not
- * thread-safe.
- */
+/** A master's gRPC session stream to an agent. It serializes calls, because gRPC streams are not thread-safe. */
 final class GrpcAgentStream implements AgentStream {
     private final AuthenticatedNode node;
     private final ServerCallStreamObserver<FromMaster> out;

@@ -18,14 +18,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the connections that have not finished mutual TLS. A stranger gets no further than that,
- * and an agent that has finished it no longer counts. Thread-safe.
+ * Limits the connections that have not finished mutual TLS. A stranger gets no further than that, and an agent that has
+ * finished it no longer counts. Thread-safe.
  */
 final class HandshakeLimiter extends ServerTransportFilter {
 
     /** A handshake may hold 64 kB, and all of them together an eighth of the heap. */
-    private static final int MAX_TOTAL =
-            Math.clamp(Runtime.getRuntime().maxMemory() / 8 / (64 << 10), 256, 4096);
+    private static final int MAX_TOTAL = Math.clamp(Runtime.getRuntime().maxMemory() / 8 / (64 << 10), 256, 4096);
 
     static final int MAX_PER_NETWORK = MAX_TOTAL / 4;
 
@@ -35,7 +34,8 @@ final class HandshakeLimiter extends ServerTransportFilter {
     /** gRPC does not expose a transport's channel, so the addresses identify it. */
     private final Map<Addresses, Runnable> onReady = new ConcurrentHashMap<>();
 
-    private record Addresses(@Nullable SocketAddress local, @Nullable SocketAddress remote) {}
+    private record Addresses(
+            @Nullable SocketAddress local, @Nullable SocketAddress remote) {}
 
     HandshakeLimiter(Clock clock) {
         this.rate = RateLimiter.forConnections(clock);
@@ -49,10 +49,8 @@ final class HandshakeLimiter extends ServerTransportFilter {
 
     @Override
     public Attributes transportReady(Attributes transport) {
-        Addresses addresses =
-                new Addresses(
-                        transport.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR),
-                        transport.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+        Addresses addresses = new Addresses(
+                transport.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR), transport.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
         Optional.ofNullable(onReady.remove(addresses)).ifPresent(Runnable::run);
         return transport;
     }
@@ -70,20 +68,15 @@ final class HandshakeLimiter extends ServerTransportFilter {
             }
             var addresses = new Addresses(connection.localAddress(), connection.remoteAddress());
             ConnectionLimiter.Permit permit = pending.admit(from, () -> close(connection));
-            Runnable authenticated =
-                    () -> {
-                        permit.release();
-                        rate.refund(from, 1);
-                    };
+            Runnable authenticated = () -> {
+                permit.release();
+                rate.refund(from, 1);
+            };
             onReady.put(addresses, authenticated);
-            var _ =
-                    connection
-                            .closeFuture()
-                            .addListener(
-                                    _ -> {
-                                        onReady.remove(addresses, authenticated);
-                                        permit.release();
-                                    });
+            var _ = connection.closeFuture().addListener(_ -> {
+                onReady.remove(addresses, authenticated);
+                permit.release();
+            });
             context.fireChannelRead(connection);
         }
     }

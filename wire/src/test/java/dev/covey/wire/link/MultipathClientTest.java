@@ -44,8 +44,7 @@ final class MultipathClientTest {
         threads.execute(this::serve);
         links = new FakeLinks(host("1"));
         var dependencies =
-                new MultipathClient.Dependencies(
-                        links, threads, System::nanoTime, "d", () -> Duration.ofMillis(300));
+                new MultipathClient.Dependencies(links, threads, System::nanoTime, "d", () -> Duration.ofMillis(300));
         client = new MultipathClient("n1", dependencies);
         client.setAddresses(List.of(BEST, OTHER));
         var _ = beats.scheduleWithFixedDelay(client::sendHeartbeats, 0, 20, TimeUnit.MILLISECONDS);
@@ -90,7 +89,8 @@ final class MultipathClientTest {
     }
 
     private boolean carries(HostPort link) {
-        return client.linkHealth().stream().anyMatch(s -> s.active() && s.address().equals(link));
+        return client.linkHealth().stream()
+                .anyMatch(s -> s.active() && s.address().equals(link));
     }
 
     private static void until(BooleanSupplier holds) {
@@ -105,17 +105,16 @@ final class MultipathClientTest {
         byte[] much = new byte[MUCH];
         new Random(1).nextBytes(much);
         try (Socket socket = dial(ForwardedService.AGENTS)) {
-            var sent =
-                    CompletableFuture.runAsync(
-                            () -> {
-                                try {
-                                    socket.getOutputStream().write(much);
-                                    socket.shutdownOutput();
-                                } catch (IOException e) {
-                                    throw new AssertionError(e);
-                                }
-                            },
-                            threads);
+            var sent = CompletableFuture.runAsync(
+                    () -> {
+                        try {
+                            socket.getOutputStream().write(much);
+                            socket.shutdownOutput();
+                        } catch (IOException e) {
+                            throw new AssertionError(e);
+                        }
+                    },
+                    threads);
             InputStream in = socket.getInputStream();
             byte[] back = new byte[MUCH];
             assertThat(in.readNBytes(back, 0, MUCH / 2)).isEqualTo(MUCH / 2);
@@ -141,12 +140,11 @@ final class MultipathClientTest {
     @Test
     void linksMayComeAndGo() throws Exception {
         until(() -> carries(BEST));
-        assertNothingIsLost(
-                () -> {
-                    client.setAddresses(List.of(OTHER));
-                    until(() -> carries(OTHER));
-                    client.setAddresses(List.of(BEST, OTHER));
-                });
+        assertNothingIsLost(() -> {
+            client.setAddresses(List.of(OTHER));
+            until(() -> carries(OTHER));
+            client.setAddresses(List.of(BEST, OTHER));
+        });
     }
 
     @Test

@@ -101,10 +101,8 @@ class GrpcAgentServerTest {
     private NodeIdentity identity(String node) {
         P256Key key = P256Key.generate();
         var request = SigningRequest.read(SigningRequest.create(key));
-        var order =
-                CertificateTemplate.node("c1", node, request.key(), Set.of(), Set.of("127.0.0.1"));
-        return new NodeIdentity(
-                key, authority.issue(order, NOW, RANDOM), TrustBundle.of(authority.certificate()));
+        var order = CertificateTemplate.node("c1", node, request.key(), Set.of(), Set.of("127.0.0.1"));
+        return new NodeIdentity(key, authority.issue(order, NOW, RANDOM), TrustBundle.of(authority.certificate()));
     }
 
     private static SSLContext tls(NodeIdentity identity) {
@@ -121,14 +119,13 @@ class GrpcAgentServerTest {
     @BeforeEach
     void serve() throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
-        server =
-                new GrpcAgentServer(
-                        new InetSocketAddress(loopback, 0),
-                        tls(master),
-                        hall,
-                        (_, bidiStream) -> exchanges.add(bidiStream),
-                        links,
-                        Clock.system());
+        server = new GrpcAgentServer(
+                new InetSocketAddress(loopback, 0),
+                tls(master),
+                hall,
+                (_, bidiStream) -> exchanges.add(bidiStream),
+                links,
+                Clock.system());
         dialer = new GrpcDialer(() -> tls(worker), Runnable::run);
     }
 
@@ -139,29 +136,30 @@ class GrpcAgentServerTest {
     }
 
     private MasterStream dial(String node) {
-        return dialer.dial(
-                node,
-                new HostPort("127.0.0.1", server.port()),
-                new MasterStreamListener() {
-                    @Override
-                    public void onMessage(FromMaster message) {
-                        answers.add(
-                                message.getMessageCase() + " " + message.getHeartbeat().getSeq());
-                    }
+        return dialer.dial(node, new HostPort("127.0.0.1", server.port()), new MasterStreamListener() {
+            @Override
+            public void onMessage(FromMaster message) {
+                answers.add(
+                        message.getMessageCase() + " " + message.getHeartbeat().getSeq());
+            }
 
-                    @Override
-                    public void closed(String why) {
-                        ends.add(why);
-                    }
-                });
+            @Override
+            public void closed(String why) {
+                ends.add(why);
+            }
+        });
     }
 
     private static FromAgent beat(long seq) {
-        return FromAgent.newBuilder().setHeartbeat(Heartbeat.newBuilder().setSeq(seq)).build();
+        return FromAgent.newBuilder()
+                .setHeartbeat(Heartbeat.newBuilder().setSeq(seq))
+                .build();
     }
 
     private static FromMaster seen(long seq) {
-        return FromMaster.newBuilder().setHeartbeat(HeartbeatSeen.newBuilder().setSeq(seq)).build();
+        return FromMaster.newBuilder()
+                .setHeartbeat(HeartbeatSeen.newBuilder().setSeq(seq))
+                .build();
     }
 
     @Test
@@ -240,8 +238,7 @@ class GrpcAgentServerTest {
     void an_errand_is_answered_beside_the_session() throws InterruptedException {
         BlockingBidiStream<NodeRequestInput, NodeReply> node = dial("m1").openReply();
         assertThat(node.send(NodeReply.newBuilder().setErrand("e1").build())).isTrue();
-        BlockingBidiStream<NodeReply, NodeRequestInput> here =
-                exchanges.poll(LONG.toSeconds(), TimeUnit.SECONDS);
+        BlockingBidiStream<NodeReply, NodeRequestInput> here = exchanges.poll(LONG.toSeconds(), TimeUnit.SECONDS);
         assertThat(here.next(LONG)).map(NodeReply::getErrand).hasValue("e1");
 
         here.send(NodeRequestInput.newBuilder().setEndOfInput(true).build());
@@ -257,22 +254,20 @@ class GrpcAgentServerTest {
     @Test
     void who_does_not_listen_holds_the_other_up() throws InterruptedException {
         BlockingBidiStream<NodeRequestInput, NodeReply> node = dial("m1").openReply();
-        NodeReply much =
-                NodeReply.newBuilder().setOutput(ByteString.copyFrom(new byte[64 << 10])).build();
+        NodeReply much = NodeReply.newBuilder()
+                .setOutput(ByteString.copyFrom(new byte[64 << 10]))
+                .build();
         AtomicInteger sent = new AtomicInteger();
-        Thread speaking =
-                Thread.startVirtualThread(
-                        () -> {
-                            try {
-                                while (sent.get() < 1_000 && node.send(much)) {
-                                    sent.incrementAndGet();
-                                }
-                            } catch (InterruptedException e) {
-                                Thread.currentThread().interrupt();
-                            }
-                        });
-        BlockingBidiStream<NodeReply, NodeRequestInput> here =
-                exchanges.poll(LONG.toSeconds(), TimeUnit.SECONDS);
+        Thread speaking = Thread.startVirtualThread(() -> {
+            try {
+                while (sent.get() < 1_000 && node.send(much)) {
+                    sent.incrementAndGet();
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+        BlockingBidiStream<NodeReply, NodeRequestInput> here = exchanges.poll(LONG.toSeconds(), TimeUnit.SECONDS);
         await().atMost(LONG).until(() -> speaking.getState() == Thread.State.TIMED_WAITING);
         assertThat(sent).hasValueLessThan(100);
 
@@ -287,13 +282,9 @@ class GrpcAgentServerTest {
     @Test
     void an_overlong_message_ends_the_session() {
         dial("m1")
-                .send(
-                        FromAgent.newBuilder()
-                                .setRenewal(
-                                        Renewal.newBuilder()
-                                                .setSigningRequest(
-                                                        ByteString.copyFrom(new byte[3 << 20])))
-                                .build());
+                .send(FromAgent.newBuilder()
+                        .setRenewal(Renewal.newBuilder().setSigningRequest(ByteString.copyFrom(new byte[3 << 20])))
+                        .build());
 
         await().atMost(LONG).until(() -> ends.size() == 1);
         await().atMost(LONG).until(() -> hall.lines.isEmpty() || hall.closed.get() == 1);

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Computes request rates and connection counts for the members of one load balancer. One thread
- * updates it; any thread may read it.
+ * Computes request rates and connection counts for the members of one load balancer. One thread updates it; any thread
+ * may read it.
  */
 final class BackendMetrics {
 
@@ -41,20 +41,15 @@ final class BackendMetrics {
             // Counters restart from zero in a new process.
             if (then != null && then <= server.requests()) {
                 double seconds = passed.toNanos() / 1e9;
-                now.add(
-                        MemberLoad.newBuilder()
-                                .setInstance(server.name())
-                                .setRequestsPerSecond((server.requests() - then) / seconds)
-                                .setConnections(server.connections())
-                                .build());
+                now.add(MemberLoad.newBuilder()
+                        .setInstance(server.name())
+                        .setRequestsPerSecond((server.requests() - then) / seconds)
+                        .setConnections(server.connections())
+                        .build());
             }
         }
-        before =
-                servers.stream()
-                        .collect(
-                                Collectors.toMap(
-                                        HaproxyRuntimeApi.Server::name,
-                                        HaproxyRuntimeApi.Server::requests));
+        before = servers.stream()
+                .collect(Collectors.toMap(HaproxyRuntimeApi.Server::name, HaproxyRuntimeApi.Server::requests));
         loads = List.copyOf(now);
     }
 

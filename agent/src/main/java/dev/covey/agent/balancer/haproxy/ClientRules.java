@@ -9,15 +9,13 @@ import java.util.List;
 final class ClientRules {
 
     /** Counts the connections of each client, over all frontends. */
-    static final String TABLE =
-            "backend clients\n    stick-table type ipv6 size 1m expire 10s store conn_cur";
+    static final String TABLE = "backend clients\n    stick-table type ipv6 size 1m expire 10s store conn_cur";
 
     /**
-     * CGI-style servers read an underscore in a header name as a hyphen. The full-length mask turns
-     * an IPv4-mapped address into a plain one.
+     * CGI-style servers read an underscore in a header name as a hyphen. The full-length mask turns an IPv4-mapped
+     * address into a plain one.
      */
-    private static final String FORWARDED_HEADERS =
-            """
+    private static final String FORWARDED_HEADERS = """
             http-request del-header '^(x.forwarded.*|forwarded|x.real.ip)$' -m reg unless trusted
             http-request set-var(req.client) src,ipmask(32,128)
             http-request add-header X-Forwarded-For %[var(req.client)]
@@ -41,11 +39,9 @@ final class ClientRules {
         List<String> lines = new ArrayList<>(List.of("acl trusted always_false"));
         policy.trustedProxies().forEach(range -> lines.add("acl trusted src " + range));
         if (policy.maxConnectionsPerClient() > 0) {
-            lines.add(
-                    "tcp-request connection track-sc0 src,ipmask(32,64) table clients if !trusted");
-            lines.add(
-                    "tcp-request connection reject if { sc0_conn_cur gt %s }"
-                            .formatted(policy.maxConnectionsPerClient()));
+            lines.add("tcp-request connection track-sc0 src,ipmask(32,64) table clients if !trusted");
+            lines.add("tcp-request connection reject if { sc0_conn_cur gt %s }"
+                    .formatted(policy.maxConnectionsPerClient()));
         }
         if (balancer.getHttp()) {
             lines.add("timeout http-request " + policy.requestTimeoutSeconds() + "s");

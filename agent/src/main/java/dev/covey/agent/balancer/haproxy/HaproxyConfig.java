@@ -25,11 +25,7 @@ final class HaproxyConfig {
      * @param members only healthy ones: HAProxy uses them before their first check
      * @param certificates the directory with those that are shown
      */
-    static String text(
-            BalancerItem balancer,
-            List<HaproxyRuntimeApi.Server> members,
-            Path socket,
-            Path certificates) {
+    static String text(BalancerItem balancer, List<HaproxyRuntimeApi.Server> members, Path socket, Path certificates) {
         List<String> lines = new ArrayList<>();
         lines.add("global");
         lines.add("    stats socket " + socket + " mode 600 level admin expose-fd listeners");
@@ -63,24 +59,15 @@ final class HaproxyConfig {
         if (balancer.getTlsPort() != 0) {
             lines.add("frontend secure");
             String alpn = balancer.getHttp() ? " alpn h2,http/1.1" : "";
-            lines.add(
-                    "    bind %s ssl crt %s%s"
-                            .formatted(wildcardAddress(balancer.getTlsPort()), certificates, alpn));
+            lines.add("    bind %s ssl crt %s%s".formatted(wildcardAddress(balancer.getTlsPort()), certificates, alpn));
             lines.addAll(ClientRules.lines(balancer, "https"));
             lines.add("    default_backend " + BACKEND);
         }
         lines.add("backend " + BACKEND);
         lines.add("    balance leastconn");
         lines.addAll(balancer.getHttp() ? http(balancer.getHealthPath()) : List.of());
-        members.forEach(
-                each ->
-                        lines.add(
-                                "    server %s %s weight %s %s"
-                                        .formatted(
-                                                each.name(),
-                                                each.address(),
-                                                each.weight(),
-                                                CHECK)));
+        members.forEach(each -> lines.add(
+                "    server %s %s weight %s %s".formatted(each.name(), each.address(), each.weight(), CHECK)));
         return String.join("\n", lines) + "\n";
     }
 
@@ -108,22 +95,20 @@ final class HaproxyConfig {
     }
 
     /**
-     * A request that changes nothing is asked again elsewhere if its instance ends before it
-     * answers; any other may have been carried out.
+     * A request that changes nothing is asked again elsewhere if its instance ends before it answers; any other may
+     * have been carried out.
      *
-     * <p>Connections to members are not reused. A request on a pooled connection to a machine that
-     * lost power would hang in TCP retransmission, whereas a failed connect is retried for every
-     * method. {@code tcp-ut} is no remedy: servers added at run time cannot have it.
+     * <p>Connections to members are not reused. A request on a pooled connection to a machine that lost power would
+     * hang in TCP retransmission, whereas a failed connect is retried for every method. {@code tcp-ut} is no remedy:
+     * servers added at run time cannot have it.
      */
     private static List<String> http(String healthPath) {
-        List<String> lines =
-                List.of(
-                        "    option http-server-close",
-                        "    http-reuse never",
-                        "    retry-on conn-failure empty-response",
-                        "    http-request disable-l7-retry unless { method GET HEAD OPTIONS TRACE"
-                                + " }",
-                        "    option httpchk GET " + healthPath);
+        List<String> lines = List.of(
+                "    option http-server-close",
+                "    http-reuse never",
+                "    retry-on conn-failure empty-response",
+                "    http-request disable-l7-retry unless { method GET HEAD OPTIONS TRACE" + " }",
+                "    option httpchk GET " + healthPath);
         return healthPath.isEmpty() ? lines.subList(0, lines.size() - 1) : lines;
     }
 }

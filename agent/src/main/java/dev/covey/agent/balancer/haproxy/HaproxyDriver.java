@@ -60,19 +60,17 @@ public final class HaproxyDriver implements LoadBalancerDriver {
     }
 
     private HaproxyLoadBalancer front(String balancer) throws LoadBalancerException {
-        Path haproxy =
-                program.orElseThrow(
-                        () ->
-                                new LoadBalancerException(
-                                        "This worker has no HAProxy. Install the haproxy"
-                                                + " package."));
+        Path haproxy = program.orElseThrow(
+                () -> new LoadBalancerException("This worker has no HAProxy. Install the haproxy" + " package."));
         return processes.computeIfAbsent(
                 balancer, id -> new HaproxyLoadBalancer(haproxy, directory.resolve(id), clock));
     }
 
     @Override
     public List<MemberLoad> loads() {
-        return processes.values().stream().flatMap(f -> f.traffic().loads().stream()).toList();
+        return processes.values().stream()
+                .flatMap(f -> f.traffic().loads().stream())
+                .toList();
     }
 
     @Override
@@ -80,11 +78,7 @@ public final class HaproxyDriver implements LoadBalancerDriver {
         for (String gone : known()) {
             if (!balancers.contains(gone)) {
                 HaproxyLoadBalancer own = processes.remove(gone);
-                (own == null
-                                ? new HaproxyLoadBalancer(
-                                        Path.of(""), directory.resolve(gone), clock)
-                                : own)
-                        .close();
+                (own == null ? new HaproxyLoadBalancer(Path.of(""), directory.resolve(gone), clock) : own).close();
             }
         }
     }

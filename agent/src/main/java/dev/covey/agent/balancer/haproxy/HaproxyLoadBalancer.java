@@ -73,17 +73,15 @@ final class HaproxyLoadBalancer implements AutoCloseable {
     }
 
     /**
-     * Runs the first checks with the ports closed. A client that is refused tries the other load
-     * balancer; one that gets a 503 does not.
+     * Runs the first checks with the ports closed. A client that is refused tries the other load balancer; one that
+     * gets a 503 does not.
      */
-    private void checkBeforeListening(BalancerItem balancer)
-            throws IOException, LoadBalancerException {
+    private void checkBeforeListening(BalancerItem balancer) throws IOException, LoadBalancerException {
         process.start(balancer.toBuilder().clearPort().clearTlsPort().build(), List.of());
         syncMembers(balancer);
         for (int i = 0;
                 i < FIRST_CHECKS.dividedBy(POLL)
-                        && !api.servers().values().stream()
-                                .allMatch(HaproxyRuntimeApi.Server::isUp);
+                        && !api.servers().values().stream().allMatch(HaproxyRuntimeApi.Server::isUp);
                 i++) {
             TaskRunner.pause(POLL);
         }
@@ -120,11 +118,10 @@ final class HaproxyLoadBalancer implements AutoCloseable {
     private void syncMembers(BalancerItem balancer) throws IOException {
         Map<String, HaproxyRuntimeApi.Server> unlisted = new LinkedHashMap<>(api.servers());
         // The masters may have heard from another load balancer that a successor is healthy.
-        boolean hasSuccessor =
-                balancer.getMembersList().stream()
-                        .filter(member -> !member.getLeaving())
-                        .map(member -> unlisted.get(member.getInstance()))
-                        .anyMatch(server -> server != null && server.isUp());
+        boolean hasSuccessor = balancer.getMembersList().stream()
+                .filter(member -> !member.getLeaving())
+                .map(member -> unlisted.get(member.getInstance()))
+                .anyMatch(server -> server != null && server.isUp());
         for (MemberItem member : balancer.getMembersList()) {
             int weight = member.getLeaving() && hasSuccessor ? 0 : 1;
             syncMembers(member, weight, unlisted.remove(member.getInstance()));
@@ -136,8 +133,7 @@ final class HaproxyLoadBalancer implements AutoCloseable {
         }
     }
 
-    private void syncMembers(
-            MemberItem member, int weight, HaproxyRuntimeApi.@Nullable Server server)
+    private void syncMembers(MemberItem member, int weight, HaproxyRuntimeApi.@Nullable Server server)
             throws IOException {
         Optional<String> address = resolve(member);
         if (server == null) {
@@ -158,37 +154,32 @@ final class HaproxyLoadBalancer implements AutoCloseable {
         metrics.count(present.values());
         // A process from before a reload may have requests that the statistics do not show.
         boolean mayBeIdle =
-                present.values().stream().anyMatch(HaproxyRuntimeApi.Server::isIdle)
-                        && process.count() == 1;
+                present.values().stream().anyMatch(HaproxyRuntimeApi.Server::isIdle) && process.count() == 1;
         List<MemberStatus> statuses = new ArrayList<>();
         for (MemberItem member : balancer.getMembersList()) {
             HaproxyRuntimeApi.Server server = present.get(member.getInstance());
-            statuses.add(
-                    MemberStatus.newBuilder()
-                            .setInstance(member.getInstance())
-                            .setUp(server != null && server.isUp())
-                            .setIdle(server != null && server.isIdle() && mayBeIdle)
-                            .build());
+            statuses.add(MemberStatus.newBuilder()
+                    .setInstance(member.getInstance())
+                    .setUp(server != null && server.isUp())
+                    .setIdle(server != null && server.isIdle() && mayBeIdle)
+                    .build());
         }
         return statuses;
     }
 
     /**
-     * HAProxy before 3.1 takes a new server for healthy, so it has no weight until it is marked
-     * down. The commands are one line, so that an agent that is killed sends all or none.
+     * HAProxy before 3.1 takes a new server for healthy, so it has no weight until it is marked down. The commands are
+     * one line, so that an agent that is killed sends all or none.
      */
     private void add(String instance, String address, int weight) throws IOException {
         String server = HaproxyConfig.BACKEND + "/" + instance;
-        String answer =
-                api.execute(
-                        String.join(
-                                ";",
-                                "add server %s %s weight 0 %s"
-                                        .formatted(server, address, HaproxyConfig.CHECK),
-                                "enable health " + server,
-                                "enable server " + server,
-                                "set server " + server + " health down",
-                                "set weight " + server + " " + weight));
+        String answer = api.execute(String.join(
+                ";",
+                "add server %s %s weight 0 %s".formatted(server, address, HaproxyConfig.CHECK),
+                "enable health " + server,
+                "enable server " + server,
+                "set server " + server + " health down",
+                "set weight " + server + " " + weight));
         LOG.debug("add {}: {}", instance, answer);
     }
 

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Starts, reloads and stops the HAProxy of one load balancer. It keeps no state: the process tells
- * which configuration it runs, so a new agent adopts it by asking. Blocks; for one thread.
+ * Starts, reloads and stops the HAProxy of one load balancer. It keeps no state: the process tells which configuration
+ * it runs, so a new agent adopts it by asking. Blocks; for one thread.
  */
 final class HaproxyProcess {
 
@@ -51,9 +51,7 @@ final class HaproxyProcess {
 
     /** A digest of everything that HAProxy cannot change at run time. */
     String fingerprint(BalancerItem balancer) {
-        StringBuilder all =
-                new StringBuilder(
-                        HaproxyConfig.text(balancer, List.of(), api.socket(), certificates));
+        StringBuilder all = new StringBuilder(HaproxyConfig.text(balancer, List.of(), api.socket(), certificates));
         balancer.getCertificatesList().forEach(each -> all.append(each.getChain()));
         return Sha256Digests.hex(all.toString());
     }
@@ -70,8 +68,8 @@ final class HaproxyProcess {
     }
 
     /**
-     * Starts a process. It takes over the ports of the one that serves, which exits after its last
-     * connection (management guide, section 4).
+     * Starts a process. It takes over the ports of the one that serves, which exits after its last connection
+     * (management guide, section 4).
      *
      * @param healthy servers that get requests at once
      */
@@ -82,13 +80,7 @@ final class HaproxyProcess {
                 new ArrayList<>(List.of("-db", "-f", write(balancer, healthy).toString()));
         Optional<ProcessHandle> previous = serving();
         previous.ifPresent(
-                old ->
-                        arguments.addAll(
-                                List.of(
-                                        "-x",
-                                        api.socket().toString(),
-                                        "-sf",
-                                        Long.toString(old.pid()))));
+                old -> arguments.addAll(List.of("-x", api.socket().toString(), "-sf", Long.toString(old.pid()))));
         Process started = daemon.start(program, arguments, Map.of());
         long since = clock.nanos();
         while (!hasTakenOver(previous)) {
@@ -140,15 +132,13 @@ final class HaproxyProcess {
         Files.deleteIfExists(socket);
     }
 
-    private Path write(BalancerItem balancer, List<HaproxyRuntimeApi.Server> healthy)
-            throws IOException {
+    private Path write(BalancerItem balancer, List<HaproxyRuntimeApi.Server> healthy) throws IOException {
         SecretFile.ensurePrivateDirectory(directory);
         writeCertificates(balancer);
-        String text =
-                HaproxyConfig.text(balancer, healthy, api.socket(), certificates)
-                        + "global\n    description "
-                        + fingerprint(balancer)
-                        + "\n";
+        String text = HaproxyConfig.text(balancer, healthy, api.socket(), certificates)
+                + "global\n    description "
+                + fingerprint(balancer)
+                + "\n";
         Path file = directory.resolve("haproxy.cfg");
         SecretFile.write(file, text.getBytes(StandardCharsets.UTF_8));
         return file;

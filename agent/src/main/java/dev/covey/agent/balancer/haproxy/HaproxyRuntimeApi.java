@@ -33,13 +33,7 @@ record HaproxyRuntimeApi(Path socket) {
      * @param connections that it has now
      * @param requests that it has had in all; without HTTP, connections
      */
-    record Server(
-            String name,
-            String status,
-            int weight,
-            String address,
-            int connections,
-            long requests) {
+    record Server(String name, String status, int weight, String address, int connections, long requests) {
         boolean drains() {
             return weight == 0;
         }
@@ -59,8 +53,7 @@ record HaproxyRuntimeApi(Path socket) {
                 Selector selector = Selector.open()) {
             channel.configureBlocking(false);
             channel.connect(UnixDomainSocketAddress.of(socket));
-            ByteBuffer question =
-                    ByteBuffer.wrap((command + "\n").getBytes(StandardCharsets.US_ASCII));
+            ByteBuffer question = ByteBuffer.wrap((command + "\n").getBytes(StandardCharsets.US_ASCII));
             while (question.hasRemaining()) {
                 channel.write(question);
             }
@@ -90,13 +83,12 @@ record HaproxyRuntimeApi(Path socket) {
         }
         String prefix = field + ": ";
         try {
-            return Optional.of(
-                    execute("show info")
-                            .lines()
-                            .filter(line -> line.startsWith(prefix))
-                            .findFirst()
-                            .orElseThrow(() -> new IOException("its answer has no " + field))
-                            .substring(prefix.length()));
+            return Optional.of(execute("show info")
+                    .lines()
+                    .filter(line -> line.startsWith(prefix))
+                    .findFirst()
+                    .orElseThrow(() -> new IOException("its answer has no " + field))
+                    .substring(prefix.length()));
         } catch (ConnectException e) {
             return Optional.empty();
         }
@@ -104,8 +96,7 @@ record HaproxyRuntimeApi(Path socket) {
 
     private static String address(String said) throws UnknownHostException {
         int colon = said.lastIndexOf(':');
-        return HaproxyLoadBalancer.address(
-                said.substring(0, colon), Integer.parseInt(said.substring(colon + 1)));
+        return HaproxyLoadBalancer.address(said.substring(0, colon), Integer.parseInt(said.substring(colon + 1)));
     }
 
     /** Returns all servers of the backend by name. */
@@ -113,10 +104,9 @@ record HaproxyRuntimeApi(Path socket) {
         List<String> lines =
                 execute("show stat " + HaproxyConfig.BACKEND + " 4 -1").lines().toList();
         Map<String, Server> servers = new LinkedHashMap<>();
-        List<String> names =
-                lines.isEmpty()
-                        ? List.of()
-                        : Arrays.asList(lines.getFirst().replaceFirst("^# ", "").split(",", -1));
+        List<String> names = lines.isEmpty()
+                ? List.of()
+                : Arrays.asList(lines.getFirst().replaceFirst("^# ", "").split(",", -1));
         for (String line : lines.subList(Math.min(1, lines.size()), lines.size())) {
             List<String> cells = new ArrayList<>(Arrays.asList(line.split(",", -1)));
             if (cells.size() == names.size()) {

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The settings that the core reads only when it starts. Inbounds, users and routing rules are set
- * at run time. A release that changes anything here disconnects every user once.
+ * The settings that the core reads only when it starts. Inbounds, users and routing rules are set at run time. A
+ * release that changes anything here disconnects every user once.
  */
 final class BaseConfig {
     static final String API = "api";
@@ -25,14 +25,14 @@ final class BaseConfig {
     static final String PROBE = "probe";
 
     /**
-     * Outbound for nodes without the kernel filter. It resolves names to public addresses only, and
-     * sends a UDP session's packets to the first destination, the only one that routing sees.
+     * Outbound for nodes without the kernel filter. It resolves names to public addresses only, and sends a UDP
+     * session's packets to the first destination, the only one that routing sees.
      */
     static final String PUBLIC_ONLY = "public-only";
 
     /**
-     * Outbound for TCP of users without an allow list. It resolves names to public addresses only,
-     * which still protects private networks if another program removes the kernel filter.
+     * Outbound for TCP of users without an allow list. It resolves names to public addresses only, which still protects
+     * private networks if another program removes the kernel filter.
      */
     static final String INTERNET_TCP = "internet-tcp";
 
@@ -49,36 +49,25 @@ final class BaseConfig {
     }
 
     static byte[] json() {
-        Map<String, Object> resolver =
-                Map.of(
-                        "address",
-                        "localhost",
-                        "unexpectedIPs",
-                        SpecialNetworks.ALL.stream().map(CidrBlock::toString).toList());
+        Map<String, Object> resolver = Map.of(
+                "address",
+                "localhost",
+                "unexpectedIPs",
+                SpecialNetworks.ALL.stream().map(CidrBlock::toString).toList());
         Map<String, Object> apiRule = Map.of("inboundTag", List.of(API), "outboundTag", API);
-        return Json.bytes(
-                Map.of(
-                        "log", Map.of("access", "none", "loglevel", "error"),
-                        "api",
-                                Map.of(
-                                        "tag",
-                                        API,
-                                        "services",
-                                        List.of(
-                                                "HandlerService",
-                                                "StatsService",
-                                                "RoutingService")),
-                        "stats", Map.of(),
-                        "policy", policy(),
-                        "dns", Map.of("servers", List.of(resolver)),
-                        "inbounds", List.of(apiInbound()),
-                        "outbounds", outbounds(),
-                        "routing", Map.of("rules", List.of(apiRule))));
+        return Json.bytes(Map.of(
+                "log", Map.of("access", "none", "loglevel", "error"),
+                "api", Map.of("tag", API, "services", List.of("HandlerService", "StatsService", "RoutingService")),
+                "stats", Map.of(),
+                "policy", policy(),
+                "dns", Map.of("servers", List.of(resolver)),
+                "inbounds", List.of(apiInbound()),
+                "outbounds", outbounds(),
+                "routing", Map.of("rules", List.of(apiRule))));
     }
 
     private static Map<String, Object> policy() {
-        Map<String, Object> user =
-                Map.of("statsUserUplink", true, "statsUserDownlink", true, "statsUserOnline", true);
+        Map<String, Object> user = Map.of("statsUserUplink", true, "statsUserDownlink", true, "statsUserOnline", true);
         return Map.of(
                 "levels",
                 Map.of("0", user),
@@ -102,30 +91,20 @@ final class BaseConfig {
         List<Object> outbounds = new ArrayList<>();
         outbounds.add(Map.of("tag", BLOCK, "protocol", "blackhole"));
         outbounds.add(
-                Map.of(
-                        "tag",
-                        PROBE,
-                        "protocol",
-                        "blackhole",
-                        "settings",
-                        Map.of("response", Map.of("type", "http"))));
+                Map.of("tag", PROBE, "protocol", "blackhole", "settings", Map.of("response", Map.of("type", "http"))));
         outbounds.add(freedom(DIRECT, Map.of()));
-        outbounds.add(
-                freedom(
-                        PUBLIC_ONLY,
-                        Map.of("domainStrategy", "ForceIPv4v6", "dialerProxy", DIRECT)));
+        outbounds.add(freedom(PUBLIC_ONLY, Map.of("domainStrategy", "ForceIPv4v6", "dialerProxy", DIRECT)));
         outbounds.add(classified(TrafficClasses.HANDSHAKE_ONLY));
         TrafficClasses.forUsers().forEach(each -> outbounds.add(classified(each)));
-        outbounds.add(
-                freedom(
-                        INTERNET_TCP,
-                        Map.of(
-                                "customSockopt",
-                                ttlOptions(TrafficClasses.INTERNET),
-                                "domainStrategy",
-                                "ForceIP",
-                                "happyEyeballs",
-                                Map.of("tryDelayMs", 250))));
+        outbounds.add(freedom(
+                INTERNET_TCP,
+                Map.of(
+                        "customSockopt",
+                        ttlOptions(TrafficClasses.INTERNET),
+                        "domainStrategy",
+                        "ForceIP",
+                        "happyEyeballs",
+                        Map.of("tryDelayMs", 250))));
         return outbounds;
     }
 
@@ -141,26 +120,11 @@ final class BaseConfig {
     }
 
     private static Object freedom(String tag, Map<String, Object> socketOptions) {
-        return Map.of(
-                "tag",
-                tag,
-                "protocol",
-                "freedom",
-                "streamSettings",
-                Map.of("sockopt", socketOptions));
+        return Map.of("tag", tag, "protocol", "freedom", "streamSettings", Map.of("sockopt", socketOptions));
     }
 
     private static Object option(String network, String level, String option, int value) {
         return Map.of(
-                "network",
-                network,
-                "type",
-                "int",
-                "level",
-                level,
-                "opt",
-                option,
-                "value",
-                Integer.toString(value));
+                "network", network, "type", "int", "level", level, "opt", option, "value", Integer.toString(value));
     }
 }

@@ -23,23 +23,21 @@ final class BulkUserUpdate {
     /** Sends a change, blocking while too many are in flight. */
     void alter(HandlerServiceStub stub, long number, AlterInboundRequest request) {
         slots.acquireUninterruptibly();
-        stub.alterInbound(
-                request,
-                new StreamObserver<>() {
-                    @Override
-                    public void onNext(AlterInboundResponse answer) {}
+        stub.alterInbound(request, new StreamObserver<>() {
+            @Override
+            public void onNext(AlterInboundResponse answer) {}
 
-                    @Override
-                    public void onError(Throwable failure) {
-                        refuse(number, Status.fromThrowable(failure));
-                        slots.release();
-                    }
+            @Override
+            public void onError(Throwable failure) {
+                refuse(number, Status.fromThrowable(failure));
+                slots.release();
+            }
 
-                    @Override
-                    public void onCompleted() {
-                        slots.release();
-                    }
-                });
+            @Override
+            public void onCompleted() {
+                slots.release();
+            }
+        });
     }
 
     /**
@@ -55,12 +53,11 @@ final class BulkUserUpdate {
             String description = String.valueOf(each.getValue().getDescription());
             if (!description.contains(words)) {
                 // The core's message may quote a credential, so report only the status code.
-                throw new DriverException(
-                        "The VPN core rejected a change to user "
-                                + each.getKey()
-                                + " ("
-                                + each.getValue().getCode()
-                                + ").");
+                throw new DriverException("The VPN core rejected a change to user "
+                        + each.getKey()
+                        + " ("
+                        + each.getValue().getCode()
+                        + ").");
             }
             expected.add(each.getKey());
         }

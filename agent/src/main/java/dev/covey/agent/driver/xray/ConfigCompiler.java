@@ -16,17 +16,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Translates JSON settings into the protobuf messages of the core's API. The core's own program
- * does it, so its checks apply and its messages need no copy here. It uses only pipes, so keys stay
- * off the disk and a full disk does not matter.
+ * Translates JSON settings into the protobuf messages of the core's API. The core's own program does it, so its checks
+ * apply and its messages need no copy here. It uses only pipes, so keys stay off the disk and a full disk does not
+ * matter.
  */
 final class ConfigCompiler {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** A stranger's connection is fast enough for one page, then too slow to be a useful relay. */
-    private static final Map<String, Integer> STRANGER_LIMIT =
-            Map.of("afterBytes", 128 << 10, "bytesPerSec", 32 << 10);
+    private static final Map<String, Integer> STRANGER_LIMIT = Map.of("afterBytes", 128 << 10, "bytesPerSec", 32 << 10);
 
     private final Path binary;
     private final TaskRunner tasks;
@@ -39,8 +38,7 @@ final class ConfigCompiler {
         this.listen = Files.exists(Path.of("/proc/net/if_inet6")) ? "::" : "0.0.0.0";
     }
 
-    Core.InboundHandlerConfig inbound(InboundConfig inbound, MasqueradeRelay relay)
-            throws DriverException {
+    Core.InboundHandlerConfig inbound(InboundConfig inbound, MasqueradeRelay relay) throws DriverException {
         return listener(tree(inbound, relay));
     }
 
@@ -52,10 +50,7 @@ final class ConfigCompiler {
         return compile(Map.of("routing", Map.of("rules", rules))).getAppList().stream()
                 .filter(app -> app.getType().equals("xray.app.router.Config"))
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new DriverException(
-                                        "The VPN core did not translate its routing rules."));
+                .orElseThrow(() -> new DriverException("The VPN core did not translate its routing rules."));
     }
 
     private Core.Config compile(Map<String, Object> config) throws DriverException {
@@ -73,16 +68,10 @@ final class ConfigCompiler {
 
     /** The result comes on standard error, because the program logs to standard output. */
     private byte[] run(byte[] json) throws IOException, DriverException {
-        Process process =
-                new ProcessBuilder(
-                                binary.toString(),
-                                "convert",
-                                "pb",
-                                "-outpbfile",
-                                "/proc/self/fd/2",
-                                "stdin:")
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .start();
+        Process process = new ProcessBuilder(
+                        binary.toString(), "convert", "pb", "-outpbfile", "/proc/self/fd/2", "stdin:")
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
         TaskRunner.Cancel timeout = tasks.after(TIMEOUT, process::destroyForcibly);
         try (OutputStream in = process.getOutputStream()) {
             in.write(json);
@@ -92,10 +81,9 @@ final class ConfigCompiler {
         timeout.cancel();
         if (exit != 0) {
             // Its message may quote a key.
-            throw new DriverException(
-                    "The VPN core rejected its settings with exit code "
-                            + exit
-                            + ". Install the Xray version that this release requires.");
+            throw new DriverException("The VPN core rejected its settings with exit code "
+                    + exit
+                    + ". Install the Xray version that this release requires.");
         }
         return compiled;
     }
@@ -108,22 +96,9 @@ final class ConfigCompiler {
                 "protocol", "vless",
                 "settings", Map.of("decryption", "none", "clients", List.of()),
                 "streamSettings",
-                        Map.of(
-                                "network",
-                                "raw",
-                                "security",
-                                "reality",
-                                "realitySettings",
-                                reality(inbound, relay)),
+                        Map.of("network", "raw", "security", "reality", "realitySettings", reality(inbound, relay)),
                 // Sniffing delays protocols in which the server sends first.
-                "sniffing",
-                        Map.of(
-                                "enabled",
-                                inbound.blockTorrents(),
-                                "destOverride",
-                                List.of(),
-                                "routeOnly",
-                                true));
+                "sniffing", Map.of("enabled", inbound.blockTorrents(), "destOverride", List.of(), "routeOnly", true));
     }
 
     private static Map<String, Object> reality(InboundConfig inbound, MasqueradeRelay relay) {

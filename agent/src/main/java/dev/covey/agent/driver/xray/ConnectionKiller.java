@@ -9,10 +9,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Closes VPN users' TCP connections through the kernel, and keeps a warning if it cannot.
- * Thread-safe.
- */
+/** Closes VPN users' TCP connections through the kernel, and keeps a warning if it cannot. Thread-safe. */
 final class ConnectionKiller {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionKiller.class);
@@ -29,22 +26,17 @@ final class ConnectionKiller {
             switch (sockets.destroy(flow)) {
                 case ENDED, GONE -> {}
                 case UNSUPPORTED ->
-                        warn(
-                                "This node's kernel cannot close individual connections, so blocked"
-                                        + " users keep their open connections. Use a kernel with"
-                                        + " CONFIG_INET_DIAG_DESTROY.");
+                    warn("This node's kernel cannot close individual connections, so blocked"
+                            + " users keep their open connections. Use a kernel with"
+                            + " CONFIG_INET_DIAG_DESTROY.");
                 case FORBIDDEN ->
-                        warn(
-                                "Covey lacks permission to close individual connections on this"
-                                    + " node, so blocked users keep their open connections. Run it"
-                                    + " as root or with CAP_NET_ADMIN.");
+                    warn("Covey lacks permission to close individual connections on this"
+                            + " node, so blocked users keep their open connections. Run it"
+                            + " as root or with CAP_NET_ADMIN.");
             }
         } catch (IOException e) {
             LOG.error("cannot close a connection", e);
-            warn(
-                    "Covey cannot close individual connections on this node ("
-                            + e.getMessage()
-                            + ").");
+            warn("Covey cannot close individual connections on this node (" + e.getMessage() + ").");
         }
     }
 

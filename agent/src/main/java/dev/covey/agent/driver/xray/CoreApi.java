@@ -45,8 +45,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A gRPC client for one running Xray core. Calls are idempotent even where Xray's are not. Blocking
- * and thread-safe.
+ * A gRPC client for one running Xray core. Calls are idempotent even where Xray's are not. Blocking and thread-safe.
  */
 final class CoreApi implements AutoCloseable {
 
@@ -58,27 +57,25 @@ final class CoreApi implements AutoCloseable {
     private final ManagedChannel channel;
 
     CoreApi(Path socket, EventLoopGroup group, Executor executor) {
-        channel =
-                NettyChannelBuilder.forAddress(UnixDomainSocketAddress.of(socket))
-                        .channelType(NioDomainSocketChannel.class)
-                        .eventLoopGroup(group)
-                        .executor(executor)
-                        .overrideAuthority("core")
-                        // gRPC sets it on every channel, but a local socket does not have it.
-                        .withOption(ChannelOption.SO_KEEPALIVE, null)
-                        .usePlaintext()
-                        .maxInboundMessageSize(MAX_BYTES)
-                        .build();
+        channel = NettyChannelBuilder.forAddress(UnixDomainSocketAddress.of(socket))
+                .channelType(NioDomainSocketChannel.class)
+                .eventLoopGroup(group)
+                .executor(executor)
+                .overrideAuthority("core")
+                // gRPC sets it on every channel, but a local socket does not have it.
+                .withOption(ChannelOption.SO_KEEPALIVE, null)
+                .usePlaintext()
+                .maxInboundMessageSize(MAX_BYTES)
+                .build();
     }
 
     boolean isReady() {
         try {
             ListInboundsRequest request =
                     ListInboundsRequest.newBuilder().setIsOnlyTags(true).build();
-            var _ =
-                    HandlerServiceGrpc.newBlockingStub(channel)
-                            .withDeadlineAfter(1, TimeUnit.SECONDS)
-                            .listInbounds(request);
+            var _ = HandlerServiceGrpc.newBlockingStub(channel)
+                    .withDeadlineAfter(1, TimeUnit.SECONDS)
+                    .listInbounds(request);
             return true;
         } catch (StatusRuntimeException e) {
             // Without this, a refused first attempt would be tried again only after a second.
@@ -89,7 +86,8 @@ final class CoreApi implements AutoCloseable {
 
     /** Returns the tags of all inbounds, including the core's internal ones. */
     Set<String> tags() throws DriverException {
-        ListInboundsRequest request = ListInboundsRequest.newBuilder().setIsOnlyTags(true).build();
+        ListInboundsRequest request =
+                ListInboundsRequest.newBuilder().setIsOnlyTags(true).build();
         Set<String> tags = new HashSet<>();
         call("list inbounds", () -> handlers().listInbounds(request))
                 .getInboundsList()
@@ -99,7 +97,8 @@ final class CoreApi implements AutoCloseable {
 
     /** Returns an inbound's credentials by user number. */
     Map<Long, String> users(String tag) throws DriverException {
-        GetInboundUserRequest request = GetInboundUserRequest.newBuilder().setTag(tag).build();
+        GetInboundUserRequest request =
+                GetInboundUserRequest.newBuilder().setTag(tag).build();
         Map<Long, String> users = new HashMap<>();
         for (User user :
                 call("list users", () -> handlers().getInboundUsers(request)).getUsersList()) {
@@ -109,8 +108,7 @@ final class CoreApi implements AutoCloseable {
     }
 
     /** Opens an inbound with its users. */
-    void addInbound(Core.InboundHandlerConfig inbound, Map<Long, String> users)
-            throws DriverException {
+    void addInbound(Core.InboundHandlerConfig inbound, Map<Long, String> users) throws DriverException {
         List<Map.Entry<Long, String>> all = List.copyOf(users.entrySet());
         int first = Math.min(all.size(), MAX_AT_ONCE);
         VlessInbound.Config.Builder clients = VlessInbound.Config.newBuilder();
@@ -120,7 +118,8 @@ final class CoreApi implements AutoCloseable {
                 inbound.getProxySettings().getValue().concat(clients.build().toByteString());
         Core.InboundHandlerConfig.Builder whole = inbound.toBuilder();
         whole.getProxySettingsBuilder().setValue(config);
-        AddInboundRequest request = AddInboundRequest.newBuilder().setInbound(whole).build();
+        AddInboundRequest request =
+                AddInboundRequest.newBuilder().setInbound(whole).build();
         try {
             call("open an inbound", () -> handlers().addInbound(request));
         } catch (DriverException e) {
@@ -135,7 +134,8 @@ final class CoreApi implements AutoCloseable {
 
     /** Closes an inbound's listener; harmless if there is none. */
     void removeInbound(String tag) throws DriverException {
-        RemoveInboundRequest request = RemoveInboundRequest.newBuilder().setTag(tag).build();
+        RemoveInboundRequest request =
+                RemoveInboundRequest.newBuilder().setTag(tag).build();
         if (tags().contains(tag)) {
             call("close an inbound", () -> handlers().removeInbound(request));
         }
@@ -143,20 +143,13 @@ final class CoreApi implements AutoCloseable {
 
     void addUsers(String tag, Map<Long, String> users) throws DriverException {
         BulkUserUpdate bulk = new BulkUserUpdate();
-        users.forEach(
-                (number, credential) ->
-                        bulk.alter(async(), number, addUser(tag, number, credential)));
+        users.forEach((number, credential) -> bulk.alter(async(), number, addUser(tag, number, credential)));
         // An existing user may have a different credential.
         Set<Long> there = bulk.refusedAs("already exists");
         if (!there.isEmpty()) {
             removeUsers(tag, there);
             BulkUserUpdate again = new BulkUserUpdate();
-            there.forEach(
-                    number ->
-                            again.alter(
-                                    async(),
-                                    number,
-                                    addUser(tag, number, users.getOrDefault(number, ""))));
+            there.forEach(number -> again.alter(async(), number, addUser(tag, number, users.getOrDefault(number, ""))));
             if (!again.refusedAs("already exists").isEmpty()) {
                 throw new DriverException("The VPN core still has users that were removed.");
             }
@@ -171,9 +164,7 @@ final class CoreApi implements AutoCloseable {
 
     /** Returns the tags of the routing rules that were added at run time, in order. */
     List<String> ruleTags() throws DriverException {
-        return call(
-                        "list routing rules",
-                        () -> routing().listRule(ListRuleRequest.getDefaultInstance()))
+        return call("list routing rules", () -> routing().listRule(ListRuleRequest.getDefaultInstance()))
                 .getRulesList()
                 .stream()
                 .map(ListRuleItem::getRuleTag)
@@ -182,13 +173,16 @@ final class CoreApi implements AutoCloseable {
     }
 
     void appendRules(TypedMessage rules) throws DriverException {
-        AddRuleRequest request =
-                AddRuleRequest.newBuilder().setConfig(rules).setShouldAppend(true).build();
+        AddRuleRequest request = AddRuleRequest.newBuilder()
+                .setConfig(rules)
+                .setShouldAppend(true)
+                .build();
         call("add routing rules", () -> routing().addRule(request));
     }
 
     void removeRule(String tag) throws DriverException {
-        RemoveRuleRequest request = RemoveRuleRequest.newBuilder().setRuleTag(tag).build();
+        RemoveRuleRequest request =
+                RemoveRuleRequest.newBuilder().setRuleTag(tag).build();
         call("remove a routing rule", () -> routing().removeRule(request));
     }
 
@@ -201,8 +195,9 @@ final class CoreApi implements AutoCloseable {
 
     /** Returns the addresses from which a user is connected. */
     Set<String> addresses(long user) throws DriverException {
-        GetStatsRequest request =
-                GetStatsRequest.newBuilder().setName("user>>>" + user + ">>>online").build();
+        GetStatsRequest request = GetStatsRequest.newBuilder()
+                .setName("user>>>" + user + ">>>online")
+                .build();
         return call("list online users", () -> stats().getStatsOnlineIpList(request))
                 .getIpsMap()
                 .keySet();
@@ -212,9 +207,8 @@ final class CoreApi implements AutoCloseable {
     Set<Long> online() throws DriverException {
         Set<Long> online = new HashSet<>();
         GetAllOnlineUsersRequest request = GetAllOnlineUsersRequest.getDefaultInstance();
-        for (String name :
-                call("list online users", () -> stats().getAllOnlineUsers(request))
-                        .getUsersList()) {
+        for (String name : call("list online users", () -> stats().getAllOnlineUsers(request))
+                .getUsersList()) {
             CounterName.user(name).ifPresent(online::add);
         }
         return online;
@@ -232,14 +226,11 @@ final class CoreApi implements AutoCloseable {
     }
 
     private HandlerServiceGrpc.HandlerServiceStub async() {
-        return HandlerServiceGrpc.newStub(channel)
-                .withWaitForReady()
-                .withDeadlineAfter(SECONDS, TimeUnit.SECONDS);
+        return HandlerServiceGrpc.newStub(channel).withWaitForReady().withDeadlineAfter(SECONDS, TimeUnit.SECONDS);
     }
 
     private StatsServiceGrpc.StatsServiceBlockingStub stats() {
-        return StatsServiceGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(SECONDS, TimeUnit.SECONDS);
+        return StatsServiceGrpc.newBlockingStub(channel).withDeadlineAfter(SECONDS, TimeUnit.SECONDS);
     }
 
     private RoutingServiceGrpc.RoutingServiceBlockingStub routing() {
@@ -288,7 +279,10 @@ final class CoreApi implements AutoCloseable {
     }
 
     private static TypedMessage typed(String type, MessageLite message) {
-        return TypedMessage.newBuilder().setType(type).setValue(message.toByteString()).build();
+        return TypedMessage.newBuilder()
+                .setType(type)
+                .setValue(message.toByteString())
+                .build();
     }
 
     private static User user(long number, String credential) {

@@ -12,8 +12,7 @@ record CoreHome(Path directory, ManagedDaemon daemon, SocketDirectory sockets) {
 
     static CoreHome in(Path home) {
         Path directory = home.toAbsolutePath();
-        return new CoreHome(
-                directory, new ManagedDaemon("xray", directory), new SocketDirectory(directory));
+        return new CoreHome(directory, new ManagedDaemon("xray", directory), new SocketDirectory(directory));
     }
 
     Path config() {

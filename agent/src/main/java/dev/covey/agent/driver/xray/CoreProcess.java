@@ -59,13 +59,12 @@ final class CoreProcess {
         try {
             Path program = Path.of("/proc", Long.toString(process.pid()), "exe");
             boolean staleProgram = Files.exists(binary) && Files.mismatch(program, binary) >= 0;
-            return Optional.of(
-                    new Running(
-                            Files.readString(home.epoch()),
-                            process,
-                            () -> home.daemon().runs(process),
-                            staleSettings(),
-                            staleProgram));
+            return Optional.of(new Running(
+                    Files.readString(home.epoch()),
+                    process,
+                    () -> home.daemon().runs(process),
+                    staleSettings(),
+                    staleProgram));
         } catch (IOException | ProblemException e) {
             LOG.warn("cannot adopt the running VPN core", e);
             return Optional.empty();
@@ -87,11 +86,10 @@ final class CoreProcess {
     /** Starts a core; it is not ready yet. */
     Running start() throws DriverException {
         if (!Files.isExecutable(binary)) {
-            throw new DriverException(
-                    "Expected the VPN core at "
-                            + binary
-                            + ", but there is no such program. Install Xray-core, or specify its"
-                            + " path.");
+            throw new DriverException("Expected the VPN core at "
+                    + binary
+                    + ", but there is no such program. Install Xray-core, or specify its"
+                    + " path.");
         }
         try {
             stop();
@@ -101,12 +99,8 @@ final class CoreProcess {
             Files.deleteIfExists(home.api());
             // The lock may belong to another user if the data directory has moved.
             Files.deleteIfExists(home.api().resolveSibling("api.sock.lock"));
-            Process process =
-                    home.daemon()
-                            .start(
-                                    binary,
-                                    List.of("run", "-config", home.config().toString()),
-                                    ENVIRONMENT);
+            Process process = home.daemon()
+                    .start(binary, List.of("run", "-config", home.config().toString()), ENVIRONMENT);
             return new Running(epoch, process.toHandle(), process::isAlive, List.of(), false);
         } catch (IOException | ProblemException e) {
             throw new DriverException("The VPN core cannot be started: " + e.getMessage(), e);
@@ -123,8 +117,7 @@ final class CoreProcess {
     String lastLogLine() {
         try {
             List<String> lines = Files.readAllLines(home.daemon().log(), StandardCharsets.UTF_8);
-            String clean =
-                    (lines.isEmpty() ? "nothing" : lines.getLast()).replaceAll("\\p{Cntrl}", " ");
+            String clean = (lines.isEmpty() ? "nothing" : lines.getLast()).replaceAll("\\p{Cntrl}", " ");
             return clean.substring(0, Math.min(clean.length(), MAX_LINE_LENGTH));
         } catch (IOException e) {
             return "nothing";

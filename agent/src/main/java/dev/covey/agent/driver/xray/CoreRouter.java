@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Keeps the running core's routing rules and masquerade relays, and the kernel's egress filter, in
- * line with the inbounds. For one thread.
+ * Keeps the running core's routing rules and masquerade relays, and the kernel's egress filter, in line with the
+ * inbounds. For one thread.
  */
 final class CoreRouter {
     private final ConfigCompiler compiler;
@@ -70,11 +70,10 @@ final class CoreRouter {
             byTag.put(CoreTag.of(inbound).toString(), inbound);
         }
         filter.enforce(policies);
-        List<CoreTag> outdated =
-                api.tags().stream()
-                        .filter(tag -> !byTag.containsKey(tag))
-                        .flatMap(tag -> CoreTag.parse(tag).stream())
-                        .toList();
+        List<CoreTag> outdated = api.tags().stream()
+                .filter(tag -> !byTag.containsKey(tag))
+                .flatMap(tag -> CoreTag.parse(tag).stream())
+                .toList();
         // An outdated listener keeps its allow list and its relay until it is replaced.
         outdated.forEach(tag -> byTag.computeIfAbsent(tag.toString(), _ -> inbounds.get(tag.id())));
         if (outdated.isEmpty()) {
@@ -85,17 +84,16 @@ final class CoreRouter {
 
     private void closeUnusedRelays(CoreApi api) throws DriverException {
         for (MasqueradeRelay relay : relays(api.tags())) {
-            if (inbounds.values().stream()
-                    .noneMatch(each -> each.masquerade().equals(relay.site()))) {
+            if (inbounds.values().stream().noneMatch(each -> each.masquerade().equals(relay.site()))) {
                 api.removeInbound(relay.tag());
             }
         }
     }
 
     /**
-     * The core's own way to replace rules leaves it without any for a moment. This appends the new
-     * rules and removes the old ones from last to first, so each connection gets the old verdict or
-     * the new one, even if the agent dies halfway.
+     * The core's own way to replace rules leaves it without any for a moment. This appends the new rules and removes
+     * the old ones from last to first, so each connection gets the old verdict or the new one, even if the agent dies
+     * halfway.
      */
     private void replaceRules(CoreApi api, List<Map<String, Object>> rules) throws DriverException {
         if (rules.equals(applied)) {
@@ -116,6 +114,9 @@ final class CoreRouter {
     }
 
     private static List<MasqueradeRelay> relays(Set<String> tags) {
-        return tags.stream().sorted().flatMap(tag -> MasqueradeRelay.parse(tag).stream()).toList();
+        return tags.stream()
+                .sorted()
+                .flatMap(tag -> MasqueradeRelay.parse(tag).stream())
+                .toList();
     }
 }

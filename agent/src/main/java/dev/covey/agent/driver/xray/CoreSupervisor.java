@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the VPN core running: adopts an existing process or starts one, with exponential backoff
- * after failures. Only {@link #runningCore} and {@link #problem} are thread-safe.
+ * Keeps the VPN core running: adopts an existing process or starts one, with exponential backoff after failures. Only
+ * {@link #runningCore} and {@link #problem} are thread-safe.
  */
 final class CoreSupervisor {
 
@@ -57,9 +57,8 @@ final class CoreSupervisor {
         this.home = home;
         this.tasks = tasks;
         this.clock = clock;
-        this.group =
-                new MultiThreadIoEventLoopGroup(
-                        1, new DefaultThreadFactory("core-api", true), NioIoHandler.newFactory());
+        this.group = new MultiThreadIoEventLoopGroup(
+                1, new DefaultThreadFactory("core-api", true), NioIoHandler.newFactory());
     }
 
     void onChange(Runnable wake) {
@@ -128,9 +127,7 @@ final class CoreSupervisor {
     }
 
     private void died(CoreHandle dead, long now) {
-        problem =
-                "The VPN core exited and is being restarted. Last log line: "
-                        + processes.lastLogLine();
+        problem = "The VPN core exited and is being restarted. Last log line: " + processes.lastLogLine();
         LOG.warn(problem);
         dead.api().close();
         handle = null;
@@ -167,14 +164,12 @@ final class CoreSupervisor {
         return new CoreHandle(core, api, now);
     }
 
-    private void await(CoreProcess.Running core, CoreApi api, Duration timeout)
-            throws DriverException {
+    private void await(CoreProcess.Running core, CoreApi api, Duration timeout) throws DriverException {
         long begun = clock.nanos();
         while (!api.isReady()) {
             if (!core.alive().getAsBoolean()) {
                 throw new DriverException(
-                        "The VPN core exited during startup. Last log line: "
-                                + processes.lastLogLine());
+                        "The VPN core exited during startup. Last log line: " + processes.lastLogLine());
             }
             if (clock.since(begun).compareTo(timeout) > 0
                     || Thread.currentThread().isInterrupted()) {

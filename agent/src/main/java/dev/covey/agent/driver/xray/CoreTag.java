@@ -6,9 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The tag that identifies an inbound in the VPN core. It encodes all that a restarted agent needs
- * to know about the inbound. Changed settings give a new tag, so the old and new listeners can
- * briefly overlap.
+ * The tag that identifies an inbound in the VPN core. It encodes all that a restarted agent needs to know about the
+ * inbound. Changed settings give a new tag, so the old and new listeners can briefly overlap.
  *
  * @param fingerprint see {@link InboundConfig#fingerprint}
  */
@@ -24,8 +23,7 @@ record CoreTag(String id, int port, String fingerprint) {
     static Optional<CoreTag> parse(String tag) {
         Matcher form = FORM.matcher(tag);
         return form.matches()
-                ? Optional.of(
-                        new CoreTag(form.group(1), Integer.parseInt(form.group(2)), form.group(3)))
+                ? Optional.of(new CoreTag(form.group(1), Integer.parseInt(form.group(2)), form.group(3)))
                 : Optional.empty();
     }
 

@@ -13,10 +13,8 @@ record CounterName(Kind kind, String owner, boolean up) {
         INBOUND
     }
 
-    private static final Pattern TRAFFIC =
-            Pattern.compile("(user|inbound)>>>([^>]+)>>>traffic>>>(uplink|downlink)");
-    private static final Pattern ONLINE =
-            Pattern.compile("(?:user>>>)?([0-9]{1,18})(?:>>>online)?");
+    private static final Pattern TRAFFIC = Pattern.compile("(user|inbound)>>>([^>]+)>>>traffic>>>(uplink|downlink)");
+    private static final Pattern ONLINE = Pattern.compile("(?:user>>>)?([0-9]{1,18})(?:>>>online)?");
 
     static Optional<CounterName> parse(String name) {
         Matcher parts = TRAFFIC.matcher(name);
@@ -31,8 +29,7 @@ record CounterName(Kind kind, String owner, boolean up) {
     static Optional<Long> user(String name) {
         Matcher parts = ONLINE.matcher(name);
         return parts.matches()
-                ? Optional.of(Long.parseLong(parts.group(1)))
-                        .filter(user -> user != VpnDriver.PROBE_USER)
+                ? Optional.of(Long.parseLong(parts.group(1))).filter(user -> user != VpnDriver.PROBE_USER)
                 : Optional.empty();
     }
 }

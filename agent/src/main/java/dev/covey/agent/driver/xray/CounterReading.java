@@ -21,12 +21,8 @@ final class CounterReading {
         CounterReading reading = new CounterReading();
         stats.forEach(reading::add);
         Map<String, TrafficReading.Load> loads = new HashMap<>();
-        reading.inbounds.forEach(
-                (id, bytes) ->
-                        loads.put(
-                                id,
-                                new TrafficReading.Load(
-                                        bytes, Set.copyOf(online.getOrDefault(id, Set.of())))));
+        reading.inbounds.forEach((id, bytes) ->
+                loads.put(id, new TrafficReading.Load(bytes, Set.copyOf(online.getOrDefault(id, Set.of())))));
         return new TrafficReading(core, reading.users, loads);
     }
 
@@ -38,18 +34,14 @@ final class CounterReading {
         switch (name.get().kind()) {
             case USER -> addUser(name.get(), stat.getValue());
             case INBOUND ->
-                    CoreTag.parse(name.get().owner())
-                            .ifPresent(tag -> inbounds.merge(tag.id(), stat.getValue(), Long::sum));
+                CoreTag.parse(name.get().owner())
+                        .ifPresent(tag -> inbounds.merge(tag.id(), stat.getValue(), Long::sum));
         }
     }
 
     private void addUser(CounterName name, long value) {
         CounterName.user(name.owner())
                 .ifPresent(
-                        user ->
-                                users.merge(
-                                        user,
-                                        name.up() ? new Bytes(value, 0) : new Bytes(0, value),
-                                        Bytes::plus));
+                        user -> users.merge(user, name.up() ? new Bytes(value, 0) : new Bytes(0, value), Bytes::plus));
     }
 }

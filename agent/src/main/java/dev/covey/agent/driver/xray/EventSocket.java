@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Receives the VPN core's connection webhooks on a Unix socket: one HTTP POST per connection or
- * multiplexed request. Destinations are neither stored nor logged.
+ * Receives the VPN core's connection webhooks on a Unix socket: one HTTP POST per connection or multiplexed request.
+ * Destinations are neither stored nor logged.
  */
 final class EventSocket implements AutoCloseable {
 
@@ -42,8 +42,7 @@ final class EventSocket implements AutoCloseable {
     private static final int MAX_BODY = 65_536;
     private static final Duration AFTER_FAILURE = Duration.ofMillis(100);
     private static final int MAX_CONNECTIONS = 2_048;
-    private static final byte[] SEEN =
-            "HTTP/1.1 204 No Content\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] SEEN = "HTTP/1.1 204 No Content\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
     /** Receives each reported connection, on many threads. */
     @FunctionalInterface
@@ -119,7 +118,8 @@ final class EventSocket implements AutoCloseable {
             }
             String lower = line.toLowerCase(Locale.ROOT);
             if (lower.startsWith("content-length:")) {
-                length = Integer.parseInt(lower.substring(lower.indexOf(':') + 1).strip());
+                length =
+                        Integer.parseInt(lower.substring(lower.indexOf(':') + 1).strip());
             }
             if (line.isEmpty()) {
                 return body(in, length);
@@ -156,11 +156,13 @@ final class EventSocket implements AutoCloseable {
             Optional<CoreTag> tag = CoreTag.parse(event.path("inboundTag").asString(""));
             String email = event.path("email").asString("");
             if (tag.isPresent() && email.matches("[0-9]{1,18}")) {
-                TcpFlow flow =
-                        new TcpFlow(
-                                address(event.path("inboundLocal").asString("")),
-                                address(event.path("source").asString("")));
-                sink.opened(flow, new UserConnections.Owner(Long.parseLong(email), tag.get().id()));
+                TcpFlow flow = new TcpFlow(
+                        address(event.path("inboundLocal").asString("")),
+                        address(event.path("source").asString("")));
+                sink.opened(
+                        flow,
+                        new UserConnections.Owner(
+                                Long.parseLong(email), tag.get().id()));
             }
         } catch (ProblemException | IOException e) {
             LOG.warn("cannot parse a connection event from the core");

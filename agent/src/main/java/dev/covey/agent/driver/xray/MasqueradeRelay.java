@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A loopback listener in the core between Reality and a masquerade site. Reality forwards whatever
- * a stranger sends; the relay lets routing check the TLS server name first.
+ * A loopback listener in the core between Reality and a masquerade site. Reality forwards whatever a stranger sends;
+ * the relay lets routing check the TLS server name first.
  */
 record MasqueradeRelay(int port, HostPort site) {
     private static final String LOOPBACK = "127.0.0.1";
@@ -32,10 +32,8 @@ record MasqueradeRelay(int port, HostPort site) {
     static Optional<MasqueradeRelay> parse(String tag) {
         Matcher parts = TAG.matcher(tag);
         return parts.matches()
-                ? Optional.of(
-                        new MasqueradeRelay(
-                                Integer.parseInt(parts.group(1)),
-                                HostPort.parse("site", parts.group(2), 443)))
+                ? Optional.of(new MasqueradeRelay(
+                        Integer.parseInt(parts.group(1)), HostPort.parse("site", parts.group(2), 443)))
                 : Optional.empty();
     }
 

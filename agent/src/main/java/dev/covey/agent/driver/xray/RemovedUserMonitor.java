@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Watches the traffic counters of users who were removed from all inbounds. A counter that keeps
- * growing reveals an untracked connection. Does no I/O; thread-safe.
+ * Watches the traffic counters of users who were removed from all inbounds. A counter that keeps growing reveals an
+ * untracked connection. Does no I/O; thread-safe.
  */
 final class RemovedUserMonitor {
 
@@ -44,26 +44,23 @@ final class RemovedUserMonitor {
     }
 
     /**
-     * Returns the watched users whose counters grew since the previous reading. The first reading
-     * after a removal is only a baseline, because it includes earlier traffic.
+     * Returns the watched users whose counters grew since the previous reading. The first reading after a removal is
+     * only a baseline, because it includes earlier traffic.
      */
     synchronized List<Long> next(TrafficReading reading) {
         lastReading = reading.users();
         List<Long> growing = new ArrayList<>();
-        watched.entrySet()
-                .removeIf(
-                        e -> {
-                            WatchedUser watchedUser = e.getValue();
-                            Bytes now = lastReading.getOrDefault(e.getKey(), Bytes.NONE);
-                            boolean grew = !now.equals(watchedUser.last);
-                            if (grew && watchedUser.readingsLeft < READINGS) {
-                                growing.add(e.getKey());
-                            }
-                            watchedUser.last = now;
-                            watchedUser.readingsLeft =
-                                    grew ? READINGS - 1 : watchedUser.readingsLeft - 1;
-                            return watchedUser.readingsLeft <= 0;
-                        });
+        watched.entrySet().removeIf(e -> {
+            WatchedUser watchedUser = e.getValue();
+            Bytes now = lastReading.getOrDefault(e.getKey(), Bytes.NONE);
+            boolean grew = !now.equals(watchedUser.last);
+            if (grew && watchedUser.readingsLeft < READINGS) {
+                growing.add(e.getKey());
+            }
+            watchedUser.last = now;
+            watchedUser.readingsLeft = grew ? READINGS - 1 : watchedUser.readingsLeft - 1;
+            return watchedUser.readingsLeft <= 0;
+        });
         return growing;
     }
 }

@@ -25,9 +25,7 @@ final class RoutingRules {
      * @param inbounds by each tag that they have or are about to get
      */
     static List<Map<String, Object>> of(
-            Collection<MasqueradeRelay> relays,
-            Map<String, InboundConfig> inbounds,
-            EgressFilter filter) {
+            Collection<MasqueradeRelay> relays, Map<String, InboundConfig> inbounds, EgressFilter filter) {
         RoutingRules all = new RoutingRules();
         relays.forEach(all::relay);
         all.add(Map.of("user", List.of("0")), BaseConfig.PROBE);
@@ -50,23 +48,18 @@ final class RoutingRules {
             add(Map.of("inboundTag", tag), BaseConfig.DIRECT);
             return;
         }
-        add(
-                Map.of("inboundTag", tag, "protocol", tls, "domain", List.of("full:" + host)),
-                BaseConfig.DIRECT);
+        add(Map.of("inboundTag", tag, "protocol", tls, "domain", List.of("full:" + host)), BaseConfig.DIRECT);
         add(Map.of("inboundTag", tag, "protocol", tls), BaseConfig.BLOCK);
         // The core waits only 200 ms for the name, which a user on a lossy link can exceed.
         add(Map.of("inboundTag", tag), BaseConfig.outbound(TrafficClasses.HANDSHAKE_ONLY));
     }
 
     private void classifyForKernel(Map<String, InboundConfig> inbounds, EgressFilter filter) {
-        inbounds.forEach(
-                (tag, inbound) -> {
-                    if (!inbound.egress().allowed().isEmpty()) {
-                        addForUsers(
-                                Map.of("inboundTag", List.of(tag)),
-                                BaseConfig.outbound(filter.classOf(inbound.id())));
-                    }
-                });
+        inbounds.forEach((tag, inbound) -> {
+            if (!inbound.egress().allowed().isEmpty()) {
+                addForUsers(Map.of("inboundTag", List.of(tag)), BaseConfig.outbound(filter.classOf(inbound.id())));
+            }
+        });
         addForUsers(Map.of("network", "tcp", "ip", texts(SpecialNetworks.ALL)), BaseConfig.BLOCK);
         addForUsers(Map.of("network", "tcp"), BaseConfig.INTERNET_TCP);
         addForUsers(Map.of("network", "tcp,udp"), BaseConfig.outbound(TrafficClasses.INTERNET));
@@ -75,32 +68,20 @@ final class RoutingRules {
     /** Follows the order of the kernel filter, for destinations that are given by address. */
     private void filterInCore(Map<String, InboundConfig> inbounds, EgressFilter filter) {
         addForUsers(Map.of("ip", texts(SpecialNetworks.METADATA)), BaseConfig.BLOCK);
-        inbounds.forEach(
-                (tag, inbound) ->
-                        allow(
-                                tag,
-                                inbound.egress().allowed().stream()
-                                        .filter(CidrBlock::isSingleAddress)
-                                        .toList()));
-        filter.nodes()
-                .forEach(
-                        (address, ports) -> {
-                            List<String> ip = List.of(address.getHostAddress());
-                            if (!ports.isEmpty()
-                                    && SpecialNetworks.ALL.stream()
-                                            .noneMatch(each -> each.contains(address))) {
-                                addForUsers(
-                                        Map.of(
-                                                "ip",
-                                                ip,
-                                                "network",
-                                                "tcp",
-                                                "port",
-                                                String.join(",", texts(ports))),
-                                        BaseConfig.PUBLIC_ONLY);
-                            }
-                            addForUsers(Map.of("ip", ip), BaseConfig.BLOCK);
-                        });
+        inbounds.forEach((tag, inbound) -> allow(
+                tag,
+                inbound.egress().allowed().stream()
+                        .filter(CidrBlock::isSingleAddress)
+                        .toList()));
+        filter.nodes().forEach((address, ports) -> {
+            List<String> ip = List.of(address.getHostAddress());
+            if (!ports.isEmpty() && SpecialNetworks.ALL.stream().noneMatch(each -> each.contains(address))) {
+                addForUsers(
+                        Map.of("ip", ip, "network", "tcp", "port", String.join(",", texts(ports))),
+                        BaseConfig.PUBLIC_ONLY);
+            }
+            addForUsers(Map.of("ip", ip), BaseConfig.BLOCK);
+        });
         inbounds.forEach((tag, inbound) -> allow(tag, inbound.egress().allowed()));
         addForUsers(Map.of("ip", texts(SpecialNetworks.ALL)), BaseConfig.BLOCK);
         addForUsers(Map.of("network", "tcp,udp"), BaseConfig.PUBLIC_ONLY);
@@ -108,9 +89,7 @@ final class RoutingRules {
 
     private void allow(String tag, List<CidrBlock> networks) {
         if (!networks.isEmpty()) {
-            addForUsers(
-                    Map.of("inboundTag", List.of(tag), "ip", texts(networks)),
-                    BaseConfig.PUBLIC_ONLY);
+            addForUsers(Map.of("inboundTag", List.of(tag), "ip", texts(networks)), BaseConfig.PUBLIC_ONLY);
         }
     }
 

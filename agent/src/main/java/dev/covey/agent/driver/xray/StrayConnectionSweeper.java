@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes a removed user's untracked connections, such as those from before an agent restart. It
- * attributes a connection without a known owner to the user if nobody else is online from its
- * address. Connections from shared addresses are left open.
+ * Closes a removed user's untracked connections, such as those from before an agent restart. It attributes a connection
+ * without a known owner to the user if nobody else is online from its address. Connections from shared addresses are
+ * left open.
  */
 final class StrayConnectionSweeper {
 
@@ -32,10 +32,7 @@ final class StrayConnectionSweeper {
         this.killer = killer;
     }
 
-    /**
-     * Closes the connections that can be attributed to the user. Returns a warning if others may
-     * remain.
-     */
+    /** Closes the connections that can be attributed to the user. Returns a warning if others may remain. */
     Optional<String> sweep(long user) {
         try {
             Set<InetAddress> addresses = addresses(user);
@@ -54,11 +51,10 @@ final class StrayConnectionSweeper {
             killer.kill(quarry);
             return shared.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(
-                            "User "
-                                    + user
-                                    + " is blocked but may keep an old connection, because closing"
-                                    + " it could disconnect other users at the same address.");
+                    : Optional.of("User "
+                            + user
+                            + " is blocked but may keep an old connection, because closing"
+                            + " it could disconnect other users at the same address.");
         } catch (DriverException e) {
             LOG.warn("cannot find the connections of user {}", user, e);
             return Optional.empty();
@@ -85,8 +81,7 @@ final class StrayConnectionSweeper {
         return addresses;
     }
 
-    private Set<InetAddress> addressesOfOthers(long user, Set<InetAddress> among)
-            throws DriverException {
+    private Set<InetAddress> addressesOfOthers(long user, Set<InetAddress> among) throws DriverException {
         Set<Long> others = api.online();
         others.remove(user);
         if (others.size() > MAX_ONLINE) {

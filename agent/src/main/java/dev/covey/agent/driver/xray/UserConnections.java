@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Tracks which user owns each connection that the VPN core reports. At the size limit it evicts the
- * oldest entry. Thread-safe.
+ * Tracks which user owns each connection that the VPN core reports. At the size limit it evicts the oldest entry.
+ * Thread-safe.
  */
 final class UserConnections {
 
@@ -84,9 +84,7 @@ final class UserConnections {
     synchronized void keepOnly(Set<TcpFlow> living, long now) {
         flows.entrySet()
                 .removeIf(
-                        e ->
-                                !living.contains(e.getKey())
-                                        && now - e.getValue().since() > YOUNG_NANOS);
+                        e -> !living.contains(e.getKey()) && now - e.getValue().since() > YOUNG_NANOS);
     }
 
     synchronized boolean isEmpty() {
@@ -112,15 +110,13 @@ final class UserConnections {
 
     private List<TcpFlow> take(Choice choice) {
         List<TcpFlow> taken = new ArrayList<>();
-        flows.entrySet()
-                .removeIf(
-                        e -> {
-                            boolean takes = choice.takes(e.getValue());
-                            if (takes) {
-                                taken.add(e.getKey());
-                            }
-                            return takes;
-                        });
+        flows.entrySet().removeIf(e -> {
+            boolean takes = choice.takes(e.getValue());
+            if (takes) {
+                taken.add(e.getKey());
+            }
+            return takes;
+        });
         return taken;
     }
 }

@@ -30,10 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Runs a worker's VPN inbounds and users on Xray-core. The package documentation explains the
- * design.
- */
+/** Runs a worker's VPN inbounds and users on Xray-core. The package documentation explains the design. */
 public final class XrayDriver implements VpnDriver {
 
     private static final Logger LOG = LoggerFactory.getLogger(XrayDriver.class);
@@ -78,9 +75,7 @@ public final class XrayDriver implements VpnDriver {
         this.clock = clock;
         this.supervisor = new CoreSupervisor(processes, home, tasks, clock);
         this.timers =
-                List.of(
-                        tasks.every(FILTER_CHECK, this::repairFilter),
-                        tasks.every(FILTER_CHECK, filter::resolveNames));
+                List.of(tasks.every(FILTER_CHECK, this::repairFilter), tasks.every(FILTER_CHECK, filter::resolveNames));
     }
 
     /** Stops the core that an agent left running in {@code home}, and removes its egress filter. */
@@ -109,12 +104,11 @@ public final class XrayDriver implements VpnDriver {
     public Optional<String> unsupportedReason(InboundConfig inbound) {
         return inbound.protocol().equals(PROTOCOL)
                 ? Optional.empty()
-                : Optional.of(
-                        "Expected a protocol that this node's core supports ("
-                                + PROTOCOL
-                                + "), but it is '"
-                                + inbound.protocol()
-                                + "'. Update Covey on this node.");
+                : Optional.of("Expected a protocol that this node's core supports ("
+                        + PROTOCOL
+                        + "), but it is '"
+                        + inbound.protocol()
+                        + "'. Update Covey on this node.");
     }
 
     @Override
@@ -153,8 +147,7 @@ public final class XrayDriver implements VpnDriver {
             events = new EventSocket(home.events(), tasks, this::opened);
         } catch (IOException e) {
             throw new DriverException(
-                    "The core cannot report connections: " + home.events() + ": " + e.getMessage(),
-                    e);
+                    "The core cannot report connections: " + home.events() + ": " + e.getMessage(), e);
         }
     }
 
@@ -180,10 +173,7 @@ public final class XrayDriver implements VpnDriver {
             tagsOf(tag.id()).add(tag);
             admitted.put(tag.id(), new HashSet<>(users.keySet()));
             // A crash left two versions of one inbound. An empty fingerprint gets both replaced.
-            served.merge(
-                    tag.id(),
-                    new Served(tag.fingerprint(), users),
-                    (_, _) -> new Served("", users));
+            served.merge(tag.id(), new Served(tag.fingerprint(), users), (_, _) -> new Served("", users));
         }
         return served;
     }
@@ -212,8 +202,7 @@ public final class XrayDriver implements VpnDriver {
 
     // The core uses SO_REUSEPORT, so two processes could listen on one port unnoticed.
     private void checkPort(int port) throws DriverException {
-        boolean ours =
-                tags.values().stream().flatMap(Set::stream).anyMatch(tag -> tag.port() == port);
+        boolean ours = tags.values().stream().flatMap(Set::stream).anyMatch(tag -> tag.port() == port);
         if (ours) {
             return;
         }
@@ -272,10 +261,9 @@ public final class XrayDriver implements VpnDriver {
         for (Long user : users) {
             killer.kill(connections.expel(new UserConnections.Owner(user, inbound)));
         }
-        monitor.watch(
-                users.stream()
-                        .filter(u -> admitted.values().stream().noneMatch(a -> a.contains(u)))
-                        .toList());
+        monitor.watch(users.stream()
+                .filter(u -> admitted.values().stream().noneMatch(a -> a.contains(u)))
+                .toList());
     }
 
     @Override
@@ -291,8 +279,7 @@ public final class XrayDriver implements VpnDriver {
     private Optional<TrafficReading> read(CoreSupervisor.CoreHandle handle) {
         try {
             TrafficReading reading =
-                    CounterReading.of(
-                            handle.core().epoch(), handle.api().counters(), connections.users());
+                    CounterReading.of(handle.core().epoch(), handle.api().counters(), connections.users());
             failedReadings = 0;
             sweepConnections(handle, reading);
             restartIfStale(handle);
@@ -313,10 +300,9 @@ public final class XrayDriver implements VpnDriver {
         if (stale.isEmpty()) {
             return;
         }
-        String text =
-                "The VPN core was restarted because it cannot change these settings while it runs: "
-                        + String.join(", ", stale)
-                        + ".";
+        String text = "The VPN core was restarted because it cannot change these settings while it runs: "
+                + String.join(", ", stale)
+                + ".";
         LOG.warn(text);
         alerts = List.of(new HostAlert(HostAlert.Cause.CORE_RESTARTED, text));
         var _ = tasks.after(ALERT_LIFETIME, () -> alerts = List.of());
@@ -332,8 +318,7 @@ public final class XrayDriver implements VpnDriver {
         long now = clock.nanos();
         List<Long> growing = monitor.next(reading);
         if (!growing.isEmpty()) {
-            StrayConnectionSweeper sweeper =
-                    new StrayConnectionSweeper(current.api(), connections, killer);
+            StrayConnectionSweeper sweeper = new StrayConnectionSweeper(current.api(), connections, killer);
 
             growing.forEach(user -> strayConnectionWarning = sweeper.sweep(user));
             listener.run();
@@ -354,11 +339,9 @@ public final class XrayDriver implements VpnDriver {
                 .runningCore()
                 .map(CoreSupervisor.CoreHandle::core)
                 .filter(CoreProcess.Running::staleProgram)
-                .ifPresent(
-                        old ->
-                                warnings.add(
-                                        "The VPN core still runs the previous version of Xray. At a quiet time, run 'kill %d' on this node; users then reconnect."
-                                                .formatted(old.process().pid())));
+                .ifPresent(old -> warnings.add(
+                        "The VPN core still runs the previous version of Xray. At a quiet time, run 'kill %d' on this node; users then reconnect."
+                                .formatted(old.process().pid())));
         killer.warning().ifPresent(warnings::add);
         strayConnectionWarning.ifPresent(warnings::add);
         supervisor.problem().ifPresent(warnings::add);

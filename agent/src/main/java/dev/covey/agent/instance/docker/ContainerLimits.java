@@ -20,9 +20,7 @@ final class ContainerLimits {
     }
 
     static long processes(InstanceItem instance) {
-        return instance.getMaxProcesses() > 0
-                ? instance.getMaxProcesses()
-                : ContainerPrivileges.DEFAULT.maxProcesses();
+        return instance.getMaxProcesses() > 0 ? instance.getMaxProcesses() : ContainerPrivileges.DEFAULT.maxProcesses();
     }
 
     private static Capability[] capabilities(InstanceItem instance, boolean requested) {

@@ -28,8 +28,7 @@ import java.time.Duration;
  *
  * @param scratch holds the archive of a container's own files while it is copied
  */
-public record ContainerMigration(
-        DockerEngine engine, VolumeStore volumes, Path scratch, Clock clock)
+public record ContainerMigration(DockerEngine engine, VolumeStore volumes, Path scratch, Clock clock)
         implements MigrationEngine {
 
     private static final long MAX_ROOT_BYTES = 1L << 40;
@@ -43,8 +42,7 @@ public record ContainerMigration(
     public MigrationOffer offer(InstanceItem instance) throws InstanceException {
         InstanceEngine.Container container = engine.containers().get(instance.getId());
         if (container == null || !engine.hasAssignedImage(instance)) {
-            throw new InstanceException(
-                    "The instance is waiting for a restart with its new image. Restart it first.");
+            throw new InstanceException("The instance is waiting for a restart with its new image. Restart it first.");
         }
         return MigrationOffer.newBuilder()
                 .setRunning(container.running())
@@ -68,24 +66,21 @@ public record ContainerMigration(
             migration.stage(MigrationProgress.Stage.MEMORY, "");
             migration.stage(
                     MigrationProgress.Stage.MEMORY,
-                    "Sent the last %d KiB. The checksums match."
-                            .formatted(copy(instance, root, migration) >> 10));
+                    "Sent the last %d KiB. The checksums match.".formatted(copy(instance, root, migration) >> 10));
         } finally {
             Files.deleteIfExists(root);
         }
     }
 
-    /**
-     * A second pass costs what the last one will. The target's import takes about as long again.
-     */
+    /** A second pass costs what the last one will. The target's import takes about as long again. */
     private void announcePause(InstanceItem instance, Path root, OutgoingMigration migration)
             throws InstanceException, IOException {
         long start = clock.nanos();
         copyRoot(instance, root, migration);
         Duration rootTime = clock.since(start);
         migration.sendVolumes();
-        long seconds =
-                Math.ceilDiv(clock.since(start).plus(rootTime).plus(RESTART_TIME).toMillis(), 1000);
+        long seconds = Math.ceilDiv(
+                clock.since(start).plus(rootTime).plus(RESTART_TIME).toMillis(), 1000);
         int allowed = migration.limits().getMaxPauseSeconds();
         if (allowed > 0 && seconds > allowed) {
             throw new InstanceException(
@@ -113,19 +108,14 @@ public record ContainerMigration(
                 TransferRequest.newBuilder().setPurpose(TransferRequest.Purpose.MIGRATION_ROOT));
     }
 
-    /**
-     * The kernel writes a volume's last data when it unmounts it, after the container has ended.
-     */
-    private void awaitClosed(InstanceItem instance, OutgoingMigration migration)
-            throws IOException {
+    /** The kernel writes a volume's last data when it unmounts it, after the container has ended. */
+    private void awaitClosed(InstanceItem instance, OutgoingMigration migration) throws IOException {
         long start = clock.nanos();
         for (VolumeItem volume : instance.getVolumesList()) {
             while (volumes.isOpen(volume)) {
                 migration.check();
                 if (clock.since(start).compareTo(CLOSE_TIMEOUT) > 0) {
-                    throw new IOException(
-                            "Volume '%s' is still mounted on the source."
-                                    .formatted(volume.getName()));
+                    throw new IOException("Volume '%s' is still mounted on the source.".formatted(volume.getName()));
                 }
                 TaskRunner.pause(Duration.ofMillis(50));
             }
@@ -139,16 +129,14 @@ public record ContainerMigration(
     }
 
     @Override
-    public Arrival receive(InstanceItem instance, MigrationOffer offer)
-            throws InstanceException, IOException {
+    public Arrival receive(InstanceItem instance, MigrationOffer offer) throws InstanceException, IOException {
         engine.remove(instance.getId());
         Path root = archive(instance);
         Files.deleteIfExists(root);
         DiskFiles.extend(root, 0);
         return new Arrival() {
             @Override
-            public void serve(TransferRequest.Purpose purpose, TransferChannel channel)
-                    throws IOException {
+            public void serve(TransferRequest.Purpose purpose, TransferChannel channel) throws IOException {
                 channel.reply("");
                 long bytes = BlockSync.acceptSize(channel, 1, MAX_ROOT_BYTES);
                 try (RandomAccessFile file = new RandomAccessFile(root.toFile(), "rw")) {

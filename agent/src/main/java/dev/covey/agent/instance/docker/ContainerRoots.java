@@ -24,9 +24,9 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /**
- * Turns a container's own files into an image, so that they outlive the container when its settings
- * change or it migrates. A commit would not do: it keeps the container's environment, and leaves
- * out the directories that the image declares as volumes, where databases keep their data.
+ * Turns a container's own files into an image, so that they outlive the container when its settings change or it
+ * migrates. A commit would not do: it keeps the container's environment, and leaves out the directories that the image
+ * declares as volumes, where databases keep their data.
  *
  * @param repository holds at most one such image for each instance, tagged with its id
  */
@@ -39,63 +39,50 @@ public record ContainerRoots(DockerConnection access, String repository) {
 
     /** Returns the configuration of a container's image as JSON, such as its entry point. */
     public byte[] configuration(String instance) throws InstanceException {
-        return access.call(
-                "to inspect the container",
-                docker -> {
-                    String image =
-                            docker.inspectContainerCmd(DockerConnection.name(instance))
-                                    .exec()
-                                    .getImageId();
-                    // The client's own type lacks some fields, such as the stop signal.
-                    Object config =
-                            docker.inspectImageCmd(image).exec().getRawValues().get("Config");
-                    return Json.bytes(Objects.requireNonNullElse(config, Map.of()));
-                });
+        return access.call("to inspect the container", docker -> {
+            String image = docker.inspectContainerCmd(DockerConnection.name(instance))
+                    .exec()
+                    .getImageId();
+            // The client's own type lacks some fields, such as the stop signal.
+            Object config = docker.inspectImageCmd(image).exec().getRawValues().get("Config");
+            return Json.bytes(Objects.requireNonNullElse(config, Map.of()));
+        });
     }
 
     /** Writes a container's files as a tar file, without those in Covey's volumes. */
     public void export(String instance, Path file) throws InstanceException {
         String name = DockerConnection.name(instance);
-        access.call(
-                "to save the container's files",
-                docker -> {
-                    List<String> anonymous =
-                            Objects.requireNonNullElse(
-                                            docker.inspectContainerCmd(name).exec().getMounts(),
-                                            List.<InspectContainerResponse.Mount>of())
-                                    .stream()
-                                    .filter(
-                                            mount ->
-                                                    mount.getName() != null
-                                                            && !mount.getName().isEmpty())
-                                    .map(
-                                            mount ->
-                                                    Objects.requireNonNull(mount.getDestination())
-                                                            .getPath()
-                                                            .replaceAll("^/+|/+$", ""))
-                                    .sorted()
-                                    .toList();
-                    Files.deleteIfExists(file);
-                    DiskFiles.extend(file, 0);
-                    try (TarArchiveOutputStream tar =
-                            new TarArchiveOutputStream(
-                                    new BufferedOutputStream(Files.newOutputStream(file)))) {
-                        tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
-                        tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
-                        tar.setAddPaxHeadersForNonAsciiNames(true);
-                        append(docker.exportContainerCmd(name).exec(), "", anonymous, tar);
-                        for (String path : anonymous) {
-                            append(
-                                    docker.copyArchiveFromContainerCmd(name, "/" + path).exec(),
-                                    path + "/",
-                                    anonymous.stream()
-                                            .filter(other -> other.startsWith(path + "/"))
-                                            .toList(),
-                                    tar);
-                        }
-                    }
-                    return null;
-                });
+        access.call("to save the container's files", docker -> {
+            List<String> anonymous = Objects.requireNonNullElse(
+                            docker.inspectContainerCmd(name).exec().getMounts(),
+                            List.<InspectContainerResponse.Mount>of())
+                    .stream()
+                    .filter(mount -> mount.getName() != null && !mount.getName().isEmpty())
+                    .map(mount -> Objects.requireNonNull(mount.getDestination())
+                            .getPath()
+                            .replaceAll("^/+|/+$", ""))
+                    .sorted()
+                    .toList();
+            Files.deleteIfExists(file);
+            DiskFiles.extend(file, 0);
+            try (TarArchiveOutputStream tar =
+                    new TarArchiveOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
+                tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+                tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
+                tar.setAddPaxHeadersForNonAsciiNames(true);
+                append(docker.exportContainerCmd(name).exec(), "", anonymous, tar);
+                for (String path : anonymous) {
+                    append(
+                            docker.copyArchiveFromContainerCmd(name, "/" + path).exec(),
+                            path + "/",
+                            anonymous.stream()
+                                    .filter(other -> other.startsWith(path + "/"))
+                                    .toList(),
+                            tar);
+                }
+            }
+            return null;
+        });
     }
 
     /**
@@ -103,11 +90,9 @@ public record ContainerRoots(DockerConnection access, String repository) {
      *
      * @param directory where its first entry belongs; empty to keep all names
      */
-    private static void append(
-            InputStream archive, String directory, List<String> excluded, TarArchiveOutputStream to)
+    private static void append(InputStream archive, String directory, List<String> excluded, TarArchiveOutputStream to)
             throws IOException {
-        try (TarArchiveInputStream from =
-                new TarArchiveInputStream(new BufferedInputStream(archive))) {
+        try (TarArchiveInputStream from = new TarArchiveInputStream(new BufferedInputStream(archive))) {
             TarArchiveEntry entry = from.getNextEntry();
             // Docker names the first entry after the directory, and Podman names it "/".
             String top = directory.isEmpty() || entry == null ? "" : relative(entry.getName(), "");
@@ -116,9 +101,7 @@ public record ContainerRoots(DockerConnection access, String repository) {
                 if (excluded.stream().noneMatch(path -> (name + "/").startsWith(path + "/"))) {
                     entry.setName(name);
                     entry.setLinkName(
-                            entry.isLink()
-                                    ? directory + relative(entry.getLinkName(), top)
-                                    : entry.getLinkName());
+                            entry.isLink() ? directory + relative(entry.getLinkName(), top) : entry.getLinkName());
                     to.putArchiveEntry(entry);
                     from.transferTo(to);
                     to.closeArchiveEntry();
@@ -132,31 +115,23 @@ public record ContainerRoots(DockerConnection access, String repository) {
     }
 
     /** Opens an exported file as an image archive. */
-    public static InputStream archive(Path file, String name, byte[] configuration)
-            throws IOException {
+    public static InputStream archive(Path file, String name, byte[] configuration) throws IOException {
         MessageDigest digest = Sha256Digests.newDigest();
         try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
             in.transferTo(OutputStream.nullOutputStream());
         }
-        return new RootArchive(
-                        file,
-                        HexFormat.of().formatHex(digest.digest()),
-                        name,
-                        Json.readTree(configuration))
+        return new RootArchive(file, HexFormat.of().formatHex(digest.digest()), name, Json.readTree(configuration))
                 .open();
     }
 
     /** Makes an exported file the instance's root image. */
     void load(String instance, Path file, byte[] configuration) throws InstanceException {
-        access.call(
-                "to import the container's files",
-                docker -> {
-                    try (InputStream in = archive(file, image(instance), configuration)) {
-                        docker.tagImageCmd(
-                                        DockerEngine.loadArchive(docker, in), repository, instance)
-                                .exec();
-                    }
-                    return null;
-                });
+        access.call("to import the container's files", docker -> {
+            try (InputStream in = archive(file, image(instance), configuration)) {
+                docker.tagImageCmd(DockerEngine.loadArchive(docker, in), repository, instance)
+                        .exec();
+            }
+            return null;
+        });
     }
 }

@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads the Docker client's classes during {@code covey-warm}, so that the JVM's class cache
- * includes them. This saves two seconds when a lost worker's instance is replaced. It calls a stub
- * engine, because Podman would leave files on a machine that may never run a container.
+ * Loads the Docker client's classes during {@code covey-warm}, so that the JVM's class cache includes them. This saves
+ * two seconds when a lost worker's instance is replaced. It calls a stub engine, because Podman would leave files on a
+ * machine that may never run a container.
  */
 public final class DockerClientWarmup {
 
@@ -29,9 +29,8 @@ public final class DockerClientWarmup {
 
     private static final String CONTAINERS =
             "[{\"Id\": \"1\", \"State\": \"running\", \"Labels\": {\"covey.instance\": \"1\"}}]";
-    private static final String ANSWER =
-            "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nConnection: close\r\n"
-                    + "Content-Length: %d\r\n\r\n%s".formatted(CONTAINERS.length(), CONTAINERS);
+    private static final String ANSWER = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nConnection: close\r\n"
+            + "Content-Length: %d\r\n\r\n%s".formatted(CONTAINERS.length(), CONTAINERS);
 
     private DockerClientWarmup() {}
 
@@ -41,18 +40,12 @@ public final class DockerClientWarmup {
      * @param socket where the stub listens
      * @return the number of containers: 1, or 0 after a harmless failure
      */
-    public static int run(
-            Path socket,
-            HostsFiles files,
-            DockerEngine.Storage storage,
-            TaskRunner tasks,
-            Clock clock) {
+    public static int run(Path socket, HostsFiles files, DockerEngine.Storage storage, TaskRunner tasks, Clock clock) {
         Map<String, String> environment = Map.of(EngineSocket.VARIABLE, "unix://" + socket);
         LogArchive unused = new LogArchive(socket.resolveSibling("logs"), clock);
         try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
                 DockerEngine engine =
-                        new DockerEngine(
-                                "rehearsal", socket, files, unused, storage, environment, clock)) {
+                        new DockerEngine("rehearsal", socket, files, unused, storage, environment, clock)) {
             server.bind(UnixDomainSocketAddress.of(socket));
             tasks.execute(() -> answer(server));
             return engine.containers().size();

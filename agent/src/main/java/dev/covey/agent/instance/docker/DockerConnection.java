@@ -76,18 +76,16 @@ final class DockerConnection implements AutoCloseable {
                 return known;
             }
             closeClient();
-            var settings =
-                    DefaultDockerClientConfig.createDefaultConfigBuilder()
-                            .withDockerHost(now.toString())
-                            .withDockerTlsVerify(false)
-                            .build();
-            known =
-                    DockerClientImpl.getInstance(
-                            settings,
-                            new ZerodepDockerHttpClient.Builder()
-                                    .dockerHost(now)
-                                    .responseTimeout(RESPONSE_TIMEOUT)
-                                    .build());
+            var settings = DefaultDockerClientConfig.createDefaultConfigBuilder()
+                    .withDockerHost(now.toString())
+                    .withDockerTlsVerify(false)
+                    .build();
+            known = DockerClientImpl.getInstance(
+                    settings,
+                    new ZerodepDockerHttpClient.Builder()
+                            .dockerHost(now)
+                            .responseTimeout(RESPONSE_TIMEOUT)
+                            .build());
             client = known;
             at = now;
             return known;

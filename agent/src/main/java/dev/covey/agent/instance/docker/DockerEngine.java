@@ -50,8 +50,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs instances on Podman or Docker through the Docker Engine API, version 1.41 or later. It
- * labels containers with the node's id and leaves all others on the machine alone.
+ * Runs instances on Podman or Docker through the Docker Engine API, version 1.41 or later. It labels containers with
+ * the node's id and leaves all others on the machine alone.
  */
 public final class DockerEngine implements InstanceEngine, AutoCloseable {
 
@@ -66,8 +66,7 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
     private static final String REPOSITORY = "localhost/covey-";
 
     private static final int STOPPED_WITHIN_SECONDS = 10;
-    private static final Pattern LOADED =
-            Pattern.compile("Loaded image(?:\\(s\\)|s)?(?: ID)?: *([^,\\s]+)");
+    private static final Pattern LOADED = Pattern.compile("Loaded image(?:\\(s\\)|s)?(?: ID)?: *([^,\\s]+)");
 
     private final String node;
     private final String repository;
@@ -108,9 +107,7 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
         this.node = node;
         this.logs = logs;
         this.repository = REPOSITORY + node;
-        this.networks =
-                new DockerNetworks(
-                        node, files, new HostPrograms(environment.getOrDefault("PATH", "")));
+        this.networks = new DockerNetworks(node, files, new HostPrograms(environment.getOrDefault("PATH", "")));
         this.access = new DockerConnection(new EngineSocket(socket, environment, clock));
         this.roots = new ContainerRoots(access, repository + "-root");
     }
@@ -125,57 +122,43 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
         return access.isAvailable();
     }
 
-    /**
-     * Returns the log, command and image operations for these containers, which use {@code tasks}.
-     */
+    /** Returns the log, command and image operations for these containers, which use {@code tasks}. */
     public InstanceOperations operations(TaskRunner tasks) {
         return new DockerOperations(access, logs, tasks);
     }
 
     @Override
     public Map<String, Container> containers() throws InstanceException {
-        return access.call(
-                "to list containers",
-                docker -> {
-                    Map<String, Container> all = new HashMap<>();
-                    for (var each :
-                            docker.listContainersCmd()
-                                    .withShowAll(true)
-                                    .withLabelFilter(Map.of(NODE, node))
-                                    .exec()) {
-                        String instance = each.getLabels().getOrDefault(INSTANCE, "");
-                        // The engine pauses a container while it takes a snapshot.
-                        boolean running =
-                                "running".equals(each.getState())
-                                        || "paused".equals(each.getState());
-                        all.put(
-                                instance,
-                                running
-                                        ? new Container(each.getId(), true, 0)
-                                        : exited(docker, each.getId()));
-                    }
-                    return all;
-                });
+        return access.call("to list containers", docker -> {
+            Map<String, Container> all = new HashMap<>();
+            for (var each : docker.listContainersCmd()
+                    .withShowAll(true)
+                    .withLabelFilter(Map.of(NODE, node))
+                    .exec()) {
+                String instance = each.getLabels().getOrDefault(INSTANCE, "");
+                // The engine pauses a container while it takes a snapshot.
+                boolean running = "running".equals(each.getState()) || "paused".equals(each.getState());
+                all.put(instance, running ? new Container(each.getId(), true, 0) : exited(docker, each.getId()));
+            }
+            return all;
+        });
     }
 
     @Override
     public Map<String, Long> written() throws InstanceException {
-        return access.call(
-                "to measure the disk usage of containers",
-                docker -> {
-                    Map<String, Long> all = new HashMap<>();
-                    for (var each :
-                            docker.listContainersCmd()
-                                    .withShowSize(true)
-                                    .withLabelFilter(Map.of(NODE, node))
-                                    .exec()) {
-                        Long bytes = each.getSizeRw();
-                        if (bytes != null) {
-                            all.put(each.getLabels().getOrDefault(INSTANCE, ""), bytes);
-                        }
-                    }
-                    return all;
-                });
+        return access.call("to measure the disk usage of containers", docker -> {
+            Map<String, Long> all = new HashMap<>();
+            for (var each : docker.listContainersCmd()
+                    .withShowSize(true)
+                    .withLabelFilter(Map.of(NODE, node))
+                    .exec()) {
+                Long bytes = each.getSizeRw();
+                if (bytes != null) {
+                    all.put(each.getLabels().getOrDefault(INSTANCE, ""), bytes);
+                }
+            }
+            return all;
+        });
     }
 
     private static Container exited(DockerClient docker, String container) {
@@ -201,7 +184,8 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
     }
 
     private boolean exists(String image) throws InstanceException {
-        return access.call("to look up an image", docker -> imageId(docker, image).isPresent());
+        return access.call(
+                "to look up an image", docker -> imageId(docker, image).isPresent());
     }
 
     private static Optional<String> imageId(DockerClient docker, String image) {
@@ -215,10 +199,9 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
     /** Returns the instance's own root image if it has one, unless another image was assigned. */
     private String imageOf(InstanceItem instance) throws InstanceException {
         String root = roots.image(instance.getId());
-        boolean same =
-                applied.find(instance.getId())
-                        .filter(old -> old.getImage().equals(instance.getImage()))
-                        .isPresent();
+        boolean same = applied.find(instance.getId())
+                .filter(old -> old.getImage().equals(instance.getImage()))
+                .isPresent();
         return same && exists(root) ? root : image(instance.getImage());
     }
 
@@ -228,17 +211,14 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
 
     @Override
     public void load(String digest, String layout, Path content) throws InstanceException {
-        access.call(
-                "to import the image",
-                docker -> {
-                    try (InputStream in =
-                            layout.equals("root")
-                                    ? new RootArchive(content, digest, image(digest)).open()
-                                    : Files.newInputStream(content)) {
-                        docker.tagImageCmd(loadArchive(docker, in), repository, digest).exec();
-                        return null;
-                    }
-                });
+        access.call("to import the image", docker -> {
+            try (InputStream in = layout.equals("root")
+                    ? new RootArchive(content, digest, image(digest)).open()
+                    : Files.newInputStream(content)) {
+                docker.tagImageCmd(loadArchive(docker, in), repository, digest).exec();
+                return null;
+            }
+        });
     }
 
     /** Loads an image archive and returns a name of its image. */
@@ -253,70 +233,53 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
 
     @Override
     public Optional<String> whyNotReady(InstanceItem instance) throws InstanceException {
-        return instance.getRunning()
-                ? storage.volumes().whyNotReady(instance.getVolumesList())
-                : Optional.empty();
+        return instance.getRunning() ? storage.volumes().whyNotReady(instance.getVolumesList()) : Optional.empty();
     }
 
     @Override
     public void create(InstanceItem instance) throws InstanceException {
         String image = imageOf(instance);
         // A root image has the files already, and the user may have changed them since.
-        boolean bootstrap =
-                !image.equals(roots.image(instance.getId()))
-                        || applied.find(instance.getId())
-                                .filter(
-                                        old ->
-                                                old.getAuthorizedKey()
-                                                                .equals(instance.getAuthorizedKey())
-                                                        && old.getUserData()
-                                                                .equals(instance.getUserData()))
-                                .isEmpty();
+        boolean bootstrap = !image.equals(roots.image(instance.getId()))
+                || applied.find(instance.getId())
+                        .filter(old -> old.getAuthorizedKey().equals(instance.getAuthorizedKey())
+                                && old.getUserData().equals(instance.getUserData()))
+                        .isEmpty();
         if (!image.equals(roots.image(instance.getId()))) {
             access.call("to delete the old disk", docker -> removeRoot(docker, instance.getId()));
         }
         applied.save(instance);
         Ports bindings = new Ports();
         instance.getPortsList()
-                .forEach(
-                        port ->
-                                bindings.add(
-                                        new PortBinding(
-                                                Ports.Binding.bindPort(port.getOutside()),
-                                                ExposedPort.tcp(port.getInside()))));
+                .forEach(port -> bindings.add(
+                        new PortBinding(Ports.Binding.bindPort(port.getOutside()), ExposedPort.tcp(port.getInside()))));
         HostConfig limits = ContainerLimits.of(instance).withPortBindings(bindings);
-        access.call(
-                "to create the container",
-                docker -> {
-                    var make =
-                            docker.createContainerCmd(image)
-                                    .withName(DockerConnection.name(instance.getId()))
-                                    .withHostName(HostsFiles.host(instance.getName()))
-                                    .withLabels(Map.of(NODE, node, INSTANCE, instance.getId()))
-                                    .withEnv(instance.getEnvironmentList())
-                                    .withExposedPorts(List.copyOf(bindings.getBindings().keySet()))
-                                    .withHostConfig(limits);
-                    if (instance.hasNetwork()) {
-                        networks.attach(docker, instance.getNetwork(), limits);
-                        make.withIpv4Address(instance.getNetwork().getAddress());
-                    }
-                    bindVolumes(instance, limits);
-                    command(docker, instance, image, make);
-                    make.exec();
-                    if (bootstrap) {
-                        copyBootstrapFiles(docker, instance);
-                    }
-                    return null;
-                });
+        access.call("to create the container", docker -> {
+            var make = docker.createContainerCmd(image)
+                    .withName(DockerConnection.name(instance.getId()))
+                    .withHostName(HostsFiles.host(instance.getName()))
+                    .withLabels(Map.of(NODE, node, INSTANCE, instance.getId()))
+                    .withEnv(instance.getEnvironmentList())
+                    .withExposedPorts(List.copyOf(bindings.getBindings().keySet()))
+                    .withHostConfig(limits);
+            if (instance.hasNetwork()) {
+                networks.attach(docker, instance.getNetwork(), limits);
+                make.withIpv4Address(instance.getNetwork().getAddress());
+            }
+            bindVolumes(instance, limits);
+            command(docker, instance, image, make);
+            make.exec();
+            if (bootstrap) {
+                copyBootstrapFiles(docker, instance);
+            }
+            return null;
+        });
     }
 
     private void bindVolumes(InstanceItem instance, HostConfig container) throws IOException {
         List<Bind> binds = new ArrayList<>(List.of(container.getBinds()));
         for (VolumeItem volume : instance.getVolumesList()) {
-            binds.add(
-                    new Bind(
-                            storage.mounts().mountPoint(volume).toString(),
-                            new Volume(volume.getPath())));
+            binds.add(new Bind(storage.mounts().mountPoint(volume).toString(), new Volume(volume.getPath())));
         }
         container.withBinds(binds);
     }
@@ -343,8 +306,7 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
     @Override
     public void rebuild(InstanceItem instance) throws InstanceException {
         String id = instance.getId();
-        Optional<String> previous =
-                access.call("to look up an image", docker -> imageId(docker, roots.image(id)));
+        Optional<String> previous = access.call("to look up an image", docker -> imageId(docker, roots.image(id)));
         if (hasAssignedImage(instance)) {
             Path file = storage.directory().resolve(id + ".tar");
             try {
@@ -354,30 +316,23 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
                 SecretFile.delete(file);
             }
         }
-        access.call(
-                "to replace the container",
-                docker -> {
-                    removeContainer(docker, id);
-                    previous.filter(
-                                    old ->
-                                            !Optional.of(old)
-                                                    .equals(imageId(docker, roots.image(id))))
-                            .ifPresent(old -> remove(docker, old));
-                    return null;
-                });
+        access.call("to replace the container", docker -> {
+            removeContainer(docker, id);
+            previous.filter(old -> !Optional.of(old).equals(imageId(docker, roots.image(id))))
+                    .ifPresent(old -> remove(docker, old));
+            return null;
+        });
         create(instance);
     }
 
     /** Creates a container from the files of one that has migrated here. */
-    void createFromRoot(InstanceItem instance, Path root, byte[] configuration)
-            throws InstanceException {
+    void createFromRoot(InstanceItem instance, Path root, byte[] configuration) throws InstanceException {
         roots.load(instance.getId(), root, configuration);
         applied.save(instance);
         create(instance);
     }
 
-    private void command(
-            DockerClient docker, InstanceItem instance, String image, CreateContainerCmd make) {
+    private void command(DockerClient docker, InstanceItem instance, String image, CreateContainerCmd make) {
         InstanceBootstrapFiles bootstrapFiles = new InstanceBootstrapFiles(instance);
         if (bootstrapFiles.hasScript()) {
             ContainerConfig own = docker.inspectImageCmd(image).exec().getConfig();
@@ -397,8 +352,7 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
     }
 
     /** Deletes the container if copying fails, so that the next attempt creates it again. */
-    private static void copyBootstrapFiles(DockerClient docker, InstanceItem instance)
-            throws IOException {
+    private static void copyBootstrapFiles(DockerClient docker, InstanceItem instance) throws IOException {
         InstanceBootstrapFiles bootstrapFiles = new InstanceBootstrapFiles(instance);
         if (bootstrapFiles.isEmpty()) {
             return;
@@ -418,21 +372,19 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
     @Override
     public void start(InstanceItem instance) throws InstanceException {
         resized.remove(instance.getId());
-        access.call(
-                "to start the container",
-                docker -> {
-                    String name = DockerConnection.name(instance.getId());
-                    try {
-                        storage.mounts()
-                                .whileMounted(
-                                        instance.getVolumesList(),
-                                        () -> docker.startContainerCmd(name).exec());
-                        networks.pinMacAddresses(docker, name);
-                    } catch (NotModifiedException e) {
-                        return null; // already running
-                    }
-                    return null;
-                });
+        access.call("to start the container", docker -> {
+            String name = DockerConnection.name(instance.getId());
+            try {
+                storage.mounts()
+                        .whileMounted(
+                                instance.getVolumesList(),
+                                () -> docker.startContainerCmd(name).exec());
+                networks.pinMacAddresses(docker, name);
+            } catch (NotModifiedException e) {
+                return null; // already running
+            }
+            return null;
+        });
     }
 
     @Override
@@ -443,8 +395,7 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
         List<String> pending = new ArrayList<>(AppliedSettings.differences(created, instance));
         // Less memory could make the kernel kill it.
         long memory = Math.max(current.getMemoryBytes(), instance.getMemoryBytes());
-        if ((current.getCpuMillis() != instance.getCpuMillis()
-                        || current.getMemoryBytes() != memory)
+        if ((current.getCpuMillis() != instance.getCpuMillis() || current.getMemoryBytes() != memory)
                 && limit(instance, memory)) {
             next.setCpuMillis(instance.getCpuMillis()).setMemoryBytes(memory);
         }
@@ -464,35 +415,28 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
 
     /** Podman 4.3 has no Docker-compatible call for this, so it writes to the control group. */
     private boolean limit(InstanceItem instance, long memoryBytes) throws InstanceException {
-        String container =
-                access.call(
-                        "to inspect the container",
-                        docker ->
-                                docker.inspectContainerCmd(DockerConnection.name(instance.getId()))
-                                        .exec()
-                                        .getId());
+        String container = access.call(
+                "to inspect the container",
+                docker -> docker.inspectContainerCmd(DockerConnection.name(instance.getId()))
+                        .exec()
+                        .getId());
         try {
-            new ControlGroups(Path.of("/sys/fs/cgroup"))
-                    .limit(container, instance.getCpuMillis(), memoryBytes);
+            new ControlGroups(Path.of("/sys/fs/cgroup")).limit(container, instance.getCpuMillis(), memoryBytes);
             return true;
         } catch (IOException e) {
-            LOG.debug(
-                    "cannot change the limits of instance {} while it runs", instance.getName(), e);
+            LOG.debug("cannot change the limits of instance {} while it runs", instance.getName(), e);
             return false;
         }
     }
 
     /** Grows a mounted volume's file system once the volume has its new size. */
     private VolumeItem grown(VolumeItem mounted, InstanceItem instance) throws InstanceException {
-        Optional<VolumeItem> larger =
-                instance.getVolumesList().stream()
-                        .filter(
-                                volume ->
-                                        volume.getId().equals(mounted.getId())
-                                                && volume.getSize() > mounted.getSize()
-                                                && storage.volumes().isReady(volume)
-                                                && !storage.volumes().isBusy(volume))
-                        .findFirst();
+        Optional<VolumeItem> larger = instance.getVolumesList().stream()
+                .filter(volume -> volume.getId().equals(mounted.getId())
+                        && volume.getSize() > mounted.getSize()
+                        && storage.volumes().isReady(volume)
+                        && !storage.volumes().isBusy(volume))
+                .findFirst();
         try {
             storage.mounts().whileMounted(larger.stream().toList(), () -> {});
         } catch (IOException e) {
@@ -503,31 +447,24 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
 
     @Override
     public void stop(String instance, int timeoutSeconds) throws InstanceException {
-        access.call(
-                "to stop the container",
-                docker -> {
-                    try {
-                        docker.stopContainerCmd(DockerConnection.name(instance))
-                                .withTimeout(
-                                        timeoutSeconds > 0
-                                                ? timeoutSeconds
-                                                : STOPPED_WITHIN_SECONDS)
-                                .exec();
-                    } catch (NotModifiedException e) {
-                        return null; // already stopped
-                    }
-                    return null;
-                });
+        access.call("to stop the container", docker -> {
+            try {
+                docker.stopContainerCmd(DockerConnection.name(instance))
+                        .withTimeout(timeoutSeconds > 0 ? timeoutSeconds : STOPPED_WITHIN_SECONDS)
+                        .exec();
+            } catch (NotModifiedException e) {
+                return null; // already stopped
+            }
+            return null;
+        });
     }
 
     @Override
     public void remove(String instance) throws InstanceException {
-        access.call(
-                "to delete the container",
-                docker -> {
-                    removeContainer(docker, instance);
-                    return removeRoot(docker, instance);
-                });
+        access.call("to delete the container", docker -> {
+            removeContainer(docker, instance);
+            return removeRoot(docker, instance);
+        });
         applied.delete(instance);
         resized.remove(instance);
     }
@@ -557,19 +494,17 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
 
     @Override
     public void keepImages(Set<String> digests) throws InstanceException {
-        access.call(
-                "to delete images",
-                docker -> {
-                    for (Image each : docker.listImagesCmd().exec()) {
-                        for (String tag : tags(each)) {
-                            boolean ours = tag.startsWith(repository + ":");
-                            if (ours && !digests.contains(tag.substring(repository.length() + 1))) {
-                                remove(docker, tag);
-                            }
-                        }
+        access.call("to delete images", docker -> {
+            for (Image each : docker.listImagesCmd().exec()) {
+                for (String tag : tags(each)) {
+                    boolean ours = tag.startsWith(repository + ":");
+                    if (ours && !digests.contains(tag.substring(repository.length() + 1))) {
+                        remove(docker, tag);
                     }
-                    return null;
-                });
+                }
+            }
+            return null;
+        });
     }
 
     private static void remove(DockerClient docker, String image) {

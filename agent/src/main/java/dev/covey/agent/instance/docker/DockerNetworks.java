@@ -34,43 +34,30 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
     private static final String MTU = "1420";
 
     /** Configures a new container to join a network, creating the network if necessary. */
-    void attach(DockerClient docker, NetworkAttachmentItem seat, HostConfig container)
-            throws IOException {
+    void attach(DockerClient docker, NetworkAttachmentItem seat, HostConfig container) throws IOException {
         String bridge = ensureNetwork(docker, seat);
         container
                 .withNetworkMode(bridge)
-                .withBinds(
-                        new Bind(
-                                files.file(bridge).toString(),
-                                new Volume("/etc/hosts"),
-                                AccessMode.ro,
-                                SELContext.shared));
+                .withBinds(new Bind(
+                        files.file(bridge).toString(), new Volume("/etc/hosts"), AccessMode.ro, SELContext.shared));
     }
 
     /** Creates the network if it is missing and returns its name. */
     private String ensureNetwork(DockerClient docker, NetworkAttachmentItem seat) {
         String name = BridgeNames.name(node, seat.getNetwork());
-        boolean there =
-                docker.listNetworksCmd().withNameFilter(name).exec().stream()
-                        .anyMatch(network -> network.getName().equals(name));
+        boolean there = docker.listNetworksCmd().withNameFilter(name).exec().stream()
+                .anyMatch(network -> network.getName().equals(name));
         if (!there) {
             PrivateSubnet range = PrivateSubnet.parse(seat.getRange());
             docker.createNetworkCmd()
                     .withName(name)
                     .withDriver("bridge")
                     .withLabels(Map.of(DockerEngine.NODE, node))
-                    .withOptions(
-                            Map.of(
-                                    "com.docker.network.bridge.name",
-                                    name,
-                                    "com.docker.network.driver.mtu",
-                                    MTU))
-                    .withIpam(
-                            new Network.Ipam()
-                                    .withConfig(
-                                            new Network.Ipam.Config()
-                                                    .withSubnet(range.toString())
-                                                    .withGateway(range.gateway())))
+                    .withOptions(Map.of("com.docker.network.bridge.name", name, "com.docker.network.driver.mtu", MTU))
+                    .withIpam(new Network.Ipam()
+                            .withConfig(new Network.Ipam.Config()
+                                    .withSubnet(range.toString())
+                                    .withGateway(range.gateway())))
                     .exec();
         }
         return name;
@@ -78,14 +65,15 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
 
     /** Pins the MAC addresses of a container's bridges; see {@link BridgeGateway#pinMacAddress}. */
     void pinMacAddresses(DockerClient docker, String container) throws IOException {
-        var networks =
-                docker.inspectContainerCmd(container).exec().getNetworkSettings().getNetworks();
+        var networks = docker.inspectContainerCmd(container)
+                .exec()
+                .getNetworkSettings()
+                .getNetworks();
         for (ContainerNetwork each : networks.values()) {
             String gateway = each.getGateway();
             if (gateway != null
                     && !gateway.isEmpty()
-                    && !new BridgeGateway(InetAddress.getByName(gateway), programs)
-                            .pinMacAddress()) {
+                    && !new BridgeGateway(InetAddress.getByName(gateway), programs).pinMacAddress()) {
                 LOG.warn(
                         "Instances may lose connections when others start: cannot set the MAC"
                                 + " address of the bridge at {}. Install the iproute2 package.",
@@ -110,9 +98,7 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
         }
     }
 
-    /**
-     * Includes stopped containers: Docker would delete their network and then fail to start them.
-     */
+    /** Includes stopped containers: Docker would delete their network and then fail to start them. */
     private Set<String> used(DockerClient docker) {
         return docker
                 .listContainersCmd()

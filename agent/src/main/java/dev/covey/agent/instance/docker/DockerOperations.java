@@ -25,44 +25,39 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Reads logs, runs commands and exports images through the Docker Engine API. */
-record DockerOperations(DockerConnection access, LogArchive logs, TaskRunner tasks)
-        implements InstanceOperations {
+record DockerOperations(DockerConnection access, LogArchive logs, TaskRunner tasks) implements InstanceOperations {
 
     private static final long POLL_MILLIS = 500;
     private static final int CHUNK_BYTES = 16 << 10;
 
     @Override
     public void readLog(String instance, ReadLog what, Output out) throws InstanceException {
-        access.call(
-                "to read the instance's log",
-                docker -> {
-                    // Report a missing container before the stream starts.
-                    try {
-                        var _ = docker.inspectContainerCmd(DockerConnection.name(instance)).exec();
-                    } catch (NotFoundException e) {
-                        readArchivedLog(instance, what.getLines(), out);
-                        return null;
-                    }
-                    out.begun();
-                    var ask =
-                            docker.logContainerCmd(DockerConnection.name(instance))
-                                    .withStdOut(true)
-                                    .withStdErr(true)
-                                    .withTail(what.getLines())
-                                    .withFollowStream(what.getFollow());
-                    CountDownLatch ended = new CountDownLatch(1);
-                    try (LogForwarder forwarder = new LogForwarder(out, ended)) {
-                        ask.exec(forwarder);
-                        awaitExit(ended, out);
-                    }
-                    return null;
-                });
+        access.call("to read the instance's log", docker -> {
+            // Report a missing container before the stream starts.
+            try {
+                var _ = docker.inspectContainerCmd(DockerConnection.name(instance))
+                        .exec();
+            } catch (NotFoundException e) {
+                readArchivedLog(instance, what.getLines(), out);
+                return null;
+            }
+            out.begun();
+            var ask = docker.logContainerCmd(DockerConnection.name(instance))
+                    .withStdOut(true)
+                    .withStdErr(true)
+                    .withTail(what.getLines())
+                    .withFollowStream(what.getFollow());
+            CountDownLatch ended = new CountDownLatch(1);
+            try (LogForwarder forwarder = new LogForwarder(out, ended)) {
+                ask.exec(forwarder);
+                awaitExit(ended, out);
+            }
+            return null;
+        });
     }
 
     private void readArchivedLog(String instance, int lines, Output out) throws IOException {
-        byte[] log =
-                logs.read(instance, lines)
-                        .orElseThrow(() -> new IOException("its worker has no log of it"));
+        byte[] log = logs.read(instance, lines).orElseThrow(() -> new IOException("its worker has no log of it"));
         out.begun();
         for (int from = 0; from < log.length; from += CHUNK_BYTES) {
             out.output(Arrays.copyOfRange(log, from, Math.min(log.length, from + CHUNK_BYTES)));
@@ -70,78 +65,63 @@ record DockerOperations(DockerConnection access, LogArchive logs, TaskRunner tas
     }
 
     @Override
-    public int run(String instance, RunCommand what, Input in, Output out)
-            throws InstanceException {
-        return access.call(
-                "to run a command in the instance",
-                docker -> {
-                    String id = createExec(docker, instance, what);
-                    CountDownLatch ended = new CountDownLatch(1);
-                    try (ExecStream command =
-                            new ExecStream(access.socket(), id, what.hasTerminal())) {
-                        out.begun();
-                        if (what.hasTerminal()) {
-                            resize(docker, id, what.getTerminal());
-                        }
-                        InputStream typed = in.stdin(size -> resize(docker, id, size));
-                        tasks.execute(() -> forwardInput(command, typed, ended, out));
-                        command.copyOutput(out);
-                    } finally {
-                        ended.countDown();
-                    }
-                    Long code = docker.inspectExecCmd(id).exec().getExitCodeLong();
-                    return code == null ? 0 : code.intValue();
-                });
+    public int run(String instance, RunCommand what, Input in, Output out) throws InstanceException {
+        return access.call("to run a command in the instance", docker -> {
+            String id = createExec(docker, instance, what);
+            CountDownLatch ended = new CountDownLatch(1);
+            try (ExecStream command = new ExecStream(access.socket(), id, what.hasTerminal())) {
+                out.begun();
+                if (what.hasTerminal()) {
+                    resize(docker, id, what.getTerminal());
+                }
+                InputStream typed = in.stdin(size -> resize(docker, id, size));
+                tasks.execute(() -> forwardInput(command, typed, ended, out));
+                command.copyOutput(out);
+            } finally {
+                ended.countDown();
+            }
+            Long code = docker.inspectExecCmd(id).exec().getExitCodeLong();
+            return code == null ? 0 : code.intValue();
+        });
     }
 
     @Override
     public void save(String instance, OutputStream to) throws InstanceException {
-        access.call(
-                "to take a snapshot of the instance",
-                docker -> {
-                    String image =
-                            docker.commitCmd(DockerConnection.name(instance))
-                                    .withPause(true)
-                                    .exec();
-                    try (InputStream content = docker.saveImageCmd(image).exec()) {
-                        content.transferTo(to);
-                    } finally {
-                        docker.removeImageCmd(image).exec();
-                    }
-                    return null;
-                });
+        access.call("to take a snapshot of the instance", docker -> {
+            String image = docker.commitCmd(DockerConnection.name(instance))
+                    .withPause(true)
+                    .exec();
+            try (InputStream content = docker.saveImageCmd(image).exec()) {
+                content.transferTo(to);
+            } finally {
+                docker.removeImageCmd(image).exec();
+            }
+            return null;
+        });
     }
 
     @Override
     public void pull(Pull what, OutputStream to) throws InstanceException {
         String reference = what.getReference();
-        access.call(
-                "to pull " + reference,
-                docker -> {
-                    Optional<String> before = id(docker, reference);
-                    PullImageCmd pull = docker.pullImageCmd(reference);
-                    if (!what.getUser().isEmpty()) {
-                        pull.withAuthConfig(
-                                new AuthConfig()
-                                        .withUsername(what.getUser())
-                                        .withPassword(what.getPassword()));
-                    }
-                    pull.exec(new PullCallback()).await();
-                    String image =
-                            id(docker, reference)
-                                    .orElseThrow(
-                                            () ->
-                                                    new IOException(
-                                                            "the image is missing after the pull"));
-                    try (InputStream content = docker.saveImageCmd(image).exec()) {
-                        content.transferTo(to);
-                    } finally {
-                        if (before.isEmpty()) {
-                            docker.removeImageCmd(reference).exec();
-                        }
-                    }
-                    return null;
-                });
+        access.call("to pull " + reference, docker -> {
+            Optional<String> before = id(docker, reference);
+            PullImageCmd pull = docker.pullImageCmd(reference);
+            if (!what.getUser().isEmpty()) {
+                pull.withAuthConfig(
+                        new AuthConfig().withUsername(what.getUser()).withPassword(what.getPassword()));
+            }
+            pull.exec(new PullCallback()).await();
+            String image =
+                    id(docker, reference).orElseThrow(() -> new IOException("the image is missing after the pull"));
+            try (InputStream content = docker.saveImageCmd(image).exec()) {
+                content.transferTo(to);
+            } finally {
+                if (before.isEmpty()) {
+                    docker.removeImageCmd(reference).exec();
+                }
+            }
+            return null;
+        });
     }
 
     private static Optional<String> id(DockerClient docker, String reference) {
@@ -173,8 +153,7 @@ record DockerOperations(DockerConnection access, LogArchive logs, TaskRunner tas
     }
 
     /** Forwards input, and detaches when the caller disconnects, even from an idle command. */
-    private static void forwardInput(
-            ExecStream command, InputStream typed, CountDownLatch ended, Output out) {
+    private static void forwardInput(ExecStream command, InputStream typed, CountDownLatch ended, Output out) {
         try (command) {
             copyInput(command, typed);
             awaitExit(ended, out);

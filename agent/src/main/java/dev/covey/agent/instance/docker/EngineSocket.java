@@ -17,17 +17,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Where Podman or Docker listens. Debian's Podman has no service that runs by itself: where there
- * is only the program, its service is started outside the agent's session and control group, which
- * the containers' monitors (conmon) and name server inherit. The next agent adopts it.
+ * Where Podman or Docker listens. Debian's Podman has no service that runs by itself: where there is only the program,
+ * its service is started outside the agent's session and control group, which the containers' monitors (conmon) and
+ * name server inherit. The next agent adopts it.
  */
 final class EngineSocket {
 
     /** The environment variable for a non-standard socket, such as {@code unix:///run/x.sock}. */
     static final String VARIABLE = "COVEY_CONTAINERS";
 
-    private static final List<Path> USUAL =
-            List.of(Path.of("/run/podman/podman.sock"), Path.of("/run/docker.sock"));
+    private static final List<Path> USUAL = List.of(Path.of("/run/podman/podman.sock"), Path.of("/run/docker.sock"));
 
     private static final Duration STARTED_WITHIN = Duration.ofSeconds(15);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -36,18 +35,17 @@ final class EngineSocket {
     private static final String IDLE_TIMEOUT_FLAG = "--time=60";
 
     /**
-     * The settings of Podman's own podman.service. A scope would inherit the agent's private mount
-     * namespace, where /etc is read-only and whose mounts the next agent cannot see.
+     * The settings of Podman's own podman.service. A scope would inherit the agent's private mount namespace, where
+     * /etc is read-only and whose mounts the next agent cannot see.
      */
-    private static final List<String> OWN_UNIT =
-            List.of(
-                    "systemd-run",
-                    "--quiet",
-                    "--collect",
-                    "--no-ask-password",
-                    "--description=covey-podman",
-                    "--property=Delegate=yes",
-                    "--property=KillMode=process");
+    private static final List<String> OWN_UNIT = List.of(
+            "systemd-run",
+            "--quiet",
+            "--collect",
+            "--no-ask-password",
+            "--description=covey-podman",
+            "--property=Delegate=yes",
+            "--property=KillMode=process");
 
     private final Path own;
     private final Clock clock;
@@ -97,20 +95,15 @@ final class EngineSocket {
         if (isListening()) {
             return uri(own);
         }
-        Path program =
-                podman().orElseThrow(
-                                () ->
-                                        new InstanceException(
-                                                "This worker has neither Podman nor Docker. Install"
-                                                        + " the podman package."));
+        Path program = podman().orElseThrow(() ->
+                new InstanceException("This worker has neither Podman nor Docker. Install" + " the podman package."));
         try {
             Files.deleteIfExists(own);
             Path log = own.resolveSibling("podman.log");
-            Process running =
-                    new ProcessBuilder(command(program))
-                            .redirectErrorStream(true)
-                            .redirectOutput(log.toFile())
-                            .start();
+            Process running = new ProcessBuilder(command(program))
+                    .redirectErrorStream(true)
+                    .redirectOutput(log.toFile())
+                    .start();
 
             running.getOutputStream().close();
             long since = clock.nanos();
@@ -119,8 +112,7 @@ final class EngineSocket {
                 boolean failed = !running.isAlive() && running.exitValue() != 0;
                 if (failed || clock.since(since).compareTo(STARTED_WITHIN) > 0) {
                     running.destroy();
-                    throw new InstanceException(
-                            "The Podman service failed to start. See " + log + " and the journal.");
+                    throw new InstanceException("The Podman service failed to start. See " + log + " and the journal.");
                 }
                 TaskRunner.pause(POLL_INTERVAL);
             }
@@ -140,22 +132,20 @@ final class EngineSocket {
 
     private List<String> command(Path podman) {
         // With INVOCATION_ID set, Podman leaves conmon in the control group of its caller.
-        List<String> service =
-                List.of(
-                        "env",
-                        "-u",
-                        "INVOCATION_ID",
-                        podman.toString(),
-                        "system",
-                        "service",
-                        IDLE_TIMEOUT_FLAG,
-                        "unix://" + own);
+        List<String> service = List.of(
+                "env",
+                "-u",
+                "INVOCATION_ID",
+                podman.toString(),
+                "system",
+                "service",
+                IDLE_TIMEOUT_FLAG,
+                "unix://" + own);
         if (Files.isDirectory(Path.of("/run/systemd/system")) && DetachedCommand.works(OWN_UNIT)) {
             return Stream.concat(OWN_UNIT.stream(), service.stream()).toList();
         }
         // Forking takes it out of the agent's process tree, which a supervisor may end as a whole.
-        return Stream.concat(
-                        Stream.of("setsid", "-f"), DetachedCommand.of("podman", service).stream())
+        return Stream.concat(Stream.of("setsid", "-f"), DetachedCommand.of("podman", service).stream())
                 .toList();
     }
 }

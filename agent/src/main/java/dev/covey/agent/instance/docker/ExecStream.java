@@ -14,9 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * Streams the input and output of a command in a container (Docker Engine API 1.41, "Hijacking" and
- * "Stream format"). It exists because docker-java cannot signal the end of input. Input and output
- * may each use their own thread.
+ * Streams the input and output of a command in a container (Docker Engine API 1.41, "Hijacking" and "Stream format").
+ * It exists because docker-java cannot signal the end of input. Input and output may each use their own thread.
  */
 final class ExecStream implements AutoCloseable {
 
@@ -34,8 +33,7 @@ final class ExecStream implements AutoCloseable {
     ExecStream(Path socket, String command, boolean terminal) throws IOException {
         this.channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
         this.stdin = Channels.newOutputStream(channel);
-        this.response =
-                new DataInputStream(new BufferedInputStream(Channels.newInputStream(channel)));
+        this.response = new DataInputStream(new BufferedInputStream(Channels.newInputStream(channel)));
         this.terminal = terminal;
         String body = "{\"Detach\":false,\"Tty\":%s}".formatted(terminal);
         String request =

@@ -9,9 +9,7 @@ import java.util.List;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/**
- * Builds the files that are copied into a new instance: its authorized SSH key and its user data.
- */
+/** Builds the files that are copied into a new instance: its authorized SSH key and its user data. */
 record InstanceBootstrapFiles(InstanceItem instance) {
 
     private static final String SCRIPT = "var/lib/covey/user-data";
@@ -20,12 +18,11 @@ record InstanceBootstrapFiles(InstanceItem instance) {
     private static final String SEED = "var/lib/cloud/seed/nocloud/";
 
     /**
-     * Runs the script unless it has succeeded before, then the image's command. The marker file is
-     * named after the instance, because a snapshot contains another instance's marker.
+     * Runs the script unless it has succeeded before, then the image's command. The marker file is named after the
+     * instance, because a snapshot contains another instance's marker.
      */
     private static final String RUN_ONCE =
-            "f=/%s; [ -e \"$f.$0\" ] || { \"$f\" && : >\"$f.$0\"; } || exit; exec \"$@\""
-                    .formatted(SCRIPT);
+            "f=/%s; [ -e \"$f.$0\" ] || { \"$f\" && : >\"$f.$0\"; } || exit; exec \"$@\"".formatted(SCRIPT);
 
     private static final int FOLDER = 0755;
     private static final int OWN_FOLDER = 0700;
@@ -51,11 +48,7 @@ record InstanceBootstrapFiles(InstanceItem instance) {
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes)) {
             if (!instance.getAuthorizedKey().isEmpty()) {
                 folder(tar, "root/.ssh/", OWN_FOLDER);
-                file(
-                        tar,
-                        "root/.ssh/authorized_keys",
-                        instance.getAuthorizedKey() + "\n",
-                        OWN_FILE);
+                file(tar, "root/.ssh/authorized_keys", instance.getAuthorizedKey() + "\n", OWN_FILE);
             }
             if (hasScript()) {
                 folder(tar, "var/lib/covey/", OWN_FOLDER);
@@ -70,20 +63,17 @@ record InstanceBootstrapFiles(InstanceItem instance) {
     }
 
     private String metadata() {
-        return "instance-id: %s\nlocal-hostname: %s\n"
-                .formatted(instance.getId(), HostsFiles.host(instance.getName()));
+        return "instance-id: %s\nlocal-hostname: %s\n".formatted(instance.getId(), HostsFiles.host(instance.getName()));
     }
 
-    private static void folder(TarArchiveOutputStream tar, String name, int mode)
-            throws IOException {
+    private static void folder(TarArchiveOutputStream tar, String name, int mode) throws IOException {
         TarArchiveEntry entry = new TarArchiveEntry(name);
         entry.setMode(mode);
         tar.putArchiveEntry(entry);
         tar.closeArchiveEntry();
     }
 
-    private static void file(TarArchiveOutputStream tar, String name, String text, int mode)
-            throws IOException {
+    private static void file(TarArchiveOutputStream tar, String name, String text, int mode) throws IOException {
         byte[] content = text.getBytes(StandardCharsets.UTF_8);
         TarArchiveEntry entry = new TarArchiveEntry(name);
         entry.setMode(mode);

@@ -26,8 +26,8 @@ record BlockJobs(QemuMachine machine, QmpSession monitor) {
     record JobProgress(long doneBytes, long totalBytes, boolean ready, boolean concluded) {}
 
     /**
-     * Starts copying a disk to the node that {@link #targetOf} names. The mirror keeps up with any
-     * guest, because each write waits for the target.
+     * Starts copying a disk to the node that {@link #targetOf} names. The mirror keeps up with any guest, because each
+     * write waits for the target.
      *
      * @param bytesPerSecond 0 for no limit
      */
@@ -71,12 +71,17 @@ record BlockJobs(QemuMachine machine, QmpSession monitor) {
         List<JsonNode> jobs = jobs();
         for (JsonNode job : jobs) {
             if (job.has("error")) {
-                throw new IOException("Copying a disk failed: " + job.path("error").asString(""));
+                throw new IOException(
+                        "Copying a disk failed: " + job.path("error").asString(""));
             }
         }
         return new JobProgress(
-                jobs.stream().mapToLong(job -> job.path("current-progress").asLong(0)).sum(),
-                jobs.stream().mapToLong(job -> job.path("total-progress").asLong(0)).sum(),
+                jobs.stream()
+                        .mapToLong(job -> job.path("current-progress").asLong(0))
+                        .sum(),
+                jobs.stream()
+                        .mapToLong(job -> job.path("total-progress").asLong(0))
+                        .sum(),
                 allAre(jobs, "ready"),
                 allAre(jobs, "concluded"));
     }

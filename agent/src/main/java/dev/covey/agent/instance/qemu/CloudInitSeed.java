@@ -22,14 +22,10 @@ final class CloudInitSeed {
 
     /** cloud-init installs keys and runs user data once for each instance id, so it covers both. */
     private static String metadata(InstanceItem instance) {
-        String id =
-                "%s-%.8s"
-                        .formatted(
-                                instance.getId(),
-                                Sha256Digests.hex(
-                                        instance.getAuthorizedKey()
-                                                + "\n"
-                                                + instance.getUserData()));
+        String id = "%s-%.8s"
+                .formatted(
+                        instance.getId(),
+                        Sha256Digests.hex(instance.getAuthorizedKey() + "\n" + instance.getUserData()));
         return "instance-id: %s\nlocal-hostname: %s\npublic-keys: %s\n"
                 .formatted(
                         id,
@@ -44,10 +40,7 @@ final class CloudInitSeed {
         try {
             SecretFile.write(metadata, metadata(instance));
             SecretFile.write(
-                    userData,
-                    instance.getUserData().isEmpty()
-                            ? "#cloud-config\n{}\n"
-                            : instance.getUserData());
+                    userData, instance.getUserData().isEmpty() ? "#cloud-config\n{}\n" : instance.getUserData());
             programs.output(
                     "genisoimage",
                     "-quiet",

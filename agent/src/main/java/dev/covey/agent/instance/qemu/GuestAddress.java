@@ -15,16 +15,12 @@ import java.nio.ByteBuffer;
  */
 record GuestAddress(String network, String address, String gateway, String range) {
 
-    /**
-     * Reserved for benchmarks (RFC 2544), so no real network that a guest wants to reach has it.
-     */
+    /** Reserved for benchmarks (RFC 2544), so no real network that a guest wants to reach has it. */
     private static final String UNROUTED_RANGE = "198.18.0.0/15";
 
     private static final int UNROUTED_HOSTS = (1 << 17) - 3;
 
-    /**
-     * Without a network the address follows from the instance's id, and only its worker sees it.
-     */
+    /** Without a network the address follows from the instance's id, and only its worker sees it. */
     static GuestAddress of(InstanceItem instance) {
         if (instance.hasNetwork()) {
             NetworkAttachmentItem seat = instance.getNetwork();
@@ -34,12 +30,11 @@ record GuestAddress(String network, String address, String gateway, String range
                     PrivateSubnet.parse(seat.getRange()).gateway(),
                     seat.getRange());
         }
-        int host =
-                2
-                        + Math.floorMod(
-                                ByteBuffer.wrap(Sha256Digests.sha256(Json.utf8(instance.getId())))
-                                        .getInt(),
-                                UNROUTED_HOSTS);
+        int host = 2
+                + Math.floorMod(
+                        ByteBuffer.wrap(Sha256Digests.sha256(Json.utf8(instance.getId())))
+                                .getInt(),
+                        UNROUTED_HOSTS);
         return new GuestAddress(
                 "",
                 "198.%d.%d.%d".formatted(18 + (host >> 16), host >> 8 & 255, host & 255),

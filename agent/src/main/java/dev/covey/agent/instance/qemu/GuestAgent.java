@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Talks to the QEMU guest agent in a virtual machine, if one runs there. The guest controls what it
- * answers and how slowly. Thread-safe.
+ * Talks to the QEMU guest agent in a virtual machine, if one runs there. The guest controls what it answers and how
+ * slowly. Thread-safe.
  */
 final class GuestAgent {
 
@@ -36,29 +36,21 @@ final class GuestAgent {
         this.machine = machine;
     }
 
-    /**
-     * Opens a session; empty if no agent runs in the guest. The caller must not hold the monitor.
-     */
+    /** Opens a session; empty if no agent runs in the guest. The caller must not hold the monitor. */
     Optional<QmpSession> open() throws IOException {
         try (QmpSession monitor = machine.monitor()) {
             if (monitor.run("query-chardev")
                     .valueStream()
-                    .noneMatch(
-                            device ->
-                                    device.path("label").asString("").equals("agent")
-                                            && device.path("frontend-open").asBoolean(false))) {
+                    .noneMatch(device -> device.path("label").asString("").equals("agent")
+                            && device.path("frontend-open").asBoolean(false))) {
                 return Optional.empty();
             }
         }
         lock.lock();
         Runnable release = lock::unlock;
         try {
-            QmpSession session =
-                    new QmpSession(
-                            machine.connect("agent"),
-                            SYNC_TIMEOUT,
-                            machine.host().tasks(),
-                            lock::unlock);
+            QmpSession session = new QmpSession(
+                    machine.connect("agent"), SYNC_TIMEOUT, machine.host().tasks(), lock::unlock);
             release = session::close;
             session.synchronize(1 + (machine.host().clock().nanos() & Integer.MAX_VALUE));
             return Optional.of(session);
@@ -102,8 +94,7 @@ final class GuestAgent {
         if (needsThaw) {
             thaw();
         }
-        tryRun("guest-network-get-interfaces", SYNC_TIMEOUT)
-                .ifPresent(interfaces -> addresses = usable(interfaces));
+        tryRun("guest-network-get-interfaces", SYNC_TIMEOUT).ifPresent(interfaces -> addresses = usable(interfaces));
     }
 
     /** Asks the guest to power off. The agent answers only if it fails. */
@@ -119,21 +110,17 @@ final class GuestAgent {
     /** Returns the guest's addresses as last reported, and refreshes them in the background. */
     List<String> addresses() {
         Clock clock = machine.host().clock();
-        Duration interval =
-                addresses.isEmpty() || needsThaw ? FIRST_ADDRESS_INTERVAL : ADDRESS_INTERVAL;
+        Duration interval = addresses.isEmpty() || needsThaw ? FIRST_ADDRESS_INTERVAL : ADDRESS_INTERVAL;
         if (askedAt.filter(at -> clock.since(at).compareTo(interval) < 0).isEmpty()
                 && asking.compareAndSet(false, true)) {
             askedAt = Optional.of(clock.nanos());
-            machine.host()
-                    .tasks()
-                    .execute(
-                            () -> {
-                                try {
-                                    poll();
-                                } finally {
-                                    asking.set(false);
-                                }
-                            });
+            machine.host().tasks().execute(() -> {
+                try {
+                    poll();
+                } finally {
+                    asking.set(false);
+                }
+            });
         }
         return addresses;
     }
@@ -145,10 +132,7 @@ final class GuestAgent {
                 .map(each -> each.path("ip-address"))
                 .filter(JsonNode::isString)
                 .map(JsonNode::stringValue)
-                .filter(
-                        address ->
-                                address.matches(
-                                        "(?!127\\.|169\\.254\\.|fe80:|::1$)[0-9a-f:.]{2,45}"))
+                .filter(address -> address.matches("(?!127\\.|169\\.254\\.|fe80:|::1$)[0-9a-f:.]{2,45}"))
                 .distinct()
                 .limit(MAX_ADDRESSES)
                 .toList();

@@ -20,9 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Connects one virtual machine on its worker. The first card is routed: its tap device has the same
- * MAC address and answers for the same gateway on every worker, so a migrated guest notices
- * nothing. A dnsmasq of its own serves DHCP and DNS. Other cards join the worker's bridges.
+ * Connects one virtual machine on its worker. The first card is routed: its tap device has the same MAC address and
+ * answers for the same gateway on every worker, so a migrated guest notices nothing. A dnsmasq of its own serves DHCP
+ * and DNS. Other cards join the worker's bridges.
  */
 final class GuestNetwork {
 
@@ -33,9 +33,7 @@ final class GuestNetwork {
     private static final Path DEVICES = Path.of("/sys/class/net");
     private static final Path SETTINGS = Path.of("/proc/sys/net/ipv4");
 
-    /**
-     * A tunnel's route to the same address wins, as long as the guest belongs to another worker.
-     */
+    /** A tunnel's route to the same address wins, as long as the guest belongs to another worker. */
     private static final int ROUTE_METRIC = 100;
 
     private final QemuHost host;
@@ -65,13 +63,11 @@ final class GuestNetwork {
     /** Returns a card's locally administered MAC address, which follows from the instance's id. */
     String mac(String bridge) {
         return "02:"
-                + HexFormat.ofDelimiter(":")
-                        .formatHex(Sha256Digests.sha256(Json.utf8(instance + "/" + bridge)), 0, 5);
+                + HexFormat.ofDelimiter(":").formatHex(Sha256Digests.sha256(Json.utf8(instance + "/" + bridge)), 0, 5);
     }
 
     /** Creates the tap device of a card for a user. */
-    synchronized void connect(VirtualHardware.NetworkCard card, GuestAddress address, int user)
-            throws IOException {
+    synchronized void connect(VirtualHardware.NetworkCard card, GuestAddress address, int user) throws IOException {
         String device = tap(card.bridge());
         if (!card.bridge().isEmpty()
                 && !Files.isDirectory(DEVICES.resolve(card.bridge()).resolve("bridge"))) {
@@ -104,18 +100,11 @@ final class GuestNetwork {
     }
 
     private void route(GuestAddress address) throws IOException {
-        if (!programs.output(
-                                "ip",
-                                "route",
-                                "show",
-                                address.address() + "/32",
-                                "metric",
-                                String.valueOf(ROUTE_METRIC))
+        if (!programs.output("ip", "route", "show", address.address() + "/32", "metric", String.valueOf(ROUTE_METRIC))
                         .isEmpty()
                 && address.network().isEmpty()) {
             throw new IOException(
-                    "Another virtual machine on this worker has its address. Put one of them in a"
-                            + " network.");
+                    "Another virtual machine on this worker has its address. Put one of them in a" + " network.");
         }
         Files.writeString(SETTINGS.resolve("ip_forward"), "1");
         Files.writeString(SETTINGS.resolve("conf/" + tap + "/proxy_arp"), "1");
@@ -129,8 +118,7 @@ final class GuestNetwork {
                 route add local %5$s dev %1$s table local metric %6$d
                 route replace %7$s/32 dev %1$s metric %8$d
                 neighbor replace %7$s lladdr %9$s dev %1$s nud permanent
-                """
-                        .formatted(
+                """.formatted(
                                 tap,
                                 GATEWAY_MAC,
                                 mtu(address),
@@ -151,7 +139,8 @@ final class GuestNetwork {
     }
 
     private int index() throws IOException {
-        return Integer.parseInt(Files.readString(DEVICES.resolve(tap).resolve("ifindex")).strip());
+        return Integer.parseInt(
+                Files.readString(DEVICES.resolve(tap).resolve("ifindex")).strip());
     }
 
     /** Returns an address of dnsmasq's own, since many guests and containers share a gateway. */
@@ -163,17 +152,8 @@ final class GuestNetwork {
     private void dockerRules(String action) {
         if (Files.exists(DEVICES.resolve("docker0"))) {
             Stream.of("-i", "-o")
-                    .forEach(
-                            direction ->
-                                    programs.tryRun(
-                                            "iptables",
-                                            "-w",
-                                            action,
-                                            "DOCKER-USER",
-                                            direction,
-                                            tap,
-                                            "-j",
-                                            "ACCEPT"));
+                    .forEach(direction ->
+                            programs.tryRun("iptables", "-w", action, "DOCKER-USER", direction, tap, "-j", "ACCEPT"));
         }
     }
 
@@ -188,8 +168,7 @@ final class GuestNetwork {
         Optional<ProcessHandle> server = dnsmasq();
         if (server.isEmpty() || !names.equals(appliedNames)) {
             Files.createDirectories(runDirectory);
-            Files.setPosixFilePermissions(
-                    runDirectory, PosixFilePermissions.fromString("rwxr-xr-x"));
+            Files.setPosixFilePermissions(runDirectory, PosixFilePermissions.fromString("rwxr-xr-x"));
             Files.setPosixFilePermissions(
                     Files.writeString(runDirectory.resolve("hosts"), names),
                     PosixFilePermissions.fromString("rw-r--r--"));
@@ -203,16 +182,10 @@ final class GuestNetwork {
     }
 
     private String rules(GuestAddress address, List<PortItem> ports) throws IOException {
-        String published =
-                ports.stream()
-                        .map(
-                                port ->
-                                        "ip daddr != 127.0.0.0/8 fib daddr type local tcp dport %d dnat ip to %s:%d\n"
-                                                .formatted(
-                                                        port.getOutside(),
-                                                        address.address(),
-                                                        port.getInside()))
-                        .collect(Collectors.joining());
+        String published = ports.stream()
+                .map(port -> "ip daddr != 127.0.0.0/8 fib daddr type local tcp dport %d dnat ip to %s:%d\n"
+                        .formatted(port.getOutside(), address.address(), port.getInside()))
+                .collect(Collectors.joining());
         // A guest without a network is alone in its range.
         String neighbours = address.network().isEmpty() ? address.address() : address.range();
         return """
@@ -245,8 +218,7 @@ final class GuestNetwork {
         oifname "%1$s" ip saddr != %3$s drop
         }
         }
-        """
-                .formatted(
+        """.formatted(
                         tap,
                         address.address(),
                         neighbours,
@@ -258,34 +230,31 @@ final class GuestNetwork {
 
     /** The lease never ends, so a guest needs no server that remembers it after a migration. */
     private void startDnsmasq(GuestAddress address) throws IOException {
-        List<String> command =
-                List.of(
-                        programs.find("dnsmasq").map(Path::toString).orElse("dnsmasq"),
-                        "--conf-file=/dev/null",
-                        "--pid-file=" + runDirectory.resolve("pid"),
-                        "--bind-interfaces",
-                        "--listen-address=" + serverAddress(),
-                        "--no-hosts",
-                        "--addn-hosts=" + runDirectory.resolve("hosts"),
-                        "--leasefile-ro",
-                        "--dhcp-authoritative",
-                        "--no-ping",
-                        "--quiet-dhcp",
-                        "--shared-network=%s,%s".formatted(tap, address.address()),
-                        "--dhcp-range=%s,static,%s,infinite"
-                                .formatted(address.address(), address.netmask()),
-                        "--dhcp-host=%s,%s,infinite".formatted(mac(""), address.address()),
-                        "--dhcp-option=option:router," + address.gateway(),
-                        "--dhcp-option=option:dns-server," + address.gateway(),
-                        "--dhcp-option-force=option:mtu," + mtu(address));
+        List<String> command = List.of(
+                programs.find("dnsmasq").map(Path::toString).orElse("dnsmasq"),
+                "--conf-file=/dev/null",
+                "--pid-file=" + runDirectory.resolve("pid"),
+                "--bind-interfaces",
+                "--listen-address=" + serverAddress(),
+                "--no-hosts",
+                "--addn-hosts=" + runDirectory.resolve("hosts"),
+                "--leasefile-ro",
+                "--dhcp-authoritative",
+                "--no-ping",
+                "--quiet-dhcp",
+                "--shared-network=%s,%s".formatted(tap, address.address()),
+                "--dhcp-range=%s,static,%s,infinite".formatted(address.address(), address.netmask()),
+                "--dhcp-host=%s,%s,infinite".formatted(mac(""), address.address()),
+                "--dhcp-option=option:router," + address.gateway(),
+                "--dhcp-option=option:dns-server," + address.gateway(),
+                "--dhcp-option-force=option:mtu," + mtu(address));
         programs.output(DetachedCommand.of("dnsmasq", command).toArray(String[]::new));
     }
 
     private Optional<ProcessHandle> dnsmasq() {
         String pid = KernelFiles.read(runDirectory.resolve("pid")).strip();
-        boolean ours =
-                pid.matches("[0-9]{1,9}")
-                        && KernelFiles.read(Path.of("/proc", pid, "cmdline")).contains(tap);
+        boolean ours = pid.matches("[0-9]{1,9}")
+                && KernelFiles.read(Path.of("/proc", pid, "cmdline")).contains(tap);
         return ours ? ProcessHandle.of(Long.parseLong(pid)) : Optional.empty();
     }
 

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The source's side of moving a running virtual machine. QEMU mirrors the disks over NBD and then
- * sends the memory; the agent relays both through its own encrypted connections.
+ * The source's side of moving a running virtual machine. QEMU mirrors the disks over NBD and then sends the memory; the
+ * agent relays both through its own encrypted connections.
  */
 final class LiveMigration {
 
@@ -30,9 +30,7 @@ final class LiveMigration {
     private static final long UNLIMITED_BYTES_PER_SECOND = 1L << 40;
     private static final long IDLE_BYTES_PER_SECOND = 16 << 10;
 
-    /**
-     * The pause that QEMU aims at first. It doubles while memory changes faster than it is sent.
-     */
+    /** The pause that QEMU aims at first. It doubles while memory changes faster than it is sent. */
     private static final long FIRST_DOWNTIME_MILLIS = 50;
 
     private static final long MAX_DOWNTIME_MILLIS = 3_200;
@@ -73,9 +71,8 @@ final class LiveMigration {
         jobs.completeMirrors(disks);
         for (Map.Entry<String, MirrorCheck> check : checks.entrySet()) {
             if (!check.getValue().finish()) {
-                throw new IOException(
-                        "The checksum of the copy of volume '%s' differs. Check the target's disk."
-                                .formatted(check.getKey()));
+                throw new IOException("The checksum of the copy of volume '%s' differs. Check the target's disk."
+                        .formatted(check.getKey()));
             }
         }
         monitor.run("migrate-continue", "state", "pre-switchover");
@@ -115,19 +112,14 @@ final class LiveMigration {
                 Stream.of("pause-before-switchover", "auto-converge")
                         .map(name -> Map.of("capability", name, "state", true))
                         .toList());
-        monitor.run(
-                "migrate-set-parameters", "max-bandwidth", bandwidth, "downtime-limit", downtime);
-        try (ServerSocketChannel _ =
-                relay("memory-out", TransferRequest.Purpose.MIGRATION_MEMORY)) {
+        monitor.run("migrate-set-parameters", "max-bandwidth", bandwidth, "downtime-limit", downtime);
+        try (ServerSocketChannel _ = relay("memory-out", TransferRequest.Purpose.MIGRATION_MEMORY)) {
             monitor.run("migrate", "uri", "unix:memory-out.sock");
-            for (JsonNode state = poll();
-                    !state.path("status").asString("").equals("pre-switchover");
-                    state = poll()) {
+            for (JsonNode state = poll(); !state.path("status").asString("").equals("pre-switchover"); state = poll()) {
                 long rounds = state.at("/ram/dirty-sync-count").asLong(0);
                 if (rounds > MAX_ROUNDS) {
                     throw new IOException(
-                            "The guest changes its memory faster than it can be sent, even when"
-                                    + " slowed down.");
+                            "The guest changes its memory faster than it can be sent, even when" + " slowed down.");
                 }
                 if (downtime < MAX_DOWNTIME_MILLIS
                         && downtime < FIRST_DOWNTIME_MILLIS << (rounds / ROUNDS_PER_DOUBLING)) {
@@ -162,28 +154,24 @@ final class LiveMigration {
         migration.check();
         JsonNode state = monitor.run("query-migrate");
         if (List.of("failed", "cancelled").contains(state.path("status").asString(""))) {
-            throw new IOException(
-                    "Sending the memory failed: "
-                            + state.path("error-desc")
-                                    .asString("the target closed the connection"));
+            throw new IOException("Sending the memory failed: "
+                    + state.path("error-desc").asString("the target closed the connection"));
         }
         return state;
     }
 
     /** Connects to the target, and relays QEMU's next connection to the returned socket there. */
-    private ServerSocketChannel relay(String socket, TransferRequest.Purpose purpose)
-            throws IOException {
+    private ServerSocketChannel relay(String socket, TransferRequest.Purpose purpose) throws IOException {
         TransferChannel channel = migration.open(TransferRequest.newBuilder().setPurpose(purpose));
         ServerSocketChannel server = machine.listen(socket);
         TaskRunner tasks = machine.host().tasks();
-        tasks.executeHeavy(
-                () -> {
-                    try {
-                        channel.relay(server.accept(), tasks);
-                    } catch (IOException e) {
-                        channel.close();
-                    }
-                });
+        tasks.executeHeavy(() -> {
+            try {
+                channel.relay(server.accept(), tasks);
+            } catch (IOException e) {
+                channel.close();
+            }
+        });
         return server;
     }
 

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds devices to a QEMU process and removes them. The same code equips a machine that has not
- * booted yet, one that runs, and the target of a migration.
+ * Adds devices to a QEMU process and removes them. The same code equips a machine that has not booted yet, one that
+ * runs, and the target of a migration.
  */
 record MachineDevices(QemuMachine machine, QmpSession monitor) {
 
@@ -30,8 +30,10 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
         Set<String> present = present();
         for (int socket = hardware.boot().cpus(); socket < hardware.cpus(); socket++) {
             if (!present.contains("cpu" + socket)) {
-                String type =
-                        monitor.run("query-hotpluggable-cpus").path(0).path("type").asString("");
+                String type = monitor.run("query-hotpluggable-cpus")
+                        .path(0)
+                        .path("type")
+                        .asString("");
                 monitor.run(
                         "device_add",
                         "id",
@@ -98,15 +100,13 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
     }
 
     /** A singleton is fenced instead of locked: its lost worker's lock would delay the failover. */
-    private void plug(VirtualHardware.Disk disk, VolumeItem volume, boolean singleton)
-            throws IOException {
+    private void plug(VirtualHardware.Disk disk, VolumeItem volume, boolean singleton) throws IOException {
         monitor.tryRun("blockdev-del", "node-name", disk.id());
         machine.addBlockNode(
                 monitor,
                 disk.id(),
                 machine.host().volumes().path(volume),
-                DescriptorPassing.READ_WRITE
-                        | (VolumeStore.isShared(volume) ? DescriptorPassing.DIRECT : 0),
+                DescriptorPassing.READ_WRITE | (VolumeStore.isShared(volume) ? DescriptorPassing.DIRECT : 0),
                 VolumeStore.isShared(volume) && !singleton);
         // The guest finds the disk as /dev/disk/by-id/scsi-0QEMU_QEMU_HARDDISK_SERIAL.
         monitor.run(
@@ -180,9 +180,7 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
                 "");
     }
 
-    /**
-     * Changes a running machine as far as it can be changed, and returns its hardware afterwards.
-     */
+    /** Changes a running machine as far as it can be changed, and returns its hardware afterwards. */
     VirtualHardware update(InstanceItem instance) throws IOException {
         VirtualHardware hardware = unplug(machine.hardware(), instance);
         hardware = add(hardware, hardware.grownTo(instance), instance);
@@ -200,8 +198,8 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
                 : hardware;
     }
 
-    private VirtualHardware update(
-            VirtualHardware hardware, VolumeItem volume, InstanceItem instance) throws IOException {
+    private VirtualHardware update(VirtualHardware hardware, VolumeItem volume, InstanceItem instance)
+            throws IOException {
         VolumeStore volumes = machine.host().volumes();
         Optional<VirtualHardware.Disk> disk = hardware.disk(volume.getId());
         if (!volumes.isReady(volume) || volumes.isBusy(volume)) {
@@ -221,8 +219,7 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
     }
 
     /** The record is written first, so that the next agent completes what this one began. */
-    private VirtualHardware add(
-            VirtualHardware before, VirtualHardware after, InstanceItem instance)
+    private VirtualHardware add(VirtualHardware before, VirtualHardware after, InstanceItem instance)
             throws IOException {
         if (after.equals(before)) {
             return before;
@@ -232,17 +229,13 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
             plug(after, instance);
             return after;
         } catch (IOException e) {
-            LOG.warn(
-                    "cannot change instance {} while it runs: {}",
-                    instance.getName(),
-                    e.getMessage());
+            LOG.warn("cannot change instance {} while it runs: {}", instance.getName(), e.getMessage());
             machine.save(before);
             return before;
         }
     }
 
-    private VirtualHardware unplug(VirtualHardware before, InstanceItem instance)
-            throws IOException {
+    private VirtualHardware unplug(VirtualHardware before, InstanceItem instance) throws IOException {
         List<VirtualHardware.Disk> disks = new ArrayList<>();
         for (VirtualHardware.Disk disk : before.disks()) {
             if (instance.getVolumesList().stream()
@@ -261,12 +254,10 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
                 machine.network().delete(machine.network().tap(card.bridge()));
             }
         }
-        boolean keepsIso =
-                before.iso().isEmpty()
-                        || before.iso().equals(VirtualHardware.isoOf(instance))
-                        || !unplug(ISO, "blockdev-del", "node-name", ISO + "-data");
-        VirtualHardware after =
-                before.withDisks(disks).withCards(cards).withIso(keepsIso ? before.iso() : "");
+        boolean keepsIso = before.iso().isEmpty()
+                || before.iso().equals(VirtualHardware.isoOf(instance))
+                || !unplug(ISO, "blockdev-del", "node-name", ISO + "-data");
+        VirtualHardware after = before.withDisks(disks).withCards(cards).withIso(keepsIso ? before.iso() : "");
         if (!after.equals(before)) {
             machine.save(after);
         }
@@ -274,8 +265,7 @@ record MachineDevices(QemuMachine machine, QmpSession monitor) {
     }
 
     /** Returns whether the device and its back end are gone. The guest must let a PCI card go. */
-    private boolean unplug(String device, String deleteBackEnd, String idField, String backEnd)
-            throws IOException {
+    private boolean unplug(String device, String deleteBackEnd, String idField, String backEnd) throws IOException {
         monitor.tryRun("device_del", "id", device);
         if (present().contains(device)) {
             return false;

@@ -28,8 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Migrates virtual machines: a running one with {@link LiveMigration}, a stopped one by copying its
- * volumes.
+ * Migrates virtual machines: a running one with {@link LiveMigration}, a stopped one by copying its volumes.
  *
  * @param images provides an ISO that the target does not have yet
  */
@@ -39,43 +38,34 @@ public record MachineMigration(QemuEngine engine, ImageFetcher images) implement
     private static final Duration DOWNLOAD_TIMEOUT = Duration.ofMinutes(25);
 
     /** The target takes these from the assignment, so the running machine must match it. */
-    private static final Set<String> MUST_BE_APPLIED =
-            Set.of("volumes", "image", "bridges", "network");
+    private static final Set<String> MUST_BE_APPLIED = Set.of("volumes", "image", "bridges", "network");
 
     @Override
     public MigrationOffer offer(InstanceItem instance) throws IOException {
         QemuMachine machine = engine.existing(instance.getId());
         engine.restoreUefiVariables(machine, instance);
-        MigrationOffer.Builder offer =
-                MigrationOffer.newBuilder()
-                        .setRunning(machine.isRunning())
-                        .setFirmwareVariables(ByteString.copyFrom(machine.uefiVariables()));
+        MigrationOffer.Builder offer = MigrationOffer.newBuilder()
+                .setRunning(machine.isRunning())
+                .setFirmwareVariables(ByteString.copyFrom(machine.uefiVariables()));
         if (!offer.getRunning()) {
             return offer.build();
         }
         engine.recoverIfNeeded(machine, instance);
         try (QmpSession monitor = machine.monitor()) {
-            new MachineDevices(machine, monitor)
-                    .plug(machine.hardware(), instance); // a guest can eject a card
+            new MachineDevices(machine, monitor).plug(machine.hardware(), instance); // a guest can eject a card
         }
         VirtualHardware hardware = machine.hardware();
         if (!hardware.dimms().isEmpty() && engine.requireInstallation().missesWritesToModules()) {
-            throw new IOException(
-                    "In software emulation, this version of QEMU would lose writes to the memory"
-                            + " that was added while the guest ran. Restart it first.");
+            throw new IOException("In software emulation, this version of QEMU would lose writes to the memory"
+                    + " that was added while the guest ran. Restart it first.");
         }
-        boolean resized =
-                instance.getVolumesList().stream()
-                        .allMatch(
-                                volume ->
-                                        hardware.disk(volume.getId())
-                                                .filter(disk -> disk.bytes() == volume.getSize())
-                                                .isPresent());
-        if (!resized
-                || hardware.differences(instance).stream().anyMatch(MUST_BE_APPLIED::contains)) {
-            throw new IOException(
-                    "A change to its disks or networks is not in effect yet. Try again in a moment,"
-                            + " or restart it first.");
+        boolean resized = instance.getVolumesList().stream()
+                .allMatch(volume -> hardware.disk(volume.getId())
+                        .filter(disk -> disk.bytes() == volume.getSize())
+                        .isPresent());
+        if (!resized || hardware.differences(instance).stream().anyMatch(MUST_BE_APPLIED::contains)) {
+            throw new IOException("A change to its disks or networks is not in effect yet. Try again in a moment,"
+                    + " or restart it first.");
         }
         return offer.setSettings(ByteString.copyFrom(Json.bytes(hardware)))
                 .setSeed(ByteString.copyFrom(Files.readAllBytes(machine.seed())))
@@ -83,8 +73,7 @@ public record MachineMigration(QemuEngine engine, ImageFetcher images) implement
     }
 
     @Override
-    public void send(InstanceItem instance, MigrationOffer offer, OutgoingMigration migration)
-            throws IOException {
+    public void send(InstanceItem instance, MigrationOffer offer, OutgoingMigration migration) throws IOException {
         if (!offer.getRunning()) {
             migration.stage(
                     MigrationProgress.Stage.DISKS,
@@ -100,8 +89,7 @@ public record MachineMigration(QemuEngine engine, ImageFetcher images) implement
     }
 
     @Override
-    public Arrival receive(InstanceItem instance, MigrationOffer offer)
-            throws InstanceException, IOException {
+    public Arrival receive(InstanceItem instance, MigrationOffer offer) throws InstanceException, IOException {
         engine.remove(instance.getId());
         QemuMachine machine = engine.machine(instance.getId());
         machine.create();
@@ -123,10 +111,8 @@ public record MachineMigration(QemuEngine engine, ImageFetcher images) implement
     /** Starts the same machine as the source has, listening for its disks and its memory. */
     private void awaitState(QemuMachine machine, InstanceItem instance, MigrationOffer offer)
             throws InstanceException, IOException {
-        VirtualHardware hardware =
-                Json.read(offer.getSettings().toByteArray(), VirtualHardware.class);
-        Optional<String> incompatible =
-                engine.requireInstallation().incompatibility(hardware.boot());
+        VirtualHardware hardware = Json.read(offer.getSettings().toByteArray(), VirtualHardware.class);
+        Optional<String> incompatible = engine.requireInstallation().incompatibility(hardware.boot());
         if (incompatible.isPresent()) {
             throw new IOException(incompatible.get());
         }
@@ -142,25 +128,12 @@ public record MachineMigration(QemuEngine engine, ImageFetcher images) implement
         SecretFile.write(machine.seed(), offer.getSeed().toByteArray());
         engine.assemble(machine, instance, hardware, true);
         try (QmpSession monitor = machine.monitor()) {
-            monitor.run(
-                    "nbd-server-start",
-                    "addr",
-                    Map.of("type", "unix", "data", Map.of("path", "nbd.sock")));
-            for (VolumeItem volume :
-                    instance.getVolumesList().stream()
-                            .filter(each -> !VolumeStore.isShared(each))
-                            .toList()) {
+            monitor.run("nbd-server-start", "addr", Map.of("type", "unix", "data", Map.of("path", "nbd.sock")));
+            for (VolumeItem volume : instance.getVolumesList().stream()
+                    .filter(each -> !VolumeStore.isShared(each))
+                    .toList()) {
                 String node = hardware.disk(volume.getId()).orElseThrow().id();
-                monitor.run(
-                        "block-export-add",
-                        "type",
-                        "nbd",
-                        "id",
-                        node,
-                        "node-name",
-                        node,
-                        "writable",
-                        true);
+                monitor.run("block-export-add", "type", "nbd", "id", node, "node-name", node, "writable", true);
             }
             // It takes no lock on a shared disk until it runs, so the source can still continue.
             monitor.run(
@@ -185,15 +158,11 @@ public record MachineMigration(QemuEngine engine, ImageFetcher images) implement
         }
     }
 
-    private record IncomingMachine(QemuEngine engine, QemuMachine machine, boolean live)
-            implements Arrival {
+    private record IncomingMachine(QemuEngine engine, QemuMachine machine, boolean live) implements Arrival {
 
         @Override
-        public void serve(TransferRequest.Purpose purpose, TransferChannel channel)
-                throws IOException {
-            SocketChannel qemu =
-                    machine.connect(
-                            purpose == TransferRequest.Purpose.MIGRATION_NBD ? "nbd" : "memory");
+        public void serve(TransferRequest.Purpose purpose, TransferChannel channel) throws IOException {
+            SocketChannel qemu = machine.connect(purpose == TransferRequest.Purpose.MIGRATION_NBD ? "nbd" : "memory");
             channel.reply("");
             channel.relay(qemu, engine.host().tasks());
         }

@@ -18,11 +18,8 @@ import java.util.Base64;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
-/**
- * Reads the serial console's log of virtual machines, and runs commands through their guest agent.
- */
-public record MachineOperations(QemuEngine engine, RootDiskExporter disks)
-        implements InstanceOperations {
+/** Reads the serial console's log of virtual machines, and runs commands through their guest agent. */
+public record MachineOperations(QemuEngine engine, RootDiskExporter disks) implements InstanceOperations {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final int CHUNK_BYTES = 16 << 10;
@@ -33,18 +30,12 @@ public record MachineOperations(QemuEngine engine, RootDiskExporter disks)
             QemuMachine machine = engine.existing(instance);
             long end = machine.sizeOf(QemuEngine.SERIAL_LOG);
             long start = Math.max(0, end - QemuEngine.KEPT_LOG_BYTES);
-            long position =
-                    end
-                            - LogArchive.lastLines(
-                                            machine.read(
-                                                    QemuEngine.SERIAL_LOG,
-                                                    start,
-                                                    (int) (end - start)),
-                                            what.getLines())
-                                    .length;
+            long position = end
+                    - LogArchive.lastLines(
+                                    machine.read(QemuEngine.SERIAL_LOG, start, (int) (end - start)), what.getLines())
+                            .length;
             out.begun();
-            while (position < end
-                    || (what.getFollow() && !out.isDisconnected() && engine.has(instance))) {
+            while (position < end || (what.getFollow() && !out.isDisconnected() && engine.has(instance))) {
                 byte[] more = machine.read(QemuEngine.SERIAL_LOG, position, CHUNK_BYTES);
                 position += more.length;
                 if (more.length > 0) {
@@ -52,10 +43,7 @@ public record MachineOperations(QemuEngine engine, RootDiskExporter disks)
                 } else {
                     TaskRunner.pause(POLL_INTERVAL);
                     end = 0;
-                    position =
-                            Math.min(
-                                    position,
-                                    machine.sizeOf(QemuEngine.SERIAL_LOG)); // it was trimmed
+                    position = Math.min(position, machine.sizeOf(QemuEngine.SERIAL_LOG)); // it was trimmed
                 }
             }
         } catch (IOException e) {
@@ -63,32 +51,27 @@ public record MachineOperations(QemuEngine engine, RootDiskExporter disks)
         }
     }
 
-    /**
-     * The guest agent has no terminal and no input, and returns the output when the command ends.
-     */
+    /** The guest agent has no terminal and no input, and returns the output when the command ends. */
     @Override
-    public int run(String instance, RunCommand what, Input in, Output out)
-            throws InstanceException {
+    public int run(String instance, RunCommand what, Input in, Output out) throws InstanceException {
         List<String> command = what.getCommandList();
         if (command.equals(List.of("/bin/sh"))) {
             throw new InstanceException(
-                    "A virtual machine runs commands without input. For a shell, use 'covey"
-                            + " instance console'.");
+                    "A virtual machine runs commands without input. For a shell, use 'covey" + " instance console'.");
         }
         try {
             QemuMachine machine = engine.existing(instance);
-            long pid =
-                    ask(
-                                    machine,
-                                    "guest-exec",
-                                    "path",
-                                    command.getFirst(),
-                                    "arg",
-                                    command.subList(1, command.size()),
-                                    "capture-output",
-                                    true)
-                            .path("pid")
-                            .asLong(0);
+            long pid = ask(
+                            machine,
+                            "guest-exec",
+                            "path",
+                            command.getFirst(),
+                            "arg",
+                            command.subList(1, command.size()),
+                            "capture-output",
+                            true)
+                    .path("pid")
+                    .asLong(0);
             out.begun();
             JsonNode status = Json.object();
             while (!status.path("exited").asBoolean(false) && !out.isDisconnected()) {
@@ -98,9 +81,7 @@ public record MachineOperations(QemuEngine engine, RootDiskExporter disks)
             byte[] output = decoded(status.path("out-data"), what.hasTerminal());
             byte[] errors = decoded(status.path("err-data"), what.hasTerminal());
             for (int from = 0; from < output.length; from += CHUNK_BYTES) {
-                out.output(
-                        Arrays.copyOfRange(
-                                output, from, Math.min(output.length, from + CHUNK_BYTES)));
+                out.output(Arrays.copyOfRange(output, from, Math.min(output.length, from + CHUNK_BYTES)));
             }
             out.errors(Arrays.copyOf(errors, Math.min(errors.length, CHUNK_BYTES)));
             return status.has("signal")
@@ -121,17 +102,12 @@ public record MachineOperations(QemuEngine engine, RootDiskExporter disks)
                 : bytes;
     }
 
-    private static JsonNode ask(QemuMachine machine, String command, Object... arguments)
-            throws IOException {
-        try (QmpSession agent =
-                machine.agent()
-                        .open()
-                        .orElseThrow(
-                                () ->
-                                        new IOException(
-                                                "No guest agent answers in the virtual machine."
-                                                        + " Install qemu-guest-agent in it, or use"
-                                                        + " 'covey instance console'."))) {
+    private static JsonNode ask(QemuMachine machine, String command, Object... arguments) throws IOException {
+        try (QmpSession agent = machine.agent()
+                .open()
+                .orElseThrow(() -> new IOException("No guest agent answers in the virtual machine."
+                        + " Install qemu-guest-agent in it, or use"
+                        + " 'covey instance console'."))) {
             return agent.run(command, arguments);
         }
     }

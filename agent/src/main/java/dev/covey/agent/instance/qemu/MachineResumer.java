@@ -10,8 +10,8 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The program with which a {@link FreezeGuard} resumes a virtual machine: it ends a migration that
- * has not been handed over, continues the processors, and thaws the guest's file systems.
+ * The program with which a {@link FreezeGuard} resumes a virtual machine: it ends a migration that has not been handed
+ * over, continues the processors, and thaws the guest's file systems.
  */
 public final class MachineResumer {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -20,17 +20,16 @@ public final class MachineResumer {
 
     /** Starts a guard for a running machine. The JVM starts only if the guard has to act. */
     static FreezeGuard guard(QemuMachine machine) throws IOException {
-        List<String> resume =
-                List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx32m",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        MachineResumer.class.getName(),
-                        String.valueOf(machine.pid()),
-                        machine.runDirectory().toString());
+        List<String> resume = List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx32m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                MachineResumer.class.getName(),
+                String.valueOf(machine.pid()),
+                machine.runDirectory().toString());
         return FreezeGuard.start(List.of(), List.of(resume), machine.host().tasks());
     }
 
@@ -51,10 +50,8 @@ public final class MachineResumer {
         }
     }
 
-    private static QmpSession open(long pid, Path directory, String socket, TaskRunner tasks)
-            throws IOException {
-        return new QmpSession(
-                QemuMachine.connect(pid, directory, socket), TIMEOUT, tasks, () -> {});
+    private static QmpSession open(long pid, Path directory, String socket, TaskRunner tasks) throws IOException {
+        return new QmpSession(QemuMachine.connect(pid, directory, socket), TIMEOUT, tasks, () -> {});
     }
 
     private static void resume(QmpSession monitor) throws IOException {

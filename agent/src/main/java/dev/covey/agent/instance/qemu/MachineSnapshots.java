@@ -13,12 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Takes snapshots of the disks of running virtual machines. The guest agent freezes the file
- * systems; without one, a snapshot is what a power failure at that moment would have left.
+ * Takes snapshots of the disks of running virtual machines. The guest agent freezes the file systems; without one, a
+ * snapshot is what a power failure at that moment would have left.
  *
- * <p>In a pool without instant snapshots, QEMU mirrors the disk into the snapshot's file and stops
- * doing so at the snapshot's moment. Unlike its backup job, a mirror keeps the file sparse, and a
- * full pool fails the mirror instead of the guest's writes.
+ * <p>In a pool without instant snapshots, QEMU mirrors the disk into the snapshot's file and stops doing so at the
+ * snapshot's moment. Unlike its backup job, a mirror keeps the file sparse, and a full pool fails the mirror instead of
+ * the guest's writes.
  */
 public record MachineSnapshots(QemuEngine engine) implements VolumeUser {
 
@@ -31,9 +31,8 @@ public record MachineSnapshots(QemuEngine engine) implements VolumeUser {
 
     @Override
     public void snapshot(List<VolumeItem> volumes, String id) throws IOException {
-        QemuMachine machine =
-                engine.userOf(volumes.getFirst())
-                        .orElseThrow(() -> new IOException("The virtual machine has stopped."));
+        QemuMachine machine = engine.userOf(volumes.getFirst())
+                .orElseThrow(() -> new IOException("The virtual machine has stopped."));
         // One at a time, because a snapshot ends all block jobs and thaws the guest.
         machine.snapshotLock().lock();
         try {
@@ -63,8 +62,7 @@ public record MachineSnapshots(QemuEngine engine) implements VolumeUser {
         }
     }
 
-    private void snapshotWhileFrozen(QemuMachine machine, List<VolumeItem> volumes, String id)
-            throws IOException {
+    private void snapshotWhileFrozen(QemuMachine machine, List<VolumeItem> volumes, String id) throws IOException {
         try (FreezeGuard _ = MachineResumer.guard(machine)) {
             machine.agent().freeze();
             try (QmpSession monitor = machine.monitor()) {
@@ -79,13 +77,11 @@ public record MachineSnapshots(QemuEngine engine) implements VolumeUser {
     private static void requireRunning(QemuMachine machine, QmpSession monitor) throws IOException {
         if (machine.needsRecovery() || !QemuEngine.status(monitor).equals("running")) {
             throw new IOException(
-                    "The virtual machine is starting, stopping or migrating. Try again in a"
-                            + " moment.");
+                    "The virtual machine is starting, stopping or migrating. Try again in a" + " moment.");
         }
     }
 
-    private void startMirrors(QemuMachine machine, List<VolumeItem> volumes, String id)
-            throws IOException {
+    private void startMirrors(QemuMachine machine, List<VolumeItem> volumes, String id) throws IOException {
         VolumeStore store = engine.host().volumes();
         try (QmpSession monitor = machine.monitor()) {
             for (VolumeItem volume : volumes) {
@@ -110,8 +106,7 @@ public record MachineSnapshots(QemuEngine engine) implements VolumeUser {
     }
 
     /** Pauses the guest, takes the instant snapshots, completes the mirrors, and resumes it. */
-    private void snapshotWhilePaused(
-            QemuMachine machine, QmpSession monitor, List<VolumeItem> volumes, String id)
+    private void snapshotWhilePaused(QemuMachine machine, QmpSession monitor, List<VolumeItem> volumes, String id)
             throws IOException {
         VolumeStore store = engine.host().volumes();
         requireRunning(machine, monitor);
@@ -131,8 +126,7 @@ public record MachineSnapshots(QemuEngine engine) implements VolumeUser {
         }
     }
 
-    private static VirtualHardware.Disk diskOf(QemuMachine machine, VolumeItem volume)
-            throws IOException {
+    private static VirtualHardware.Disk diskOf(QemuMachine machine, VolumeItem volume) throws IOException {
         return machine.hardware()
                 .disk(volume.getId())
                 .orElseThrow(() -> new IOException("The volume was detached meanwhile."));

@@ -46,14 +46,13 @@ public final class QemuEngine implements InstanceEngine {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /** The states of QEMU from which a guest does not continue. */
-    private static final Map<String, InstanceExit.ExitReason> HALTED =
-            Map.of(
-                    "shutdown",
-                    InstanceExit.ExitReason.POWERED_OFF,
-                    "guest-panicked",
-                    InstanceExit.ExitReason.GUEST_PANIC,
-                    "internal-error",
-                    InstanceExit.ExitReason.QEMU_FAILED);
+    private static final Map<String, InstanceExit.ExitReason> HALTED = Map.of(
+            "shutdown",
+            InstanceExit.ExitReason.POWERED_OFF,
+            "guest-panicked",
+            InstanceExit.ExitReason.GUEST_PANIC,
+            "internal-error",
+            InstanceExit.ExitReason.QEMU_FAILED);
 
     private final QemuHost host;
     private final Map<String, QemuMachine> machines = new ConcurrentHashMap<>();
@@ -82,10 +81,7 @@ public final class QemuEngine implements InstanceEngine {
 
     QemuMachine existing(String instance) throws IOException {
         return Optional.ofNullable(machines.get(instance))
-                .orElseThrow(
-                        () ->
-                                new IOException(
-                                        "The instance is no virtual machine of this worker."));
+                .orElseThrow(() -> new IOException("The instance is no virtual machine of this worker."));
     }
 
     /**
@@ -99,24 +95,19 @@ public final class QemuEngine implements InstanceEngine {
 
     /** Asks QEMU again whenever its program has changed. */
     synchronized Optional<QemuInstallation> installation() {
-        boolean possible =
-                System.getProperty("os.arch", "").equals("amd64")
-                        && "root".equals(System.getProperty("user.name"))
-                        && QemuInstallation.PROGRAMS.stream()
-                                .allMatch(name -> host.programs().find(name).isPresent());
-        long version =
-                possible
-                        ? host.programs()
-                                .find(QemuInstallation.PROGRAMS.getFirst())
-                                .map(program -> program.toFile().lastModified())
-                                .orElse(0L)
-                        : 0;
+        boolean possible = System.getProperty("os.arch", "").equals("amd64")
+                && "root".equals(System.getProperty("user.name"))
+                && QemuInstallation.PROGRAMS.stream()
+                        .allMatch(name -> host.programs().find(name).isPresent());
+        long version = possible
+                ? host.programs()
+                        .find(QemuInstallation.PROGRAMS.getFirst())
+                        .map(program -> program.toFile().lastModified())
+                        .orElse(0L)
+                : 0;
         if (version != probedVersion) {
             try {
-                installation =
-                        possible
-                                ? Optional.of(QemuInstallation.probe(host.programs()))
-                                : Optional.empty();
+                installation = possible ? Optional.of(QemuInstallation.probe(host.programs())) : Optional.empty();
                 probedVersion = version;
             } catch (IOException e) {
                 LOG.warn("cannot run virtual machines: {}", e.getMessage());
@@ -127,37 +118,27 @@ public final class QemuEngine implements InstanceEngine {
 
     QemuInstallation requireInstallation() throws IOException {
         return installation()
-                .orElseThrow(
-                        () ->
-                                new IOException(
-                                        "This worker cannot run virtual machines. It needs root and the programs %s."
-                                                .formatted(
-                                                        String.join(
-                                                                ", ", QemuInstallation.PROGRAMS))));
+                .orElseThrow(() ->
+                        new IOException("This worker cannot run virtual machines. It needs root and the programs %s."
+                                .formatted(String.join(", ", QemuInstallation.PROGRAMS))));
     }
 
     /** Returns what this worker offers to virtual machines; empty if it cannot run any. */
     public Optional<MachineCapacity> capacity() {
-        File[] devices =
-                Objects.requireNonNullElse(
-                        new File("/sys/class/net")
-                                .listFiles(device -> new File(device, "bridge").exists()),
-                        new File[0]);
+        File[] devices = Objects.requireNonNullElse(
+                new File("/sys/class/net").listFiles(device -> new File(device, "bridge").exists()), new File[0]);
         return installation()
-                .map(
-                        qemu ->
-                                MachineCapacity.newBuilder()
-                                        .setAccelerator(qemu.accelerator())
-                                        .setVersion(qemu.version())
-                                        .setCpuModel(qemu.cpuModel())
-                                        .setUefi(QemuInstallation.hasUefi())
-                                        .addAllBridges(
-                                                Stream.of(devices)
-                                                        .map(File::getName)
-                                                        .filter(MachineSettings::isBridgeName)
-                                                        .sorted()
-                                                        .toList())
-                                        .build());
+                .map(qemu -> MachineCapacity.newBuilder()
+                        .setAccelerator(qemu.accelerator())
+                        .setVersion(qemu.version())
+                        .setCpuModel(qemu.cpuModel())
+                        .setUefi(QemuInstallation.hasUefi())
+                        .addAllBridges(Stream.of(devices)
+                                .map(File::getName)
+                                .filter(MachineSettings::isBridgeName)
+                                .sorted()
+                                .toList())
+                        .build());
     }
 
     @Override
@@ -173,7 +154,8 @@ public final class QemuEngine implements InstanceEngine {
     @Override
     public Map<String, Container> containers() {
         return machines.entrySet().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().state()));
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, each -> each.getValue().state()));
     }
 
     /** A disk's size limits what a virtual machine writes. */
@@ -190,8 +172,7 @@ public final class QemuEngine implements InstanceEngine {
     }
 
     @Override
-    public synchronized void load(String digest, String layout, Path content)
-            throws InstanceException {
+    public synchronized void load(String digest, String layout, Path content) throws InstanceException {
         try {
             Path iso = DurableFiles.createDirectories(host.isos()).resolve(digest);
             if (!Files.exists(iso)) {
@@ -252,11 +233,7 @@ public final class QemuEngine implements InstanceEngine {
             try (VolumeStore.Locks _ = host.volumes().lock(instance.getVolumesList())) {
                 CloudInitSeed.write(instance, machine.seed(), host.programs());
                 restoreUefiVariables(machine, instance);
-                assemble(
-                        machine,
-                        instance,
-                        VirtualHardware.atBoot(instance, requireInstallation()),
-                        false);
+                assemble(machine, instance, VirtualHardware.atBoot(instance, requireInstallation()), false);
             }
             machine.agent().reset();
             try (QmpSession monitor = machine.monitor()) {
@@ -271,10 +248,8 @@ public final class QemuEngine implements InstanceEngine {
 
     private static Optional<VolumeItem> uefiRoot(InstanceItem instance) {
         return instance.getVolumesList().stream()
-                .filter(
-                        volume ->
-                                instance.getMachine().getUefi()
-                                        && volume.getPath().equals(VolumeMount.ROOT))
+                .filter(volume ->
+                        instance.getMachine().getUefi() && volume.getPath().equals(VolumeMount.ROOT))
                 .findFirst();
     }
 
@@ -294,16 +269,12 @@ public final class QemuEngine implements InstanceEngine {
                 machine.saveUefiVariables(root.get());
             }
         } catch (IOException e) {
-            LOG.warn(
-                    "cannot save the UEFI variables of instance {}: {}",
-                    instance.getName(),
-                    e.getMessage());
+            LOG.warn("cannot save the UEFI variables of instance {}: {}", instance.getName(), e.getMessage());
         }
     }
 
     /** Starts a paused process with all its devices, or leaves nothing behind. */
-    void assemble(
-            QemuMachine machine, InstanceItem instance, VirtualHardware hardware, boolean incoming)
+    void assemble(QemuMachine machine, InstanceItem instance, VirtualHardware hardware, boolean incoming)
             throws IOException {
         machine.kill();
         machine.needsRecovery(true);
@@ -326,9 +297,7 @@ public final class QemuEngine implements InstanceEngine {
             try {
                 new ServerSocket(port.getOutside()).close();
             } catch (BindException e) {
-                throw new IOException(
-                        "Another program on this worker uses port %d.".formatted(port.getOutside()),
-                        e);
+                throw new IOException("Another program on this worker uses port %d.".formatted(port.getOutside()), e);
             }
         }
     }
@@ -366,8 +335,7 @@ public final class QemuEngine implements InstanceEngine {
             String status = status(monitor);
             if (status.equals("io-error")) {
                 monitor.run("cont");
-                throw new IOException(
-                        "It is paused because a disk cannot be written. Free space in its pool.");
+                throw new IOException("It is paused because a disk cannot be written. Free space in its pool.");
             }
             if (status.equals("paused")) {
                 resume(monitor); // a snapshot gave up waiting for the pause that it had asked for
@@ -411,18 +379,11 @@ public final class QemuEngine implements InstanceEngine {
     public void stop(String instance, int timeoutSeconds) throws InstanceException {
         QemuMachine machine = machine(instance);
         try {
-            boolean clean =
-                    shutDown(
-                            machine,
-                            timeoutSeconds > 0
-                                    ? Duration.ofSeconds(timeoutSeconds)
-                                    : DEFAULT_SHUTDOWN_TIMEOUT);
+            boolean clean = shutDown(
+                    machine, timeoutSeconds > 0 ? Duration.ofSeconds(timeoutSeconds) : DEFAULT_SHUTDOWN_TIMEOUT);
             // An agent that is stopping leaves the rest of the shutdown to the next one.
             if (!Thread.currentThread().isInterrupted()) {
-                machine.kill(
-                        clean
-                                ? InstanceExit.ExitReason.POWERED_OFF
-                                : InstanceExit.ExitReason.QEMU_FAILED);
+                machine.kill(clean ? InstanceExit.ExitReason.POWERED_OFF : InstanceExit.ExitReason.QEMU_FAILED);
             }
         } catch (IOException e) {
             throw new InstanceException(e);

@@ -25,8 +25,7 @@ import tools.jackson.databind.JsonNode;
  * @param cpuModel the best portable model
  * @param hostCpu a digest of the processor's features
  */
-record QemuInstallation(
-        Path program, String version, String accelerator, String cpuModel, String hostCpu) {
+record QemuInstallation(Path program, String version, String accelerator, String cpuModel, String hostCpu) {
 
     /** The programs that virtual machines need. */
     static final List<String> PROGRAMS =
@@ -36,17 +35,15 @@ record QemuInstallation(
     static final Path UEFI_VARIABLES = Path.of("/usr/share/OVMF/OVMF_VARS_4M.fd");
 
     /** What each portable model adds to the one before; the first is QEMU's {@code qemu64}. */
-    private static final List<String> FEATURES =
-            List.of(
-                    "",
-                    "popcnt pni sse4.1 sse4.2 ssse3",
-                    "aes pclmulqdq",
-                    // Linux does not boot in QEMU 7.2's emulation with xsave but without xsaveopt.
-                    "avx avx2 bmi1 bmi2 f16c fma abm movbe xsave xsaveopt",
-                    "avx512f avx512bw avx512cd avx512dq avx512vl");
+    private static final List<String> FEATURES = List.of(
+            "",
+            "popcnt pni sse4.1 sse4.2 ssse3",
+            "aes pclmulqdq",
+            // Linux does not boot in QEMU 7.2's emulation with xsave but without xsaveopt.
+            "avx avx2 bmi1 bmi2 f16c fma abm movbe xsave xsaveopt",
+            "avx512f avx512bw avx512cd avx512dq avx512vl");
 
-    private static final String PROBE =
-            """
+    private static final String PROBE = """
             {"execute": "qmp_capabilities"}
             {"execute": "query-cpu-model-expansion", "id": "cpu",
              "arguments": {"type": "static", "model": {"name": "max"}}}
@@ -69,34 +66,30 @@ record QemuInstallation(
         return probe(programs, "tcg");
     }
 
-    private static QemuInstallation probe(HostPrograms programs, String accelerator)
-            throws IOException {
-        List<JsonNode> answers =
-                programs.pipe(
-                                PROBE,
-                                "timeout",
-                                "20",
-                                PROGRAMS.getFirst(),
-                                "-nodefaults",
-                                "-machine",
-                                "none",
-                                "-accel",
-                                accelerator,
-                                "-display",
-                                "none",
-                                "-qmp",
-                                "stdio")
-                        .lines()
-                        .filter(line -> line.startsWith("{"))
-                        .map(line -> Json.readTree(Json.utf8(line)))
-                        .toList();
-        JsonNode features =
-                answers.stream()
-                        .filter(answer -> answer.has("id") && answer.has("return"))
-                        .findFirst()
-                        .orElseThrow(
-                                () -> new IOException("QEMU does not list its processor features."))
-                        .at("/return/model/props");
+    private static QemuInstallation probe(HostPrograms programs, String accelerator) throws IOException {
+        List<JsonNode> answers = programs.pipe(
+                        PROBE,
+                        "timeout",
+                        "20",
+                        PROGRAMS.getFirst(),
+                        "-nodefaults",
+                        "-machine",
+                        "none",
+                        "-accel",
+                        accelerator,
+                        "-display",
+                        "none",
+                        "-qmp",
+                        "stdio")
+                .lines()
+                .filter(line -> line.startsWith("{"))
+                .map(line -> Json.readTree(Json.utf8(line)))
+                .toList();
+        JsonNode features = answers.stream()
+                .filter(answer -> answer.has("id") && answer.has("return"))
+                .findFirst()
+                .orElseThrow(() -> new IOException("QEMU does not list its processor features."))
+                .at("/return/model/props");
         int level = 0;
         while (level + 1 < FEATURES.size()
                 && Stream.of(FEATURES.get(level + 1).split(" "))
@@ -119,8 +112,7 @@ record QemuInstallation(
 
     /** A memory module cannot have the odd size that keeps emulation from missing writes. */
     boolean missesWritesToModules() {
-        return accelerator.equals("tcg")
-                && Integer.parseInt(version.substring(0, version.indexOf('.'))) < 9;
+        return accelerator.equals("tcg") && Integer.parseInt(version.substring(0, version.indexOf('.'))) < 9;
     }
 
     static boolean hasUefi() {
@@ -130,9 +122,8 @@ record QemuInstallation(
     /** Returns why a running machine cannot continue under this installation. */
     Optional<String> incompatibility(VirtualHardware.BootSettings boot) {
         if (!boot.accelerator().equals(accelerator)) {
-            return Optional.of(
-                    "The guest runs with accelerator %s, but the target has %s."
-                            .formatted(boot.accelerator(), accelerator));
+            return Optional.of("The guest runs with accelerator %s, but the target has %s."
+                    .formatted(boot.accelerator(), accelerator));
         }
         if (!MachineSettings.supports(cpuModel, boot.cpuModel())
                 || !(boot.hostCpu().isEmpty() || boot.hostCpu().equals(hostCpu))) {
@@ -144,9 +135,9 @@ record QemuInstallation(
     }
 
     /**
-     * Under emulation, QEMU before 9.0 misses writes during a migration if the memory's size is a
-     * multiple of 256 KiB, and the guest crashes on the target (fixed by "physmem: Fix migration
-     * dirty bitmap coherency with TCG memory access"). Any other size takes a correct path.
+     * Under emulation, QEMU before 9.0 misses writes during a migration if the memory's size is a multiple of 256 KiB,
+     * and the guest crashes on the target (fixed by "physmem: Fix migration dirty bitmap coherency with TCG memory
+     * access"). Any other size takes a correct path.
      */
     private static String memory(VirtualHardware.BootSettings boot) {
         long extraKibibytes = boot.accelerator().equals("tcg") ? 64 : 0;
@@ -158,32 +149,23 @@ record QemuInstallation(
     }
 
     /** Returns QEMU's arguments for a paused machine without disks and network cards. */
-    static List<String> arguments(
-            String instance, VirtualHardware.BootSettings boot, boolean incoming) {
+    static List<String> arguments(String instance, VirtualHardware.BootSettings boot, boolean incoming) {
         List<String> words = new ArrayList<>();
         Consumer<String> add = option -> words.addAll(List.of(option.split(" ")));
-        add.accept(
-                "-nodefaults -no-user-config -S -no-shutdown -name covey-%s -uuid %s"
-                        .formatted(instance, UUID.nameUUIDFromBytes(Json.utf8(instance))));
-        add.accept(
-                "-sandbox on,obsolete=deny,elevateprivileges=deny,spawn=deny,resourcecontrol=deny");
-        add.accept(
-                "-machine %s -accel %s -cpu %s"
-                        .formatted(boot.machineType(), boot.accelerator(), cpu(boot)));
-        add.accept(
-                "-smp %d,sockets=%2$d,cores=1,threads=1,maxcpus=%2$d"
-                        .formatted(boot.cpus(), boot.maxCpus()));
+        add.accept("-nodefaults -no-user-config -S -no-shutdown -name covey-%s -uuid %s"
+                .formatted(instance, UUID.nameUUIDFromBytes(Json.utf8(instance))));
+        add.accept("-sandbox on,obsolete=deny,elevateprivileges=deny,spawn=deny,resourcecontrol=deny");
+        add.accept("-machine %s -accel %s -cpu %s".formatted(boot.machineType(), boot.accelerator(), cpu(boot)));
+        add.accept("-smp %d,sockets=%2$d,cores=1,threads=1,maxcpus=%2$d".formatted(boot.cpus(), boot.maxCpus()));
         add.accept(memory(boot));
         add.accept("-rtc base=utc,driftfix=slew -device VGA,addr=2 -vnc unix:vnc.sock");
         add.accept("-device virtio-scsi-pci,id=scsi,addr=3 -device virtio-serial-pci,addr=4");
-        add.accept(
-                "-device virtio-rng-pci,addr=5 -device piix3-usb-uhci,addr=6 -device usb-tablet");
+        add.accept("-device virtio-rng-pci,addr=5 -device piix3-usb-uhci,addr=6 -device usb-tablet");
         add.accept("-device pvpanic -action panic=pause");
         add.accept("-qmp unix:qmp.sock,server=on,wait=off -qmp unix:files.sock,server=on,wait=off");
-        add.accept(
-                "-chardev"
-                    + " socket,id=serial,path=serial.sock,server=on,wait=off,logfile=serial.log,logappend=on"
-                    + " -serial chardev:serial");
+        add.accept("-chardev"
+                + " socket,id=serial,path=serial.sock,server=on,wait=off,logfile=serial.log,logappend=on"
+                + " -serial chardev:serial");
         add.accept("-chardev socket,id=agent,path=agent.sock,server=on,wait=off");
         add.accept("-device virtserialport,chardev=agent,name=org.qemu.guest_agent.0");
         if (boot.uefi()) {

@@ -32,8 +32,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import jdk.net.ExtendedSocketOptions;
 
 /**
- * The process, files and sockets of one virtual machine. The process outlives the agent, and the
- * next agent finds it again. Thread-safe.
+ * The process, files and sockets of one virtual machine. The process outlives the agent, and the next agent finds it
+ * again. Thread-safe.
  */
 final class QemuMachine {
 
@@ -120,10 +120,7 @@ final class QemuMachine {
         int code = ended.map(QemuMachine::exitCode).orElse(-1);
         // QEMU runs with -no-shutdown, so it exits with 0 only at SIGTERM, never for its guest.
         return new InstanceEngine.Container(
-                group,
-                running,
-                code > 0 ? code : -1,
-                killedFor.orElse(InstanceExit.ExitReason.QEMU_FAILED));
+                group, running, code > 0 ? code : -1, killedFor.orElse(InstanceExit.ExitReason.QEMU_FAILED));
     }
 
     /** A process loses its working directory shortly before it can be reaped. */
@@ -152,15 +149,11 @@ final class QemuMachine {
     /** Returns the hardware of the running process. */
     VirtualHardware hardware() throws IOException {
         if (hardware.isEmpty()) {
-            hardware =
-                    SecretFile.read(directory.resolve("hardware.json"), MAX_FILE_BYTES)
-                            .map(json -> Json.read(json, VirtualHardware.class));
+            hardware = SecretFile.read(directory.resolve("hardware.json"), MAX_FILE_BYTES)
+                    .map(json -> Json.read(json, VirtualHardware.class));
         }
         return hardware.orElseThrow(
-                () ->
-                        new IOException(
-                                "The record of the virtual machine's hardware is missing. Restart"
-                                        + " it."));
+                () -> new IOException("The record of the virtual machine's hardware is missing. Restart" + " it."));
     }
 
     void save(VirtualHardware now) {
@@ -169,31 +162,23 @@ final class QemuMachine {
     }
 
     /** Starts a paused process that has no disks and no network cards yet. */
-    void launch(QemuInstallation qemu, VirtualHardware wanted, boolean incoming, boolean singleton)
-            throws IOException {
+    void launch(QemuInstallation qemu, VirtualHardware wanted, boolean incoming, boolean singleton) throws IOException {
         create();
         save(wanted);
         if (wanted.boot().uefi() && uefiVariables().length == 0) {
             uefiVariables(Files.readAllBytes(QemuInstallation.UEFI_VARIABLES));
         }
         if (wanted.boot().uefi()) {
-            Files.setAttribute(
-                    ownFile(UEFI_VARIABLES),
-                    "unix:uid",
-                    daemon.futureUser(),
-                    LinkOption.NOFOLLOW_LINKS);
+            Files.setAttribute(ownFile(UEFI_VARIABLES), "unix:uid", daemon.futureUser(), LinkOption.NOFOLLOW_LINKS);
         }
         Files.deleteIfExists(ownFile("agent.sock"));
         killedFor = Optional.empty();
         List<String> devices =
-                qemu.accelerator().equals("kvm")
-                        ? List.of("/dev/net/tun", "/dev/kvm")
-                        : List.of("/dev/net/tun");
-        Process started =
-                daemon.start(
-                        qemu.program(),
-                        QemuInstallation.arguments(id, wanted.boot(), incoming),
-                        ManagedDaemon.withDevices(devices));
+                qemu.accelerator().equals("kvm") ? List.of("/dev/net/tun", "/dev/kvm") : List.of("/dev/net/tun");
+        Process started = daemon.start(
+                qemu.program(),
+                QemuInstallation.arguments(id, wanted.boot(), incoming),
+                ManagedDaemon.withDevices(devices));
         process = Optional.of(started.toHandle());
         child = Optional.of(started);
         awaitSockets(started);
@@ -202,8 +187,7 @@ final class QemuMachine {
         } catch (IOException e) {
             if (singleton) {
                 throw new IOException(
-                        "The watchdog cannot stop it, because it has no control group: "
-                                + InstanceException.reason(e),
+                        "The watchdog cannot stop it, because it has no control group: " + InstanceException.reason(e),
                         e);
             }
         }
@@ -255,8 +239,7 @@ final class QemuMachine {
             daemon.stop();
         }
         if (isRunning()) {
-            throw new IOException(
-                    "The virtual machine's process does not end; its storage may be stuck.");
+            throw new IOException("The virtual machine's process does not end; its storage may be stuck.");
         }
         network.disconnect();
     }
@@ -278,9 +261,7 @@ final class QemuMachine {
         monitorLock.lock();
         QmpSession session;
         try {
-            session =
-                    new QmpSession(
-                            connect("qmp"), COMMAND_TIMEOUT, host.tasks(), monitorLock::unlock);
+            session = new QmpSession(connect("qmp"), COMMAND_TIMEOUT, host.tasks(), monitorLock::unlock);
         } catch (IOException e) {
             monitorLock.unlock();
             throw e;
@@ -310,9 +291,7 @@ final class QemuMachine {
 
     static SocketChannel connect(long pid, Path runDirectory, String socket) throws IOException {
         SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket(pid, socket)));
-        if (!channel.getOption(ExtendedSocketOptions.SO_PEERCRED)
-                .user()
-                .equals(Files.getOwner(runDirectory))) {
+        if (!channel.getOption(ExtendedSocketOptions.SO_PEERCRED).user().equals(Files.getOwner(runDirectory))) {
             channel.close();
             throw new IOException("Another program listens on the virtual machine's socket.");
         }
@@ -324,8 +303,7 @@ final class QemuMachine {
         Path path = socket(pid(), name);
         Files.deleteIfExists(path);
         ServerSocketChannel server =
-                ServerSocketChannel.open(StandardProtocolFamily.UNIX)
-                        .bind(UnixDomainSocketAddress.of(path));
+                ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(path));
         Files.setAttribute(path, "unix:uid", user(), LinkOption.NOFOLLOW_LINKS);
         return server;
     }
@@ -347,20 +325,15 @@ final class QemuMachine {
      * @param flags of {@link DescriptorPassing}
      * @param exclusive whether to lock the file against the QEMU of another worker
      */
-    void addBlockNode(QmpSession monitor, String node, Path file, int flags, boolean exclusive)
-            throws IOException {
+    void addBlockNode(QmpSession monitor, String node, Path file, int flags, boolean exclusive) throws IOException {
         int set;
         try (DescriptorPassing files = new DescriptorPassing()) {
             files.connect(socket(pid(), "files"), pid());
-            files.send(
-                    QmpSession.request("qmp_capabilities") + QmpSession.request("add-fd"),
-                    file,
-                    flags);
+            files.send(QmpSession.request("qmp_capabilities") + QmpSession.request("add-fd"), file, flags);
             QmpSession.answer(files.input());
-            set =
-                    QmpSession.result("add-fd", QmpSession.answer(files.input()))
-                            .path("fdset-id")
-                            .asInt(0);
+            set = QmpSession.result("add-fd", QmpSession.answer(files.input()))
+                    .path("fdset-id")
+                    .asInt(0);
         }
         try {
             monitor.run(
@@ -413,9 +386,7 @@ final class QemuMachine {
 
     /** Returns the size of a file that QEMU writes; 0 if it has put anything else in its place. */
     long sizeOf(String name) throws IOException {
-        return Files.isRegularFile(ownFile(name), LinkOption.NOFOLLOW_LINKS)
-                ? Files.size(ownFile(name))
-                : 0;
+        return Files.isRegularFile(ownFile(name), LinkOption.NOFOLLOW_LINKS) ? Files.size(ownFile(name)) : 0;
     }
 
     /** Returns a part of a file that QEMU writes. */
@@ -423,9 +394,7 @@ final class QemuMachine {
         if (sizeOf(name) <= offset) {
             return new byte[0];
         }
-        try (FileChannel file =
-                FileChannel.open(
-                        ownFile(name), StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
+        try (FileChannel file = FileChannel.open(ownFile(name), StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
             return Channels.newInputStream(file.position(offset)).readNBytes(most);
         }
     }

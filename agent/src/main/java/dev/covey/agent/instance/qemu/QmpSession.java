@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A connection that speaks the QEMU Machine Protocol, to QEMU or to a guest agent. What comes back
- * is untrusted and bounded. For one thread.
+ * A connection that speaks the QEMU Machine Protocol, to QEMU or to a guest agent. What comes back is untrusted and
+ * bounded. For one thread.
  */
 final class QmpSession implements AutoCloseable {
 
@@ -57,10 +57,7 @@ final class QmpSession implements AutoCloseable {
         timeout = other;
     }
 
-    /**
-     * Runs a command with arguments that alternate between names and values, and returns its
-     * result.
-     */
+    /** Runs a command with arguments that alternate between names and values, and returns its result. */
     JsonNode run(String command, Object... arguments) throws IOException {
         return exchange(command, arguments, false);
     }
@@ -81,8 +78,7 @@ final class QmpSession implements AutoCloseable {
         exchange("guest-sync-delimited", new Object[] {"id", token}, true);
     }
 
-    private JsonNode exchange(String command, Object[] arguments, boolean synchronizing)
-            throws IOException {
+    private JsonNode exchange(String command, Object[] arguments, boolean synchronizing) throws IOException {
         TaskRunner.Cancel deadline = tasks.after(timeout, this::disconnect);
         try {
             Channels.newOutputStream(channel).write(Json.utf8(request(command, arguments)));
@@ -90,9 +86,7 @@ final class QmpSession implements AutoCloseable {
             return result(command, answer);
         } catch (ClosedChannelException e) {
             throw new IOException(
-                    "The virtual machine did not answer '%s' within %d s."
-                            .formatted(command, timeout.toSeconds()),
-                    e);
+                    "The virtual machine did not answer '%s' within %d s.".formatted(command, timeout.toSeconds()), e);
         } finally {
             deadline.cancel();
         }
@@ -149,8 +143,8 @@ final class QmpSession implements AutoCloseable {
 
     static JsonNode result(String command, JsonNode answer) throws CommandRefused {
         if (answer.has("error")) {
-            throw new CommandRefused(
-                    "'%s' failed: %s".formatted(command, answer.at("/error/desc").asString("")));
+            throw new CommandRefused("'%s' failed: %s"
+                    .formatted(command, answer.at("/error/desc").asString("")));
         }
         return answer.path("return");
     }

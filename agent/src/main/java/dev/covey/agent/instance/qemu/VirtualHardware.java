@@ -15,20 +15,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The devices that a running virtual machine has, with their addresses. It is stored beside the
- * process, and a migration's target builds the same machine from it.
+ * The devices that a running virtual machine has, with their addresses. It is stored beside the process, and a
+ * migration's target builds the same machine from it.
  *
  * @param cpus the number of processors, including those that were added after the boot
  * @param dimms the sizes of the memory modules that were added after the boot, in bytes
  * @param iso SHA-256 of the ISO in its drive; empty for none
  */
 record VirtualHardware(
-        BootSettings boot,
-        int cpus,
-        List<Long> dimms,
-        List<Disk> disks,
-        List<NetworkCard> cards,
-        String iso) {
+        BootSettings boot, int cpus, List<Long> dimms, List<Disk> disks, List<NetworkCard> cards, String iso) {
 
     static final int MEMORY_SLOTS = 8;
     private static final long MEBIBYTE = 1L << 20;
@@ -107,29 +102,26 @@ record VirtualHardware(
 
     /** Returns the hardware that an instance boots with on this worker. */
     static VirtualHardware atBoot(InstanceItem instance, QemuInstallation qemu) {
-        String model =
-                instance.getMachine().getCpuModel().isEmpty()
-                        ? qemu.cpuModel()
-                        : instance.getMachine().getCpuModel();
-        var boot =
-                new BootSettings(
-                        qemu.machineType(),
-                        qemu.accelerator(),
-                        model,
-                        model.equals(MachineSettings.HOST_CPU) ? qemu.hostCpu() : "",
-                        instance.getMachine().getUefi(),
-                        cpusOf(instance),
-                        memoryOf(instance),
-                        GuestAddress.of(instance),
-                        CloudInitSeed.digest(instance));
-        VirtualHardware hardware =
-                new VirtualHardware(
-                        boot,
-                        boot.cpus(),
-                        List.of(),
-                        List.of(),
-                        List.of(new NetworkCard("", FIRST_CARD_SLOT)),
-                        isoOf(instance));
+        String model = instance.getMachine().getCpuModel().isEmpty()
+                ? qemu.cpuModel()
+                : instance.getMachine().getCpuModel();
+        var boot = new BootSettings(
+                qemu.machineType(),
+                qemu.accelerator(),
+                model,
+                model.equals(MachineSettings.HOST_CPU) ? qemu.hostCpu() : "",
+                instance.getMachine().getUefi(),
+                cpusOf(instance),
+                memoryOf(instance),
+                GuestAddress.of(instance),
+                CloudInitSeed.digest(instance));
+        VirtualHardware hardware = new VirtualHardware(
+                boot,
+                boot.cpus(),
+                List.of(),
+                List.of(),
+                List.of(new NetworkCard("", FIRST_CARD_SLOT)),
+                isoOf(instance));
         for (VolumeItem volume : instance.getVolumesList()) {
             hardware = hardware.with(volume);
         }
@@ -163,11 +155,10 @@ record VirtualHardware(
     VirtualHardware grownTo(InstanceItem instance) {
         int wantedCpus = cpusOf(instance);
         long more = memoryOf(instance) - memoryBytes();
-        boolean pluggable =
-                more > 0
-                        && more % MEMORY_BLOCK == 0
-                        && dimms.size() < MEMORY_SLOTS
-                        && memoryOf(instance) <= boot.maxMemoryBytes();
+        boolean pluggable = more > 0
+                && more % MEMORY_BLOCK == 0
+                && dimms.size() < MEMORY_SLOTS
+                && memoryOf(instance) <= boot.maxMemoryBytes();
         return new VirtualHardware(
                 boot,
                 wantedCpus > cpus && wantedCpus <= boot.maxCpus() ? wantedCpus : cpus,
@@ -179,23 +170,16 @@ record VirtualHardware(
 
     /** Returns a copy in which a volume is attached, with its current copy and size. */
     VirtualHardware with(VolumeItem volume) {
-        int lun =
-                disk(volume.getId())
-                        .map(Disk::lun)
-                        .orElseGet(() -> firstFree(0, disks.stream().map(Disk::lun).toList()));
+        int lun = disk(volume.getId())
+                .map(Disk::lun)
+                .orElseGet(() -> firstFree(0, disks.stream().map(Disk::lun).toList()));
         Stream<Disk> others = disks.stream().filter(disk -> disk.lun() != lun);
-        return withDisks(
-                Stream.concat(
-                                others,
-                                Stream.of(
-                                        new Disk(
-                                                volume.getId(),
-                                                volume.getSerial(),
-                                                volume.getCopy(),
-                                                lun,
-                                                volume.getSize())))
-                        .sorted(Comparator.comparingInt(Disk::lun))
-                        .toList());
+        return withDisks(Stream.concat(
+                        others,
+                        Stream.of(
+                                new Disk(volume.getId(), volume.getSerial(), volume.getCopy(), lun, volume.getSize())))
+                .sorted(Comparator.comparingInt(Disk::lun))
+                .toList());
     }
 
     VirtualHardware withDisks(List<Disk> others) {
@@ -207,18 +191,14 @@ record VirtualHardware(
         if (cards.stream().anyMatch(card -> card.bridge().equals(bridge))) {
             return this;
         }
-        return withCards(
-                Stream.concat(
-                                cards.stream(),
-                                Stream.of(
-                                        new NetworkCard(
-                                                bridge,
-                                                firstFree(
-                                                        FIRST_CARD_SLOT,
-                                                        cards.stream()
-                                                                .map(NetworkCard::slot)
-                                                                .toList()))))
-                        .toList());
+        return withCards(Stream.concat(
+                        cards.stream(),
+                        Stream.of(new NetworkCard(
+                                bridge,
+                                firstFree(
+                                        FIRST_CARD_SLOT,
+                                        cards.stream().map(NetworkCard::slot).toList()))))
+                .toList());
     }
 
     VirtualHardware withCards(List<NetworkCard> others) {
@@ -261,10 +241,9 @@ record VirtualHardware(
                 disks.stream()
                         .map(Disk::volume)
                         .collect(Collectors.toSet())
-                        .equals(
-                                instance.getVolumesList().stream()
-                                        .map(VolumeItem::getId)
-                                        .collect(Collectors.toSet())));
+                        .equals(instance.getVolumesList().stream()
+                                .map(VolumeItem::getId)
+                                .collect(Collectors.toSet())));
         return same.entrySet().stream()
                 .filter(setting -> !setting.getValue())
                 .map(Map.Entry::getKey)

@@ -5,8 +5,8 @@ import dev.covey.wire.v1.SegmentItem;
 import java.util.List;
 
 /**
- * Generates the nftables rules that isolate private networks. A network accepts only its own
- * traffic, replies, and connections to published ports.
+ * Generates the nftables rules that isolate private networks. A network accepts only its own traffic, replies, and
+ * connections to published ports.
  *
  * @param device the WireGuard device, which also names the table
  */
@@ -19,18 +19,13 @@ record NetworkIsolationRules(String node, String device, List<SegmentItem> segme
         text.append("table inet %s {\nchain forward {\n".formatted(device));
         text.append("type filter hook forward priority -10; policy accept;\n");
         for (SegmentItem segment : segments) {
-            text.append(
-                    """
+            text.append("""
                     iifname "%1$s" ip saddr != %3$s drop
                     iifname "%1$s" oifname "%2$s" ip daddr != %3$s drop
                     oifname "%1$s" ct state established,related accept
                     oifname "%1$s" ct status dnat accept
                     oifname "%1$s" ip saddr != %3$s drop
-                    """
-                            .formatted(
-                                    BridgeNames.name(node, segment.getNetwork()),
-                                    device,
-                                    segment.getRange()));
+                    """.formatted(BridgeNames.name(node, segment.getNetwork()), device, segment.getRange()));
         }
         return text.append("}\n}\n").toString();
     }

@@ -45,14 +45,12 @@ public final class WireGuardDriver implements TunnelDriver {
      * @param port the UDP port
      * @param path the directories to search for programs
      */
-    public WireGuardDriver(String node, Path keyFile, int port, String path, RandomSource random)
-            throws IOException {
+    public WireGuardDriver(String node, Path keyFile, int port, String path, RandomSource random) throws IOException {
         this.node = node;
         this.device = BridgeNames.name(node, "");
         this.port = port;
         this.programs = new HostPrograms(path);
-        RealityKeys keys =
-                Files.exists(keyFile) ? loadKeys(keyFile) : generateKeys(keyFile, random);
+        RealityKeys keys = Files.exists(keyFile) ? loadKeys(keyFile) : generateKeys(keyFile, random);
         this.privateKey = standard(keys.privateKey());
         this.publicKey = isAvailable() ? standard(keys.publicKey()) : "";
     }
@@ -73,13 +71,13 @@ public final class WireGuardDriver implements TunnelDriver {
     }
 
     private boolean isAvailable() {
-        return List.of("wg", "ip", "nft").stream().allMatch(p -> programs.find(p).isPresent())
+        return List.of("wg", "ip", "nft").stream()
+                        .allMatch(p -> programs.find(p).isPresent())
                 && (inKernel() || programs.find("wireguard-go").isPresent());
     }
 
     private boolean inKernel() {
-        return Files.exists(Path.of("/sys/module/wireguard"))
-                || programs.tryRun("modprobe", "-n", "-q", "wireguard");
+        return Files.exists(Path.of("/sys/module/wireguard")) || programs.tryRun("modprobe", "-n", "-q", "wireguard");
     }
 
     @Override
@@ -105,11 +103,9 @@ public final class WireGuardDriver implements TunnelDriver {
             // Also for an existing device: the previous agent may have died just after creating it.
             programs.runOrThrow("", "ip", "link", "set", device, "mtu", MTU, "up");
             WireGuardPeers peers = WireGuardPeers.of(segments);
-            programs.runOrThrow(
-                    peers.configuration(privateKey, port), "wg", "syncconf", device, "/dev/stdin");
+            programs.runOrThrow(peers.configuration(privateKey, port), "wg", "syncconf", device, "/dev/stdin");
             syncRoutes(peers.addresses());
-            programs.runOrThrow(
-                    new NetworkIsolationRules(node, device, segments).rules(), "nft", "-f", "-");
+            programs.runOrThrow(new NetworkIsolationRules(node, device, segments).rules(), "nft", "-f", "-");
             applied = segments;
         }
         for (SegmentItem segment : segments) {
@@ -120,19 +116,17 @@ public final class WireGuardDriver implements TunnelDriver {
     /** Uses the kernel module, or else a wireguard-go process that outlives the agent. */
     private void createDevice() throws TunnelException {
         if (!programs.tryRun("ip", "link", "add", device, "type", "wireguard")) {
-            String program =
-                    programs.find("wireguard-go").map(Path::toString).orElse("wireguard-go");
+            String program = programs.find("wireguard-go").map(Path::toString).orElse("wireguard-go");
             List<String> command = DetachedCommand.of("wireguard", List.of(program, device));
             programs.runOrThrow("", command.toArray(String[]::new));
         }
     }
 
     private void syncRoutes(Set<String> addresses) throws TunnelException {
-        Set<String> led =
-                programs.runOrThrow("", "ip", "-4", "route", "show", "dev", device)
-                        .lines()
-                        .map(line -> line.split(" ", 2)[0])
-                        .collect(Collectors.toCollection(TreeSet::new));
+        Set<String> led = programs.runOrThrow("", "ip", "-4", "route", "show", "dev", device)
+                .lines()
+                .map(line -> line.split(" ", 2)[0])
+                .collect(Collectors.toCollection(TreeSet::new));
         StringBuilder changes = new StringBuilder();
         for (String address : addresses) {
             if (!led.remove(address)) {

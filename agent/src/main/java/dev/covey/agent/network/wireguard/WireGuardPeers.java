@@ -29,12 +29,7 @@ record WireGuardPeers(Map<String, Peer> byKey) {
                 String host = peer.getHost().contains(":") ? "[%s]" : "%s";
                 all.computeIfAbsent(
                                 peer.getKey(),
-                                _ ->
-                                        new Peer(
-                                                host.formatted(peer.getHost())
-                                                        + ":"
-                                                        + peer.getPort(),
-                                                new TreeSet<>()))
+                                _ -> new Peer(host.formatted(peer.getHost()) + ":" + peer.getPort(), new TreeSet<>()))
                         .addresses()
                         .addAll(peer.getAddressesList());
             }
@@ -52,18 +47,15 @@ record WireGuardPeers(Map<String, Peer> byKey) {
     String configuration(String privateKey, int port) {
         StringBuilder text = new StringBuilder("[Interface]\n");
         text.append("PrivateKey = %s\nListenPort = %d\n".formatted(privateKey, port));
-        byKey.forEach(
-                (key, peer) -> {
-                    text.append(
-                            "[Peer]\nPublicKey = %s\nEndpoint = %s\nPersistentKeepalive = %d\n"
-                                    .formatted(key, peer.at(), KEEP_ALIVE_SECONDS));
-                    if (!peer.addresses().isEmpty()) { // the target of a migration has none yet
-                        text.append(
-                                peer.addresses().stream()
-                                        .map(address -> address + "/32")
-                                        .collect(Collectors.joining(", ", "AllowedIPs = ", "\n")));
-                    }
-                });
+        byKey.forEach((key, peer) -> {
+            text.append("[Peer]\nPublicKey = %s\nEndpoint = %s\nPersistentKeepalive = %d\n"
+                    .formatted(key, peer.at(), KEEP_ALIVE_SECONDS));
+            if (!peer.addresses().isEmpty()) { // the target of a migration has none yet
+                text.append(peer.addresses().stream()
+                        .map(address -> address + "/32")
+                        .collect(Collectors.joining(", ", "AllowedIPs = ", "\n")));
+            }
+        });
         return text.toString();
     }
 }

@@ -77,20 +77,17 @@ final class HaproxyDriverTest {
     }
 
     private MemberItem.Builder member(String name, String host) throws IOException {
-        HttpServer server =
-                HttpServer.create(new InetSocketAddress(InetAddress.getByName(host), 0), 0);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getByName(host), 0), 0);
         server.setExecutor(threads);
-        server.createContext(
-                "/",
-                exchange -> {
-                    if (exchange.getRequestURI().getPath().equals("/slow")) {
-                        hold();
-                    }
-                    byte[] body = name.getBytes(StandardCharsets.UTF_8);
-                    exchange.sendResponseHeaders(200, body.length);
-                    exchange.getResponseBody().write(body);
-                    exchange.close();
-                });
+        server.createContext("/", exchange -> {
+            if (exchange.getRequestURI().getPath().equals("/slow")) {
+                hold();
+            }
+            byte[] body = name.getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
         server.start();
         servers.add(server);
         return MemberItem.newBuilder()
@@ -115,8 +112,8 @@ final class HaproxyDriverTest {
     }
 
     private String get(String path) throws IOException, InterruptedException {
-        HttpRequest request =
-                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).build();
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .build();
         HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
         assertThat(response.statusCode()).isEqualTo(200);
         return response.body();
@@ -124,8 +121,7 @@ final class HaproxyDriverTest {
 
     private void until(BalancerItem balancer, String instance, MemberStatus.Builder status) {
         MemberStatus wanted = status.setInstance(instance).build();
-        await().atMost(BOUND)
-                .until(() -> haproxy.serve(balancer).stream().anyMatch(wanted::equals));
+        await().atMost(BOUND).until(() -> haproxy.serve(balancer).stream().anyMatch(wanted::equals));
     }
 
     private Set<String> answers() throws IOException, InterruptedException {
@@ -151,11 +147,7 @@ final class HaproxyDriverTest {
         Future<String> last = threads.submit(() -> get("/slow"));
         Future<String> other = threads.submit(() -> get("/slow"));
         BalancerItem leaving = balancer(one.setLeaving(true), two);
-        await().atMost(BOUND)
-                .until(
-                        () ->
-                                haproxy.serve(leaving).stream()
-                                        .anyMatch(m -> !m.getIdle() && m.getUp()));
+        await().atMost(BOUND).until(() -> haproxy.serve(leaving).stream().anyMatch(m -> !m.getIdle() && m.getUp()));
         slow.countDown();
         assertThat(Set.of(last.get(), other.get())).isSubsetOf("one", "two");
         until(leaving, "one", MemberStatus.newBuilder().setUp(true).setIdle(true));
@@ -171,15 +163,13 @@ final class HaproxyDriverTest {
         until(balancer(one), "one", MemberStatus.newBuilder().setUp(true));
         Future<String> slowOne = threads.submit(() -> get("/slow"));
         AtomicBoolean over = new AtomicBoolean();
-        Future<Integer> asking =
-                threads.submit(
-                        () -> {
-                            int asked = 0;
-                            for (; !over.get(); asked++) {
-                                assertThat(get("/")).isEqualTo("one");
-                            }
-                            return asked;
-                        });
+        Future<Integer> asking = threads.submit(() -> {
+            int asked = 0;
+            for (; !over.get(); asked++) {
+                assertThat(get("/")).isEqualTo("one");
+            }
+            return asked;
+        });
         for (String path : List.of("/a", "/b", "/c")) {
             BalancerItem other = balancer(one).toBuilder().setHealthPath(path).build();
             until(other, "one", MemberStatus.newBuilder().setUp(true));
@@ -192,30 +182,26 @@ final class HaproxyDriverTest {
 
     @Test
     void eachNameIsShownItsCertificate() throws Exception {
-        BalancerItem.Builder secure =
-                balancer(member("one")).toBuilder()
-                        .setTlsPort(freePort())
-                        .setOnlyTls(true)
-                        .setAccount("print");
+        BalancerItem.Builder secure = balancer(member("one")).toBuilder()
+                .setTlsPort(freePort())
+                .setOnlyTls(true)
+                .setAccount("print");
         for (String name : List.of("a.example.org", "b.example.org")) {
             SelfSignedCertificate certificate = SelfSignedCertificate.of(name);
-            secure.addCertificates(
-                    CertificateItem.newBuilder()
-                            .setId(name.replace('.', '-'))
-                            .setChain(certificate.certificate())
-                            .setKey(certificate.key()));
+            secure.addCertificates(CertificateItem.newBuilder()
+                    .setId(name.replace('.', '-'))
+                    .setChain(certificate.certificate())
+                    .setKey(certificate.key()));
         }
         until(secure.build(), "one", MemberStatus.newBuilder().setUp(true));
         for (String name : List.of("a.example.org", "b.example.org")) {
-            assertThat(SelfSignedCertificate.shown(secure.getTlsPort(), name))
-                    .contains("CN=" + name);
+            assertThat(SelfSignedCertificate.shown(secure.getTlsPort(), name)).contains("CN=" + name);
         }
         assertThat(get("/.well-known/acme-challenge/token")).isEqualTo("token.print");
-        HttpResponse<String> plain =
-                client.send(
-                        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/x?y"))
-                                .build(),
-                        HttpResponse.BodyHandlers.ofString());
+        HttpResponse<String> plain = client.send(
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/x?y"))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
         assertThat(plain.statusCode()).isEqualTo(308);
         assertThat(plain.headers().firstValue("Location"))
                 .contains("https://127.0.0.1:%d/x?y".formatted(secure.getTlsPort()));
@@ -224,19 +210,20 @@ final class HaproxyDriverTest {
     @Test
     void whoAskedAnInstanceThatVanishesIsAnsweredByAnother() throws Exception {
         try (UnresponsiveBackend backend = new UnresponsiveBackend()) {
-            MemberItem.Builder gone =
-                    MemberItem.newBuilder()
-                            .setInstance("gone")
-                            .setHost(UnresponsiveBackend.ADDRESS)
-                            .setPort(UnresponsiveBackend.PORT);
-            BalancerItem both = balancer(member("one"), gone).toBuilder().setHealthPath("").build();
+            MemberItem.Builder gone = MemberItem.newBuilder()
+                    .setInstance("gone")
+                    .setHost(UnresponsiveBackend.ADDRESS)
+                    .setPort(UnresponsiveBackend.PORT);
+            BalancerItem both =
+                    balancer(member("one"), gone).toBuilder().setHealthPath("").build();
             until(both, "one", MemberStatus.newBuilder().setUp(true));
             until(both, "gone", MemberStatus.newBuilder().setUp(true).setIdle(false));
             List<Future<String>> asked = new ArrayList<>();
             for (int i = 0; i < 4; i++) {
                 asked.add(threads.submit(() -> get("/")));
             }
-            await().atMost(BOUND).until(() -> asked.stream().filter(Future::isDone).count() >= 2);
+            await().atMost(BOUND)
+                    .until(() -> asked.stream().filter(Future::isDone).count() >= 2);
             assertThat(asked).anyMatch(each -> !each.isDone());
             backend.vanish();
             for (Future<String> each : asked) {
@@ -247,23 +234,20 @@ final class HaproxyDriverTest {
 
     @Test
     void requestsAfterAPowerFailureAreAnsweredByAnotherMember() throws Exception {
-        String keepAlive =
-                "sh -c 'while read l; do [ ${#l} -gt 1 ] || printf \"HTTP/1.1 200 OK\\r"
-                        + "\\n"
-                        + "Content-Length: 3\\r"
-                        + "\\n"
-                        + "\\r"
-                        + "\\n"
-                        + "far\"; done'";
+        String keepAlive = "sh -c 'while read l; do [ ${#l} -gt 1 ] || printf \"HTTP/1.1 200 OK\\r"
+                + "\\n"
+                + "Content-Length: 3\\r"
+                + "\\n"
+                + "\\r"
+                + "\\n"
+                + "far\"; done'";
         try (UnresponsiveBackend backend = new UnresponsiveBackend(keepAlive)) {
-            MemberItem.Builder far =
-                    MemberItem.newBuilder()
-                            .setInstance("far")
-                            .setHost(UnresponsiveBackend.ADDRESS)
-                            .setPort(UnresponsiveBackend.PORT);
+            MemberItem.Builder far = MemberItem.newBuilder()
+                    .setInstance("far")
+                    .setHost(UnresponsiveBackend.ADDRESS)
+                    .setPort(UnresponsiveBackend.PORT);
             BalancerItem both = balancer(member("one"), far);
-            await().atMost(BOUND)
-                    .until(() -> haproxy.serve(both).stream().allMatch(MemberStatus::getUp));
+            await().atMost(BOUND).until(() -> haproxy.serve(both).stream().allMatch(MemberStatus::getUp));
             assertThat(answers()).containsExactly("far", "one");
             backend.losePower();
             assertThat(threads.submit(this::answers).get(BOUND.toSeconds(), TimeUnit.SECONDS))
@@ -303,8 +287,7 @@ final class HaproxyDriverTest {
     }
 
     @Test
-    void oneThatAKilledAgentLeftEndsIfNobodyWantsItAnyMore(@TempDir Path directory)
-            throws Exception {
+    void oneThatAKilledAgentLeftEndsIfNobodyWantsItAnyMore(@TempDir Path directory) throws Exception {
         HaproxyDriver killed = new HaproxyDriver(directory, System.getenv(), Clock.system());
         assertThat(killed.serve(balancer(member("one")))).hasSize(1);
         new HaproxyDriver(directory, System.getenv(), Clock.system()).keepOnly(Set.of());

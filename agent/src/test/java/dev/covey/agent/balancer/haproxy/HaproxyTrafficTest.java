@@ -42,12 +42,11 @@ final class HaproxyTrafficTest {
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Future<?>> clients = new ArrayList<>();
-    private final BalancerItem.Builder balancer =
-            BalancerItem.newBuilder()
-                    .setId("b")
-                    .setHttp(true)
-                    .setHealthPath("/health")
-                    .setRequestTimeoutSeconds(60);
+    private final BalancerItem.Builder balancer = BalancerItem.newBuilder()
+            .setId("b")
+            .setHttp(true)
+            .setHealthPath("/health")
+            .setRequestTimeoutSeconds(60);
     private volatile boolean finished;
     private Path directory;
     private HaproxyDriver haproxy;
@@ -172,8 +171,7 @@ final class HaproxyTrafficTest {
 
     @Test
     void onlyTrustedProxiesMaySendForwardedHeaders() throws Exception {
-        String forged =
-"""
+        String forged = """
 X-Forwarded-For: evil\r
 X-FORWARDED-PROTO: evil\r
 X_Forwarded_For: evil\r
@@ -192,8 +190,7 @@ X-Real-IP: evil\r
         try (Socket ipv6 = connect("::1");
                 Socket proxy = connect("127.0.0.2")) {
             post(ipv6, "/", forged);
-            assertThat(one.lastHeaders.get("Forwarded"))
-                    .containsExactly("for=\"[::1]\";proto=http");
+            assertThat(one.lastHeaders.get("Forwarded")).containsExactly("for=\"[::1]\";proto=http");
             post(proxy, "/", forged);
             assertThat(one.lastHeaders.get("X-Forwarded-For")).containsExactly("evil", "127.0.0.2");
             assertThat(one.lastHeaders.get("X-Forwarded-Proto")).containsExactly("evil");
@@ -250,10 +247,7 @@ X-Real-IP: evil\r
 
     private void awaitClosedPort() {
         await().atMost(BOUND)
-                .untilAsserted(
-                        () ->
-                                assertThatThrownBy(() -> post("/", ""))
-                                        .isInstanceOf(ConnectException.class));
+                .untilAsserted(() -> assertThatThrownBy(() -> post("/", "")).isInstanceOf(ConnectException.class));
     }
 
     private Future<String> startSlowRequest() {
@@ -307,10 +301,7 @@ X-Real-IP: evil\r
     }
 
     private static String post(Socket socket, String path, String headers) throws IOException {
-        return send(
-                socket,
-                "POST %s HTTP/1.1\r\nHost: shop\r\nContent-Length: 0\r\n%s\r\n"
-                        .formatted(path, headers));
+        return send(socket, "POST %s HTTP/1.1\r\nHost: shop\r\nContent-Length: 0\r\n%s\r\n".formatted(path, headers));
     }
 
     /** Returns the head of the response. */

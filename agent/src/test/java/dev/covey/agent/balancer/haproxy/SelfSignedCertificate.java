@@ -9,12 +9,9 @@ import java.nio.charset.StandardCharsets;
 record SelfSignedCertificate(String certificate, String key) {
 
     static SelfSignedCertificate of(String name) throws IOException, InterruptedException {
-        String both =
-                said(
-                        "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days"
-                                + " 2"
-                                + " -subj /CN=%1$s -addext subjectAltName=DNS:%1$s -keyout - -out -"
-                                        .formatted(name));
+        String both = said("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days"
+                + " 2"
+                + " -subj /CN=%1$s -addext subjectAltName=DNS:%1$s -keyout - -out -".formatted(name));
         int end = both.indexOf("-----BEGIN CERTIFICATE-----");
         return new SelfSignedCertificate(both.substring(end), both.substring(0, end));
     }
@@ -27,10 +24,9 @@ record SelfSignedCertificate(String certificate, String key) {
     }
 
     private static String said(String command) throws IOException, InterruptedException {
-        Process process =
-                new ProcessBuilder("sh", "-c", command)
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start();
+        Process process = new ProcessBuilder("sh", "-c", command)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(command).isZero();
         return said;

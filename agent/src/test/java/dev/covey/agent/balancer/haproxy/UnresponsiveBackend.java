@@ -4,10 +4,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 
-/**
- * An instance on a network of its own, which takes connections and never answers. Needs root, ip
- * and busybox.
- */
+/** An instance on a network of its own, which takes connections and never answers. Needs root, ip and busybox. */
 final class UnresponsiveBackend implements AutoCloseable {
 
     static final String ADDRESS = "10.213.11.2";
@@ -24,21 +21,14 @@ final class UnresponsiveBackend implements AutoCloseable {
     UnresponsiveBackend(String command) throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces need root");
         assumeTrue(
-                run("ip netns add %1$s && busybox true".formatted(name)) == 0,
-                "no network namespaces, or no busybox");
-        int made =
-                run(
-                        """
+                run("ip netns add %1$s && busybox true".formatted(name)) == 0, "no network namespaces, or no busybox");
+        int made = run("""
                         set -e
                         ip link add %1$s type veth peer name far netns %1$s
                         ip addr add 10.213.11.1/24 dev %1$s && ip link set %1$s up
                         ip -n %1$s addr add %2$s/24 dev far && ip -n %1$s link set far up
-                        """
-                                .formatted(name, ADDRESS));
-        server =
-                start(
-                        "exec ip netns exec %s busybox nc -ll -p %d -e %s"
-                                .formatted(name, PORT, command));
+                        """.formatted(name, ADDRESS));
+        server = start("exec ip netns exec %s busybox nc -ll -p %d -e %s".formatted(name, PORT, command));
         if (made != 0) {
             close();
             throw new IOException("no network could be made");

@@ -34,7 +34,10 @@ final class WebMember implements AutoCloseable {
 
     MemberItem.Builder item() {
         int port = server.getAddress().getPort();
-        return MemberItem.newBuilder().setInstance("m" + port).setHost("127.0.0.1").setPort(port);
+        return MemberItem.newBuilder()
+                .setInstance("m" + port)
+                .setHost("127.0.0.1")
+                .setPort(port);
     }
 
     private void answer(HttpExchange exchange) throws IOException {

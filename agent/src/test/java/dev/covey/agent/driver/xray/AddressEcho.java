@@ -31,26 +31,20 @@ final class AddressEcho {
     /** Serves DNS that answers each name with a public and a private address in turn. */
     static void serveRebindingDns() throws IOException {
         AtomicInteger turn = new AtomicInteger();
-        serveUdp(
-                53,
-                query -> {
-                    int end = 12;
-                    while (query[end] != 0) {
-                        end++;
-                    }
-                    boolean typeA = query[end + 2] == 1;
-                    ByteBuffer answer =
-                            ByteBuffer.allocate(end + (typeA ? 21 : 5)).put(query, 0, end + 5);
-                    answer.putShort(2, (short) 0x8180)
-                            .put(7, (byte) (typeA ? 1 : 0))
-                            .put(11, (byte) 0);
-                    if (typeA) {
-                        answer.put(HexFormat.of().parseHex("c00c00010001000000000004"));
-                        answer.put(
-                                new byte[] {(byte) (11 - turn.getAndIncrement() % 3 % 2), 1, 1, 1});
-                    }
-                    return answer.array();
-                });
+        serveUdp(53, query -> {
+            int end = 12;
+            while (query[end] != 0) {
+                end++;
+            }
+            boolean typeA = query[end + 2] == 1;
+            ByteBuffer answer = ByteBuffer.allocate(end + (typeA ? 21 : 5)).put(query, 0, end + 5);
+            answer.putShort(2, (short) 0x8180).put(7, (byte) (typeA ? 1 : 0)).put(11, (byte) 0);
+            if (typeA) {
+                answer.put(HexFormat.of().parseHex("c00c00010001000000000004"));
+                answer.put(new byte[] {(byte) (11 - turn.getAndIncrement() % 3 % 2), 1, 1, 1});
+            }
+            return answer.array();
+        });
     }
 
     private static void accept(ServerSocket server) {
@@ -58,9 +52,7 @@ final class AddressEcho {
             try (Socket socket = server.accept()) {
                 socket.getInputStream().read(new byte[1024]);
                 socket.getOutputStream()
-                        .write(
-                                (socket.getLocalAddress().getHostAddress() + "\n")
-                                        .getBytes(StandardCharsets.UTF_8));
+                        .write((socket.getLocalAddress().getHostAddress() + "\n").getBytes(StandardCharsets.UTF_8));
             } catch (IOException e) {
                 System.err.println(e);
             }

@@ -34,9 +34,10 @@ final class CoreLifeTest extends XrayFixture {
         ProcessHandle core = core();
         core.destroyForcibly();
         await().atMost(LONG).until(() -> !core.isAlive());
-        assertThatThrownBy(() -> driver.open(inbound, Map.of()))
-                .isInstanceOf(DriverException.class);
-        await().atMost(LONG).ignoreExceptions().until(() -> !driver.ensureRunning().equals(first));
+        assertThatThrownBy(() -> driver.open(inbound, Map.of())).isInstanceOf(DriverException.class);
+        await().atMost(LONG)
+                .ignoreExceptions()
+                .until(() -> !driver.ensureRunning().equals(first));
         assertThat(driver.served()).isEmpty();
         driver.open(inbound, Map.of(1L, ONE));
         try (VpnClient client = client(inbound, ONE)) {
@@ -59,21 +60,15 @@ final class CoreLifeTest extends XrayFixture {
             driver = driver();
             assertThat(driver.ensureRunning()).isEqualTo(core);
             assertThat(driver.served())
-                    .isEqualTo(
-                            Map.of(
-                                    "a",
-                                    new VpnDriver.Served(
-                                            inbound.fingerprint(), Map.of(1L, ONE, 2L, TWO))));
+                    .isEqualTo(Map.of("a", new VpnDriver.Served(inbound.fingerprint(), Map.of(1L, ONE, 2L, TWO))));
             assertThat(counted(1)).isEqualTo(new Bytes(20_000, 20_000));
 
             // This connection was reported to the driver before; it is found by exclusion.
             driver.removeUsers("a", List.of(1L));
-            await().atMost(LONG)
-                    .until(
-                            () -> {
-                                var _ = driver.read();
-                                return !goesOn(living);
-                            });
+            await().atMost(LONG).until(() -> {
+                var _ = driver.read();
+                return !goesOn(living);
+            });
         }
     }
 
@@ -98,14 +93,12 @@ final class CoreLifeTest extends XrayFixture {
             many.put(number, "%08x-1111-4111-8111-111111111111".formatted(number));
         }
         driver.open(inbound, many);
-        assertThat(driver.served())
-                .isEqualTo(Map.of("a", new VpnDriver.Served(inbound.fingerprint(), many)));
+        assertThat(driver.served()).isEqualTo(Map.of("a", new VpnDriver.Served(inbound.fingerprint(), many)));
         driver.addUsers("a", Map.of(1L, ONE));
         driver.removeUsers("a", List.of(2L, 77_777L));
         many.put(1L, ONE);
         many.remove(2L);
-        assertThat(driver.served())
-                .isEqualTo(Map.of("a", new VpnDriver.Served(inbound.fingerprint(), many)));
+        assertThat(driver.served()).isEqualTo(Map.of("a", new VpnDriver.Served(inbound.fingerprint(), many)));
     }
 
     @Test
@@ -127,12 +120,11 @@ final class CoreLifeTest extends XrayFixture {
 
     @Test
     void withoutACoreThereIsARemedy() {
-        VpnDriver bare =
-                new XrayDriver(
-                        new XraySettings(directory.resolve("missing"), directory.resolve("bare")),
-                        Clock.system(),
-                        IdGenerator.secure(),
-                        tasks);
+        VpnDriver bare = new XrayDriver(
+                new XraySettings(directory.resolve("missing"), directory.resolve("bare")),
+                Clock.system(),
+                IdGenerator.secure(),
+                tasks);
         assertThatThrownBy(bare::ensureRunning).hasMessageContaining("Install");
         assertThat(bare.read()).isEmpty();
         bare.stop(VpnDriver.StopMode.ENDS);
@@ -153,7 +145,9 @@ final class CoreLifeTest extends XrayFixture {
         config.remove("policy");
         restartDriverWith(file, config);
         assertThat(driver.alerts()).singleElement().asString().contains("while it runs: policy.");
-        await().atMost(LONG).ignoreExceptions().until(() -> !driver.ensureRunning().equals(core));
+        await().atMost(LONG)
+                .ignoreExceptions()
+                .until(() -> !driver.ensureRunning().equals(core));
     }
 
     private void restartDriverWith(Path file, ObjectNode config) throws Exception {

@@ -34,9 +34,7 @@ final class EgressScenario extends XrayFixture {
     private static final String NODE = "11.9.9.9";
 
     /** One address of each entry in IANA's special-purpose registries that a host can have. */
-    private static final List<String> PRIVATE =
-            words(
-                    """
+    private static final List<String> PRIVATE = words("""
                     10.1.1.1 100.64.0.1 172.31.0.1 192.0.0.9 192.0.0.170 192.0.2.1 192.31.196.1
                     192.52.193.1 192.88.99.1 192.168.0.1 192.175.48.1 198.19.0.1 198.51.100.1
                     203.0.113.1 240.0.0.1 ::ffff:10.1.1.2 64:ff9b::7f00:1 64:ff9b:1::1 100::1
@@ -45,9 +43,7 @@ final class EgressScenario extends XrayFixture {
                     """);
 
     /** Not even an allow list of all networks opens these. */
-    private static final List<String> MACHINES =
-            words(
-"""
+    private static final List<String> MACHINES = words("""
                     127.0.0.1 127.9.9.9 0.0.0.0 :: ::1 ::ffff:127.0.0.1 169.254.169.254
                     168.63.129.16 100.100.100.200 fd00:ec2::254 11.0.0.1 2a00::1 11.9.9.9
                     11.8.8.8 10.9.9.9 11.0.0.255
@@ -59,22 +55,19 @@ final class EgressScenario extends XrayFixture {
     private static final List<String> ALL = withNames(ADDRESSES);
 
     static void main() throws Exception {
-        Thread.currentThread()
-                .setUncaughtExceptionHandler(
-                        (_, e) -> {
-                            e.printStackTrace();
-                            Runtime.getRuntime().halt(1);
-                        });
-        List<String> hosts =
-                new ArrayList<>(ADDRESSES.stream().map(each -> each + " " + name(each)).toList());
+        Thread.currentThread().setUncaughtExceptionHandler((_, e) -> {
+            e.printStackTrace();
+            Runtime.getRuntime().halt(1);
+        });
+        List<String> hosts = new ArrayList<>(
+                ADDRESSES.stream().map(each -> each + " " + name(each)).toList());
         // A name with several addresses takes another path in the core, which races them.
-        hosts.addAll(
-                List.of(
-                        "127.0.0.1 localhost",
-                        OWN + " own.test",
-                        "2a00::1 own.test",
-                        "11.1.1.1 dual.test",
-                        "2a01::1 dual.test"));
+        hosts.addAll(List.of(
+                "127.0.0.1 localhost",
+                OWN + " own.test",
+                "2a00::1 own.test",
+                "11.1.1.1 dual.test",
+                "2a01::1 dual.test"));
         Files.write(Path.of("/etc/hosts"), hosts);
         AddressEcho.main();
         AddressEcho.serveRebindingDns();
@@ -98,10 +91,10 @@ final class EgressScenario extends XrayFixture {
         await().atMost(LONG).until(() -> reachedByTcp(customer, PUBLIC).equals(PUBLIC));
 
         assertReaches(
-                employee, withNames(Stream.concat(PUBLIC.stream(), PRIVATE.stream()).toList()));
+                employee,
+                withNames(Stream.concat(PUBLIC.stream(), PRIVATE.stream()).toList()));
         assertReaches(customer, withNames(PUBLIC));
-        assertThat(reachedByTcp(customer, words("own.test dual.test")))
-                .containsExactly("dual.test");
+        assertThat(reachedByTcp(customer, words("own.test dual.test"))).containsExactly("dual.test");
         assertRebindingFails(customer);
         assertThat(ask(customer, NODE, AddressEcho.PUBLIC_PORT)).isEqualTo(NODE);
         assertThat(ask(customer, OWN, AddressEcho.PUBLIC_PORT)).isEqualTo(OWN);
@@ -123,13 +116,13 @@ final class EgressScenario extends XrayFixture {
         assertThat(reachedByTcp(customer, ALL))
                 .containsAll(withNames(PUBLIC))
                 .doesNotContain(NODE)
-                .isSubsetOf(
-                        withNames(words("11.1.1.1 2a01::1 11.0.0.1 2a00::1 11.9.9.9 11.8.8.8")));
+                .isSubsetOf(withNames(words("11.1.1.1 2a01::1 11.0.0.1 2a00::1 11.9.9.9 11.8.8.8")));
         assertRebindingFails(customer);
 
         assertThat(customer.udpEchoes(List.of("11.1.1.1"), AddressEcho.PORT, 1)).hasSize(1);
         shell("ip -n world route add blackhole 11.2.2.2");
-        assertThat(customer.udpEchoes(words("11.2.2.2 10.1.1.1"), AddressEcho.PORT, 0)).isEmpty();
+        assertThat(customer.udpEchoes(words("11.2.2.2 10.1.1.1"), AddressEcho.PORT, 0))
+                .isEmpty();
     }
 
     /** All UDP packets use one session, of which routing sees only the first destination. */
@@ -141,7 +134,8 @@ final class EgressScenario extends XrayFixture {
     }
 
     private static void assertRebindingFails(VpnClient client) {
-        assertThat(Stream.generate(() -> ask(client, "rebind.test", AddressEcho.PORT)).limit(6))
+        assertThat(Stream.generate(() -> ask(client, "rebind.test", AddressEcho.PORT))
+                        .limit(6))
                 .contains("11.1.1.1")
                 .doesNotContain("10.1.1.1");
     }
@@ -149,11 +143,7 @@ final class EgressScenario extends XrayFixture {
     private static List<String> reachedByTcp(VpnClient client, List<String> hosts) {
         Map<String, Future<String>> answers = new LinkedHashMap<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            hosts.forEach(
-                    host ->
-                            answers.put(
-                                    host,
-                                    threads.submit(() -> ask(client, host, AddressEcho.PORT))));
+            hosts.forEach(host -> answers.put(host, threads.submit(() -> ask(client, host, AddressEcho.PORT))));
         }
         answers.values().removeIf(answer -> answer.resultNow().isEmpty());
         return List.copyOf(answers.keySet());
@@ -162,12 +152,9 @@ final class EgressScenario extends XrayFixture {
     /** The request names a public host, for the core to sniff. */
     private static String ask(VpnClient client, String host, int port) {
         try (Socket socket = client.connect(host, port)) {
-            socket.getOutputStream()
-                    .write(Json.utf8("GET / HTTP/1.1\r\nHost: " + name("11.1.1.1") + "\r\n\r\n"));
+            socket.getOutputStream().write(Json.utf8("GET / HTTP/1.1\r\nHost: " + name("11.1.1.1") + "\r\n\r\n"));
             return Objects.requireNonNullElse(
-                    new BufferedReader(
-                                    new InputStreamReader(
-                                            socket.getInputStream(), StandardCharsets.UTF_8))
+                    new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))
                             .readLine(),
                     "");
         } catch (IOException e) {
@@ -177,15 +164,12 @@ final class EgressScenario extends XrayFixture {
 
     private InboundConfig inbound(String id, int port, EgressPolicy policy) {
         InboundConfig plain = inbound(id, port);
-        List<NodeAddress> nodes =
-                Stream.of(OWN, NODE, name("11.8.8.8"), "10.9.9.9")
-                        .map(
-                                host ->
-                                        NodeAddress.newBuilder()
-                                                .setHost(host)
-                                                .addPublicPorts(AddressEcho.PUBLIC_PORT)
-                                                .build())
-                        .toList();
+        List<NodeAddress> nodes = Stream.of(OWN, NODE, name("11.8.8.8"), "10.9.9.9")
+                .map(host -> NodeAddress.newBuilder()
+                        .setHost(host)
+                        .addPublicPorts(AddressEcho.PUBLIC_PORT)
+                        .build())
+                .toList();
         return new InboundConfig(
                 id,
                 plain.protocol(),

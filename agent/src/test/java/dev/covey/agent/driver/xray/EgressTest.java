@@ -11,8 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@link EgressScenario} in namespaces where a neighbour answers on every address. */
 final class EgressTest {
-    private static final String NETWORK =
-            """
+    private static final String NETWORK = """
             set -e
             for file in hosts resolv.conf; do : >$file; mount --bind $file /etc/$file; done
             echo nameserver 127.0.0.1 >/etc/resolv.conf
@@ -31,32 +30,32 @@ final class EgressTest {
             "$@" dev.covey.agent.driver.xray.EgressScenario
             """;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void usersReachTheInternetAndNothingElse() throws Exception {
         assumeTrue("root".equals(System.getProperty("user.name")), "namespaces need root");
         var _ = RealCore.xray();
         Path log = directory.resolve("log");
-        Process process =
-                new ProcessBuilder(
-                                "unshare",
-                                "-nmp",
-                                "--kill-child",
-                                "--mount-proc",
-                                "sh",
-                                "-c",
-                                NETWORK,
-                                "sh",
-                                System.getProperty("java.home") + "/bin/java",
-                                "-XX:TieredStopAtLevel=1",
-                                "-XX:-UsePerfData",
-                                "-cp",
-                                System.getProperty("java.class.path"))
-                        .directory(directory.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile())
-                        .start();
+        Process process = new ProcessBuilder(
+                        "unshare",
+                        "-nmp",
+                        "--kill-child",
+                        "--mount-proc",
+                        "sh",
+                        "-c",
+                        NETWORK,
+                        "sh",
+                        System.getProperty("java.home") + "/bin/java",
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:-UsePerfData",
+                        "-cp",
+                        System.getProperty("java.class.path"))
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
         try {
             boolean passed = process.waitFor(5, TimeUnit.MINUTES) && process.exitValue() == 0;
             assertThat(passed).as(Files.readString(log)).isTrue();

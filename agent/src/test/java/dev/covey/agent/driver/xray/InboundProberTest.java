@@ -33,29 +33,24 @@ final class InboundProberTest extends XrayFixture {
     @Test
     void onlyACompleteHandshakeAndRequestPassAndNothingIsCounted() throws Exception {
         ProbeTarget good = target(open());
-        List<ProbeTarget> targets =
-                List.of(
-                        good,
-                        good.toBuilder().setInbound("closed").setPort(RealCore.freePort()).build(),
-                        good.toBuilder().setInbound("only-tls").setPort(lab.site().port()).build(),
-                        good.toBuilder()
-                                .setInbound("wrong-user")
-                                .setCredential(TWO)
-                                .setOwn(true)
-                                .build());
+        List<ProbeTarget> targets = List.of(
+                good,
+                good.toBuilder()
+                        .setInbound("closed")
+                        .setPort(RealCore.freePort())
+                        .build(),
+                good.toBuilder()
+                        .setInbound("only-tls")
+                        .setPort(lab.site().port())
+                        .build(),
+                good.toBuilder()
+                        .setInbound("wrong-user")
+                        .setCredential(TWO)
+                        .setOwn(true)
+                        .build());
         try (InboundProber prober = prober(xray, "long-path-".repeat(10))) {
             awaitOutcomes(
-                    prober,
-                    targets,
-                    Map.of(
-                            "a",
-                            PASSED,
-                            "closed",
-                            FAILED,
-                            "only-tls",
-                            FAILED,
-                            "wrong-user",
-                            FAILED));
+                    prober, targets, Map.of("a", PASSED, "closed", FAILED, "only-tls", FAILED, "wrong-user", FAILED));
         }
         TrafficReading reading = driver.read().orElseThrow();
         assertThat(reading.users()).isEmpty();
@@ -63,8 +58,7 @@ final class InboundProberTest extends XrayFixture {
                 .singleElement()
                 .matches(load -> load.users().isEmpty());
         assertThat(ProcessHandle.current().descendants())
-                .noneMatch(
-                        process -> process.info().commandLine().orElse("").contains("long-path-"));
+                .noneMatch(process -> process.info().commandLine().orElse("").contains("long-path-"));
     }
 
     @Test
@@ -74,8 +68,7 @@ final class InboundProberTest extends XrayFixture {
             awaitOutcomes(prober, own, Map.of("a", PASSED));
             lab.site().close();
             awaitOutcomes(prober, own, Map.of("a", SITE_DOWN));
-            try (var _ =
-                    new ServerSocket(lab.site().port(), 50, InetAddress.getLoopbackAddress())) {
+            try (var _ = new ServerSocket(lab.site().port(), 50, InetAddress.getLoopbackAddress())) {
                 awaitOutcomes(prober, own, Map.of("a", SITE_DOWN));
             }
         }
@@ -125,18 +118,11 @@ final class InboundProberTest extends XrayFixture {
                 .build();
     }
 
-    private void awaitOutcomes(
-            InboundProber prober, List<ProbeTarget> targets, Map<String, ProbeOutcome> expected) {
-        await().atMost(LONG.multipliedBy(2))
-                .untilAsserted(
-                        () -> {
-                            CompletableFuture<ProbeReport> answer = new CompletableFuture<>();
-                            prober.start(
-                                    ProbeRequest.newBuilder().addAllTargets(targets).build(),
-                                    answer::complete);
-                            assertThat(answer.get().getOutcomesMap())
-                                    .as("%s", report.current())
-                                    .isEqualTo(expected);
-                        });
+    private void awaitOutcomes(InboundProber prober, List<ProbeTarget> targets, Map<String, ProbeOutcome> expected) {
+        await().atMost(LONG.multipliedBy(2)).untilAsserted(() -> {
+            CompletableFuture<ProbeReport> answer = new CompletableFuture<>();
+            prober.start(ProbeRequest.newBuilder().addAllTargets(targets).build(), answer::complete);
+            assertThat(answer.get().getOutcomesMap()).as("%s", report.current()).isEqualTo(expected);
+        });
     }
 }

@@ -23,21 +23,17 @@ final class MasqueradeRelayTest extends XrayFixture {
         assertThat(passes(dial(port), "other.example.com")).isFalse();
 
         // A hello that a busy machine sends late does not pass, so this tries again.
-        await().atMost(LONG)
-                .ignoreExceptions()
-                .untilAsserted(
-                        () -> {
-                            try (SSLSocket stranger = TlsSite.over(dial(port), "localhost")) {
-                                assertThat(stranger.getSession().getPeerPrincipal().getName())
-                                        .isEqualTo("CN=www.example.com");
-                                echo(stranger, 200_000);
-                                long begun = System.nanoTime();
-                                echo(stranger, 100_000);
-                                assertThat(100_000 * 1e9 / (System.nanoTime() - begun))
-                                        .as("bytes per second")
-                                        .isLessThan(100_000);
-                            }
-                        });
+        await().atMost(LONG).ignoreExceptions().untilAsserted(() -> {
+            try (SSLSocket stranger = TlsSite.over(dial(port), "localhost")) {
+                assertThat(stranger.getSession().getPeerPrincipal().getName()).isEqualTo("CN=www.example.com");
+                echo(stranger, 200_000);
+                long begun = System.nanoTime();
+                echo(stranger, 100_000);
+                assertThat(100_000 * 1e9 / (System.nanoTime() - begun))
+                        .as("bytes per second")
+                        .isLessThan(100_000);
+            }
+        });
     }
 
     @Test
@@ -48,7 +44,8 @@ final class MasqueradeRelayTest extends XrayFixture {
                 VpnClient user = client(inbound("a", slowLink.getLocalPort()), ONE)) {
             tasks.execute(() -> forwardLate(slowLink, inbound.port()));
             assertThat(user.works(lab.echo().port())).isTrue();
-            assertThat(passes(dial(slowLink.getLocalPort()), "other.example.com")).isFalse();
+            assertThat(passes(dial(slowLink.getLocalPort()), "other.example.com"))
+                    .isFalse();
         }
     }
 

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Two machines, made of network namespaces, behind one address of a router: as a server sees the
- * people of one house. Needs root.
+ * Two machines, made of network namespaces, behind one address of a router: as a server sees the people of one house.
+ * Needs root.
  */
 final class NatFixture implements AutoCloseable {
 
@@ -22,33 +22,24 @@ final class NatFixture implements AutoCloseable {
     private final List<Process> processes = new ArrayList<>();
 
     NatFixture() throws IOException {
-        assumeTrue(
-                "root".equals(System.getProperty("user.name")),
-                "skipped: network namespaces need root");
-        assumeTrue(
-                Stream.of("ip", "nft", "curl").allMatch(NatFixture::onPath),
-                "skipped: needs ip, nft and curl");
+        assumeTrue("root".equals(System.getProperty("user.name")), "skipped: network namespaces need root");
+        assumeTrue(Stream.of("ip", "nft", "curl").allMatch(NatFixture::onPath), "skipped: needs ip, nft and curl");
         assumeTrue(run("ip", "netns", "add", router()) == 0, "skipped: no network namespaces here");
         link(name + "r", SERVER + "/24", router(), "uplink", "10.213.7.2/24");
         machine("a", "10.213.8");
         machine("b", "10.213.9");
         must(inside(router(), "sysctl", "-qw", "net.ipv4.ip_forward=1"));
         must(inside(router(), "nft", "add table ip nat"));
-        must(
-                inside(
-                        router(),
-                        "nft",
-                        "add chain ip nat out { type nat hook postrouting priority 100 ; }"));
+        must(inside(router(), "nft", "add chain ip nat out { type nat hook postrouting priority 100 ; }"));
         must(inside(router(), "nft", "add rule ip nat out oifname uplink masquerade"));
     }
 
     /** Starts a program on machine {@code a} or {@code b}; it ends with the lab. */
     Process start(String machine, Path output, String... command) throws IOException {
-        Process process =
-                new ProcessBuilder(inside(name + machine, command))
-                        .redirectErrorStream(true)
-                        .redirectOutput(output.toFile())
-                        .start();
+        Process process = new ProcessBuilder(inside(name + machine, command))
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
         processes.add(process);
         return process;
     }
@@ -70,21 +61,20 @@ final class NatFixture implements AutoCloseable {
     private void machine(String letter, String net) throws IOException {
         must(List.of("ip", "netns", "add", name + letter));
         String near = name + letter;
-        must(
-                List.of(
-                        "ip",
-                        "link",
-                        "add",
-                        near,
-                        "netns",
-                        router(),
-                        "type",
-                        "veth",
-                        "peer",
-                        "name",
-                        "uplink",
-                        "netns",
-                        name + letter));
+        must(List.of(
+                "ip",
+                "link",
+                "add",
+                near,
+                "netns",
+                router(),
+                "type",
+                "veth",
+                "peer",
+                "name",
+                "uplink",
+                "netns",
+                name + letter));
         must(inside(router(), "ip", "addr", "add", net + ".1/24", "dev", near));
         must(inside(router(), "ip", "link", "set", near, "up"));
         must(inside(name + letter, "ip", "addr", "add", net + ".2/24", "dev", "uplink"));
@@ -93,12 +83,8 @@ final class NatFixture implements AutoCloseable {
         must(inside(name + letter, "ip", "route", "add", "default", "via", net + ".1"));
     }
 
-    private void link(String here, String address, String namespace, String there, String far)
-            throws IOException {
-        must(
-                List.of(
-                        "ip", "link", "add", here, "type", "veth", "peer", "name", there, "netns",
-                        namespace));
+    private void link(String here, String address, String namespace, String there, String far) throws IOException {
+        must(List.of("ip", "link", "add", here, "type", "veth", "peer", "name", there, "netns", namespace));
         must(List.of("ip", "addr", "add", address, "dev", here));
         must(List.of("ip", "link", "set", here, "up"));
         must(inside(namespace, "ip", "addr", "add", far, "dev", there));

@@ -36,9 +36,8 @@ final class RealCore {
 
     private static Optional<Path> program(String variable, String name) {
         Stream<Path> named = Stream.ofNullable(System.getenv(variable)).map(Path::of);
-        Stream<Path> onPath =
-                Arrays.stream(System.getenv("PATH").split(File.pathSeparator, -1))
-                        .map(directory -> Path.of(directory, name));
+        Stream<Path> onPath = Arrays.stream(System.getenv("PATH").split(File.pathSeparator, -1))
+                .map(directory -> Path.of(directory, name));
         return Stream.concat(named, onPath).filter(Files::isExecutable).findFirst();
     }
 }

@@ -30,7 +30,8 @@ final class SharedAddressTest {
     private static final String TWO = "22222222-2222-4222-8222-222222222222";
     private static final int SOCKS = 1080;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void ofTwoMachinesBehindOneAddressOneIsCutAndTheOthersDownloadGoesOn() throws Exception {
@@ -42,16 +43,15 @@ final class SharedAddressTest {
         try (NatFixture lab = new NatFixture();
                 TlsSite site = new TlsSite(directory)) {
             HttpServer source = endless();
-            InboundConfig inbound =
-                    new InboundConfig(
-                            "a",
-                            "vlessReality",
-                            RealCore.freePort(),
-                            new HostPort("localhost", site.port()),
-                            false,
-                            keys.privateKey(),
-                            List.of("ab12"),
-                            XrayFixture.allowing(NatFixture.SERVER));
+            InboundConfig inbound = new InboundConfig(
+                    "a",
+                    "vlessReality",
+                    RealCore.freePort(),
+                    new HostPort("localhost", site.port()),
+                    false,
+                    keys.privateKey(),
+                    List.of("ab12"),
+                    XrayFixture.allowing(NatFixture.SERVER));
             driver.ensureRunning();
             driver.open(inbound, Map.of(1L, ONE, 2L, TWO));
             Process one = download(lab, "a", xray, profile(inbound, keys, ONE), source);
@@ -71,18 +71,11 @@ final class SharedAddressTest {
         }
     }
 
-    private Process download(
-            NatFixture lab, String machine, Path xray, VpnClient.Profile profile, HttpServer source)
+    private Process download(NatFixture lab, String machine, Path xray, VpnClient.Profile profile, HttpServer source)
             throws IOException {
         Path config = directory.resolve(machine + ".json");
         Files.write(config, Json.bytes(VpnClient.xrayConfig(profile, SOCKS)));
-        lab.start(
-                machine,
-                directory.resolve(machine + ".log"),
-                xray.toString(),
-                "run",
-                "-config",
-                config.toString());
+        lab.start(machine, directory.resolve(machine + ".log"), xray.toString(), "run", "-config", config.toString());
         return lab.start(
                 machine,
                 directory.resolve(machine + ".curl"),
@@ -106,8 +99,7 @@ final class SharedAddressTest {
         await().atMost(LONG).until(() -> Files.exists(file) && Files.size(file) > before + 100_000);
     }
 
-    private static VpnClient.Profile profile(
-            InboundConfig inbound, TestRealityKeys keys, String credential) {
+    private static VpnClient.Profile profile(InboundConfig inbound, TestRealityKeys keys, String credential) {
         return new VpnClient.Profile(
                 NatFixture.SERVER,
                 inbound.port(),
@@ -121,20 +113,18 @@ final class SharedAddressTest {
     private static HttpServer endless() throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(0), 0);
         server.setExecutor(task -> Thread.ofVirtual().start(task));
-        server.createContext(
-                "/",
-                exchange -> {
-                    exchange.sendResponseHeaders(200, 0);
-                    byte[] piece = new byte[10_000];
-                    try (OutputStream out = exchange.getResponseBody()) {
-                        while (!Thread.currentThread().isInterrupted()) {
-                            out.write(piece);
-                            TaskRunner.pause(Duration.ofMillis(10));
-                        }
-                    } catch (IOException e) {
-                        // The reader is gone.
-                    }
-                });
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            byte[] piece = new byte[10_000];
+            try (OutputStream out = exchange.getResponseBody()) {
+                while (!Thread.currentThread().isInterrupted()) {
+                    out.write(piece);
+                    TaskRunner.pause(Duration.ofMillis(10));
+                }
+            } catch (IOException e) {
+                // The reader is gone.
+            }
+        });
         server.start();
         return server;
     }

@@ -14,8 +14,7 @@ record TestRealityKeys(String privateKey, String publicKey) {
     static TestRealityKeys make() throws GeneralSecurityException {
         KeyPair pair = KeyPairGenerator.getInstance("X25519").generateKeyPair();
         byte[] scalar = ((XECPrivateKey) pair.getPrivate()).getScalar().orElseThrow();
-        return new TestRealityKeys(
-                text(scalar), text(little(((XECPublicKey) pair.getPublic()).getU())));
+        return new TestRealityKeys(text(scalar), text(little(((XECPublicKey) pair.getPublic()).getU())));
     }
 
     private static byte[] little(BigInteger number) {

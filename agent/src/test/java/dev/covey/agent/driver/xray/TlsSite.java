@@ -31,11 +31,8 @@ final class TlsSite implements AutoCloseable {
     private final SSLServerSocket server;
 
     TlsSite(Path directory) throws IOException, GeneralSecurityException, InterruptedException {
-        server =
-                (SSLServerSocket)
-                        context(directory)
-                                .getServerSocketFactory()
-                                .createServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        server = (SSLServerSocket)
+                context(directory).getServerSocketFactory().createServerSocket(0, 50, InetAddress.getLoopbackAddress());
         SSLParameters parameters = server.getSSLParameters();
         parameters.setApplicationProtocols(new String[] {"h2", "http/1.1"});
         server.setSSLParameters(parameters);
@@ -49,28 +46,27 @@ final class TlsSite implements AutoCloseable {
             return shared;
         }
         Path store = directory.resolve("site.p12");
-        Process keytool =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "keytool")
-                                        .toString(),
-                                "-genkeypair",
-                                "-keyalg",
-                                "EC",
-                                "-groupname",
-                                "secp256r1",
-                                "-dname",
-                                "CN=www.example.com",
-                                "-ext",
-                                "san=dns:www.example.com",
-                                "-alias",
-                                "site",
-                                "-storepass",
-                                PASSWORD,
-                                "-keystore",
-                                store.toString())
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .start();
+        Process keytool = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "keytool")
+                                .toString(),
+                        "-genkeypair",
+                        "-keyalg",
+                        "EC",
+                        "-groupname",
+                        "secp256r1",
+                        "-dname",
+                        "CN=www.example.com",
+                        "-ext",
+                        "san=dns:www.example.com",
+                        "-alias",
+                        "site",
+                        "-storepass",
+                        PASSWORD,
+                        "-keystore",
+                        store.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
         if (keytool.waitFor() != 0) {
             throw new IOException("no certificate for the site");
         }
@@ -120,8 +116,7 @@ final class TlsSite implements AutoCloseable {
     static SSLSocket over(Socket socket, String name) throws IOException, GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLSv1.3");
         context.init(null, new TrustManager[] {new Anybody()}, null);
-        SSLSocket tls =
-                (SSLSocket) context.getSocketFactory().createSocket(socket, name, 443, true);
+        SSLSocket tls = (SSLSocket) context.getSocketFactory().createSocket(socket, name, 443, true);
         SSLParameters parameters = tls.getSSLParameters();
         parameters.setServerNames(List.of(new SNIHostName(name)));
         tls.setSSLParameters(parameters);

@@ -67,8 +67,7 @@ final class XrayDriverTest extends XrayFixture {
         InboundConfig inbound = inbound("a", RealCore.freePort());
         driver.open(inbound, Map.of(1L, ONE));
         try (VpnClient client = client(inbound, ONE);
-                SSLSocket inner =
-                        TlsSite.over(client.connect(lab.site().port()), "www.example.com")) {
+                SSLSocket inner = TlsSite.over(client.connect(lab.site().port()), "www.example.com")) {
             echo(inner, 500_000);
             echo(inner, 500_000);
             await().atMost(LONG).until(() -> counted(1).down() > 1_000_000);
@@ -84,16 +83,15 @@ final class XrayDriverTest extends XrayFixture {
         int port = RealCore.freePort();
         InboundConfig before = inbound("a", port);
         driver.open(before, Map.of(1L, ONE));
-        InboundConfig after =
-                new InboundConfig(
-                        "a",
-                        before.protocol(),
-                        port,
-                        before.masquerade(),
-                        true,
-                        before.privateKey(),
-                        List.of("beef"),
-                        allowing("127.0.0.1"));
+        InboundConfig after = new InboundConfig(
+                "a",
+                before.protocol(),
+                port,
+                before.masquerade(),
+                true,
+                before.privateKey(),
+                List.of("beef"),
+                allowing("127.0.0.1"));
         try (VpnClient old = client(before, ONE);
                 Socket living = old.connect(lab.echo().port())) {
             echo(living, 1_000);
@@ -107,8 +105,7 @@ final class XrayDriverTest extends XrayFixture {
             assertCut(living);
         }
         assertThat(driver.ensureRunning()).isEqualTo(core);
-        assertThat(driver.served())
-                .isEqualTo(Map.of("a", new VpnDriver.Served(after.fingerprint(), Map.of())));
+        assertThat(driver.served()).isEqualTo(Map.of("a", new VpnDriver.Served(after.fingerprint(), Map.of())));
     }
 
     @Test
@@ -136,16 +133,15 @@ final class XrayDriverTest extends XrayFixture {
     void torrentsAreBlockedWhereTheInboundSaysSo() throws Exception {
         driver.ensureRunning();
         InboundConfig open = inbound("a", RealCore.freePort());
-        InboundConfig blocking =
-                new InboundConfig(
-                        "b",
-                        open.protocol(),
-                        RealCore.freePort(),
-                        open.masquerade(),
-                        true,
-                        open.privateKey(),
-                        open.shortIds(),
-                        allowing("127.0.0.1"));
+        InboundConfig blocking = new InboundConfig(
+                "b",
+                open.protocol(),
+                RealCore.freePort(),
+                open.masquerade(),
+                true,
+                open.privateKey(),
+                open.shortIds(),
+                allowing("127.0.0.1"));
         driver.open(open, Map.of(1L, ONE));
         driver.open(blocking, Map.of(1L, ONE));
         byte[] handshake = new byte[68];
@@ -159,15 +155,13 @@ final class XrayDriverTest extends XrayFixture {
             assertThat(passes.getInputStream().readNBytes(68)).isEqualTo(handshake);
             // The core inspects only what arrives right after the connection, and a busy
             // machine may send later.
-            await().atMost(Duration.ofMinutes(1))
-                    .until(
-                            () -> {
-                                try (Socket stopped = blocked.connect(lab.echo().port())) {
-                                    stopped.setSoTimeout(2_000);
-                                    stopped.getOutputStream().write(handshake);
-                                    return read(stopped) < 0;
-                                }
-                            });
+            await().atMost(Duration.ofMinutes(1)).until(() -> {
+                try (Socket stopped = blocked.connect(lab.echo().port())) {
+                    stopped.setSoTimeout(2_000);
+                    stopped.getOutputStream().write(handshake);
+                    return read(stopped) < 0;
+                }
+            });
             assertThat(blocked.works(lab.echo().port())).isTrue();
         }
     }
@@ -176,16 +170,15 @@ final class XrayDriverTest extends XrayFixture {
     void aSiteMayBeNamedByItsAddress() throws Exception {
         driver.ensureRunning();
         InboundConfig named = inbound("a", RealCore.freePort());
-        InboundConfig inbound =
-                new InboundConfig(
-                        "a",
-                        named.protocol(),
-                        named.port(),
-                        new HostPort("127.0.0.1", lab.site().port()),
-                        false,
-                        named.privateKey(),
-                        named.shortIds(),
-                        allowing("127.0.0.1"));
+        InboundConfig inbound = new InboundConfig(
+                "a",
+                named.protocol(),
+                named.port(),
+                new HostPort("127.0.0.1", lab.site().port()),
+                false,
+                named.privateKey(),
+                named.shortIds(),
+                allowing("127.0.0.1"));
         driver.open(inbound, Map.of(1L, ONE));
         for (VpnClient each : clients(inbound, ONE)) {
             try (VpnClient client = each) {

@@ -25,16 +25,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The real core between a site, an echo server and real clients; skipped where there is no core.
- */
+/** The real core between a site, an echo server and real clients; skipped where there is no core. */
 abstract class XrayFixture {
 
     static final Duration LONG = Duration.ofSeconds(30);
     static final String ONE = "11111111-1111-4111-8111-111111111111";
     static final String TWO = "22222222-2222-4222-8222-222222222222";
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     final TaskRunner tasks = new TaskRunner("test");
     final Path xray = RealCore.xray();
@@ -98,10 +97,7 @@ abstract class XrayFixture {
         if (RealCore.singBox().isEmpty()) {
             return List.of(own);
         }
-        return List.of(
-                own,
-                VpnClient.singBox(
-                        RealCore.singBox().get(), directory, profile(inbound, credential)));
+        return List.of(own, VpnClient.singBox(RealCore.singBox().get(), directory, profile(inbound, credential)));
     }
 
     VpnClient client(InboundConfig inbound, String credential) throws IOException {
@@ -129,17 +125,14 @@ abstract class XrayFixture {
     static void echo(Socket socket, int size) throws IOException {
         byte[] sent = new byte[size];
         new Random(size).nextBytes(sent);
-        Thread writer =
-                Thread.ofVirtual()
-                        .start(
-                                () -> {
-                                    try {
-                                        socket.getOutputStream().write(sent);
-                                        socket.getOutputStream().flush();
-                                    } catch (IOException e) {
-                                        // The reader will miss it.
-                                    }
-                                });
+        Thread writer = Thread.ofVirtual().start(() -> {
+            try {
+                socket.getOutputStream().write(sent);
+                socket.getOutputStream().flush();
+            } catch (IOException e) {
+                // The reader will miss it.
+            }
+        });
         assertThat(socket.getInputStream().readNBytes(size)).isEqualTo(sent);
         assertThat(writer).isNotNull();
     }

@@ -15,23 +15,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class DockerClientWarmupTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private int rehearsed(Path socket) {
         HostsFiles files = new HostsFiles("n", directory.resolve("names"));
         try (TaskRunner tasks = new TaskRunner("test")) {
             HostPrograms programs = new HostPrograms("");
             VolumeStore volumes =
-                    new VolumeStore(
-                            "node",
-                            socket.resolveSibling("volumes"),
-                            programs,
-                            IdGenerator.secure());
-            var storage =
-                    new DockerEngine.Storage(
-                            socket.resolveSibling("containers"),
-                            volumes,
-                            new VolumeMounts(volumes, programs, tasks));
+                    new VolumeStore("node", socket.resolveSibling("volumes"), programs, IdGenerator.secure());
+            var storage = new DockerEngine.Storage(
+                    socket.resolveSibling("containers"), volumes, new VolumeMounts(volumes, programs, tasks));
             return DockerClientWarmup.run(socket, files, storage, tasks, Clock.system());
         }
     }

@@ -7,14 +7,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Computes the desired size of an elastic cluster from its load. Pure: the same history gives the
- * same answer.
+ * Computes the desired size of an elastic cluster from its load. Pure: the same history gives the same answer.
  *
- * <p>The two thresholds of a cluster are a band, and the number aims at its middle, so that neither
- * of them is met after a change; at constant load the number never moves twice. What it does when
- * there is less to do follows the Horizontal Pod Autoscaler of Kubernetes: of all numbers that were
- * right within the last five minutes, the highest counts. That fewer instances must be able to
- * carry the load is Azure's rule for scale sets.
+ * <p>The two thresholds of a cluster are a band, and the number aims at its middle, so that neither of them is met
+ * after a change; at constant load the number never moves twice. What it does when there is less to do follows the
+ * Horizontal Pod Autoscaler of Kubernetes: of all numbers that were right within the last five minutes, the highest
+ * counts. That fewer instances must be able to carry the load is Azure's rule for scale sets.
  */
 public record Autoscaler(ScalingPolicy scale) {
 
@@ -60,9 +58,7 @@ public record Autoscaler(ScalingPolicy scale) {
     public Decision decide(int size, List<LoadSample> history, Duration sinceShrunk) {
         int within = scale.clamp(size);
         if (within != size) {
-            return new Decision(
-                    within,
-                    "Its size must be between %d and %d.".formatted(scale.least(), scale.most()));
+            return new Decision(within, "Its size must be between %d and %d.".formatted(scale.least(), scale.most()));
         }
         List<LoadSample> lately = lately(history);
         double heard = lately.stream().mapToInt(LoadSample::heard).sum();
@@ -71,20 +67,16 @@ public record Autoscaler(ScalingPolicy scale) {
             return new Decision(size, "There are not enough load metrics yet.");
         }
         double share = lately.stream().mapToDouble(LoadSample::work).sum() / heard;
-        return share > scale.growAbove()
-                ? scaleOut(size, share, lately)
-                : scaleIn(size, share, history, sinceShrunk);
+        return share > scale.growAbove() ? scaleOut(size, share, lately) : scaleIn(size, share, history, sinceShrunk);
     }
 
     /** Returns the last 30 seconds of samples, or only the latest during a spike. */
     private List<LoadSample> lately(List<LoadSample> history) {
         List<LoadSample> lately =
                 history.stream().filter(l -> l.ago().compareTo(LATELY) <= 0).toList();
-        boolean rushed =
-                !lately.isEmpty()
-                        && lately.getLast().heard() > lately.getLast().silent()
-                        && lately.getLast().share()
-                                >= Math.min(PANIC_THRESHOLD, 2 * targetUtilization());
+        boolean rushed = !lately.isEmpty()
+                && lately.getLast().heard() > lately.getLast().silent()
+                && lately.getLast().share() >= Math.min(PANIC_THRESHOLD, 2 * targetUtilization());
         if (rushed) {
             return List.of(lately.getLast());
         }
@@ -95,28 +87,20 @@ public record Autoscaler(ScalingPolicy scale) {
         double work = lately.stream().mapToDouble(LoadSample::work).average().orElse(0);
         int most = size + Math.max(AT_LEAST_MORE, size);
         int wanted = scale.clamp(Math.clamp(needed(work), size, most));
-        String busy =
-                "Its instances are %s busy, more than %s"
-                        .formatted(percent(share), percent(scale.growAbove()));
+        String busy = "Its instances are %s busy, more than %s".formatted(percent(share), percent(scale.growAbove()));
         return wanted > size
                 ? new Decision(wanted, busy + ".")
                 : new Decision(
                         size,
-                        size == scale.most()
-                                ? busy + "; it is at its maximum size."
-                                : busy + "; more are starting.");
+                        size == scale.most() ? busy + "; it is at its maximum size." : busy + "; more are starting.");
     }
 
-    private Decision scaleIn(
-            int size, double share, List<LoadSample> history, Duration sinceShrunk) {
-        if (history.stream()
-                .anyMatch(
-                        load ->
-                                load.waiting() > 0
-                                        && load.ago().compareTo(BETWEEN_REMOVALS) <= 0)) {
+    private Decision scaleIn(int size, double share, List<LoadSample> history, Duration sinceShrunk) {
+        if (history.stream().anyMatch(load -> load.waiting() > 0 && load.ago().compareTo(BETWEEN_REMOVALS) <= 0)) {
             return new Decision(size, "Requests are waiting in its instances.");
         }
-        int needed = scale.clamp(history.stream().mapToInt(this::neededThen).max().orElse(size));
+        int needed =
+                scale.clamp(history.stream().mapToInt(this::neededThen).max().orElse(size));
         double work = history.getLast().work() + history.getLast().silent() * targetUtilization();
         boolean spare = size > FEW && work / (size - 1) < targetUtilization() * CLEARLY;
         if (needed >= size || !(share < scale.shrinkBelow() || spare)) {
@@ -125,15 +109,11 @@ public record Autoscaler(ScalingPolicy scale) {
         if (history.getFirst().ago().compareTo(WINDOW.minus(LATELY)) < 0
                 || sinceShrunk.compareTo(BETWEEN_REMOVALS) < 0) {
             return new Decision(
-                    size,
-                    "Its instances are %s busy; it will scale in if that lasts."
-                            .formatted(percent(share)));
+                    size, "Its instances are %s busy; it will scale in if that lasts.".formatted(percent(share)));
         }
         int next = Math.max(needed, size - Math.max(1, size / REMOVED_AT_ONCE));
         return new Decision(
-                next,
-                "For five minutes, %s would have been enough."
-                        .formatted(PluralForms.count(needed, "instance")));
+                next, "For five minutes, %s would have been enough.".formatted(PluralForms.count(needed, "instance")));
     }
 
     /** Counts instances without metrics at target utilization, so they never trigger a scale-in. */

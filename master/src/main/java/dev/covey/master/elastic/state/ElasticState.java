@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How an elastic cluster is and what is being done about it, in the row {@code e/elastic/ID}. All
- * times are cluster time.
+ * How an elastic cluster is and what is being done about it, in the row {@code e/elastic/ID}. All times are cluster
+ * time.
  *
  * @param size how many instances are wanted now
  * @param decisions about the size, the latest last; at most 20
@@ -91,8 +91,7 @@ public record ElasticState(
                 0,
                 Map.of(),
                 Map.of(),
-                new ClusterStatus(
-                        ClusterStatus.State.PROVISIONING, "It was just created.", List.of()),
+                new ClusterStatus(ClusterStatus.State.PROVISIONING, "It was just created.", List.of()),
                 0,
                 Optional.empty(),
                 SpreadState.NONE);
@@ -126,38 +125,16 @@ public record ElasticState(
         all.add(decision);
         List<Decision> kept = all.subList(Math.max(0, all.size() - MAX_DECISIONS), all.size());
         return new ElasticState(
-                decision.to(),
-                kept,
-                last,
-                proven,
-                refused,
-                leaving,
-                seen,
-                status,
-                answering,
-                refusal,
-                spread);
+                decision.to(), kept, last, proven, refused, leaving, seen, status, answering, refusal, spread);
     }
 
     /** Returns a copy that records the roll-back of a version. */
     public ElasticState rolledBack(int version, Refusal why) {
         return new ElasticState(
-                size,
-                decisions,
-                last,
-                proven,
-                version,
-                leaving,
-                seen,
-                status,
-                answering,
-                Optional.of(why),
-                spread);
+                size, decisions, last, proven, version, leaving, seen, status, answering, Optional.of(why), spread);
     }
 
-    /**
-     * Returns the time of the last scale-out or scale-in; {@code Instant.EPOCH} if there was none.
-     */
+    /** Returns the time of the last scale-out or scale-in; {@code Instant.EPOCH} if there was none. */
     public Instant lastChange(boolean grown) {
         return decisions.reversed().stream()
                 .filter(d -> d.to() > d.from() == grown)

@@ -8,10 +8,7 @@ import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Startup scripts, labels and operation types for elastic workers: instances that join this cluster
- * as workers.
- */
+/** Startup scripts, labels and operation types for elastic workers: instances that join this cluster as workers. */
 public final class ElasticWorkerSetup {
 
     /** The label, on a node and its inbound, that holds the instance's id. */
@@ -20,9 +17,7 @@ public final class ElasticWorkerSetup {
     /** The operation type that joins an instance and puts it into service. */
     public static final String JOINS = "elastic-worker-joins";
 
-    /**
-     * The operation type that drains an elastic worker, or removes it once its instance is gone.
-     */
+    /** The operation type that drains an elastic worker, or removes it once its instance is gone. */
     public static final String LEAVES = "elastic-worker-leaves";
 
     /** The parameter of both with the instance's id. */
@@ -38,12 +33,10 @@ public final class ElasticWorkerSetup {
     public static final String LINE = "COVEY_JOIN";
 
     /** Joins on first start; afterwards runs the existing node. */
-    public static final List<String> COMMAND =
-            List.of(
-                    "/bin/sh",
-                    "-c",
-                    "if [ -e /var/lib/covey/node.json ]; then exec /opt/covey/bin/covey server; fi;"
-                            + " eval \"$COVEY_JOIN\"");
+    public static final List<String> COMMAND = List.of(
+            "/bin/sh",
+            "-c",
+            "if [ -e /var/lib/covey/node.json ]; then exec /opt/covey/bin/covey server; fi;" + " eval \"$COVEY_JOIN\"");
 
     private ElasticWorkerSetup() {}
 
@@ -53,8 +46,7 @@ public final class ElasticWorkerSetup {
     }
 
     /** The node that an instance has become. */
-    public static Optional<Resource<NodeSpec, NodeStatus>> node(
-            Resources resources, String instance) {
+    public static Optional<Resource<NodeSpec, NodeStatus>> node(Resources resources, String instance) {
         return resources.list(Type.NODE).stream()
                 .filter(node -> instance.equals(node.meta().labels().get(LABEL)))
                 .findFirst();

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Records that an elastic cluster may own a Heat stack, in the row {@code e/stack/ID}. Written
- * before anything is created in the cloud, and kept until the stack is deleted.
+ * Records that an elastic cluster may own a Heat stack, in the row {@code e/stack/ID}. Written before anything is
+ * created in the cloud, and kept until the stack is deleted.
  *
  * @param cloud the cloud's id
  * @param name the stack's name

@@ -69,14 +69,7 @@ public record ObservedStack(
     /** Returns a copy marked as failed that keeps the last observation. */
     public ObservedStack failed(String reason) {
         return new ObservedStack(
-                stack,
-                ObservedStack.State.FAILED,
-                reason,
-                balancer,
-                address,
-                domain,
-                bastion,
-                servers);
+                stack, ObservedStack.State.FAILED, reason, balancer, address, domain, bastion, servers);
     }
 
     /** The key of a cluster's row. */

@@ -10,8 +10,7 @@ import java.util.TreeMap;
  * The rebalancing state of an elastic cluster. It is stored so that the next master can continue.
  *
  * @param move the move in progress
- * @param avoided ids of workers on which a new instance recently failed, and until when they are
- *     chosen last
+ * @param avoided ids of workers on which a new instance recently failed, and until when they are chosen last
  */
 public record SpreadState(Optional<Move> move, Map<String, Instant> avoided) {
 

@@ -25,32 +25,25 @@ final class AutomaticRules {
     /** The section of rules for the network itself, which are the same in every configuration. */
     static final String NETWORK_SECTION = "network";
 
-    private static final List<FirewallRule> NETWORK =
-            Stream.of(
-                            neighborDiscovery(FirewallChain.NODE_IN),
-                            neighborDiscovery(FirewallChain.NODE_OUT),
-                            network("IGMP", "IN ACCEPT -p igmp"),
-                            network("IGMP", "OUT ACCEPT -p igmp"),
-                            network("DHCP", "IN ACCEPT -p udp -sport 67 -dport 68"),
-                            network("DHCP", "OUT ACCEPT -p udp -sport 68 -dport 67"),
-                            network("DHCP", "IN ACCEPT -p udp -dport 546 -dest fe80::/10"),
-                            network("DHCP", "OUT ACCEPT -p udp -sport 546 -dport 547"),
-                            network("DNS for containers", "IN DNS(ACCEPT) -i cvy-*"),
-                            network("DNS for containers", "IN DNS(ACCEPT) -i podman*"),
-                            network(
-                                    "DHCP for virtual machines",
-                                    "IN ACCEPT -i cvy-* -p udp -dport 67"),
-                            network(
-                                    "DHCP for virtual machines",
-                                    "OUT ACCEPT -i cvy-* -p udp -sport 67"))
-                    .flatMap(List::stream)
-                    .toList();
+    private static final List<FirewallRule> NETWORK = Stream.of(
+                    neighborDiscovery(FirewallChain.NODE_IN),
+                    neighborDiscovery(FirewallChain.NODE_OUT),
+                    network("IGMP", "IN ACCEPT -p igmp"),
+                    network("IGMP", "OUT ACCEPT -p igmp"),
+                    network("DHCP", "IN ACCEPT -p udp -sport 67 -dport 68"),
+                    network("DHCP", "OUT ACCEPT -p udp -sport 68 -dport 67"),
+                    network("DHCP", "IN ACCEPT -p udp -dport 546 -dest fe80::/10"),
+                    network("DHCP", "OUT ACCEPT -p udp -sport 546 -dport 547"),
+                    network("DNS for containers", "IN DNS(ACCEPT) -i cvy-*"),
+                    network("DNS for containers", "IN DNS(ACCEPT) -i podman*"),
+                    network("DHCP for virtual machines", "IN ACCEPT -i cvy-* -p udp -dport 67"),
+                    network("DHCP for virtual machines", "OUT ACCEPT -i cvy-* -p udp -sport 67"))
+            .flatMap(List::stream)
+            .toList();
 
     /** Instance rules match IPv4 addresses, so link-local IPv6 would bypass them. */
     static final FirewallRule NO_PRIVATE_IPV6 =
-            network("No IPv6 in private networks", "IN DROP -i cvy-* -source ::/0")
-                    .getFirst()
-                    .toBuilder()
+            network("No IPv6 in private networks", "IN DROP -i cvy-* -source ::/0").getFirst().toBuilder()
                     .setChain(FirewallChain.INSTANCE_IN)
                     .build();
 
@@ -63,12 +56,12 @@ final class AutomaticRules {
         this.inventory = inventory;
         Resources resources = inventory.resources();
         inbounds = resources.list(Type.INBOUND).stream().map(Resource::spec).toList();
-        balancers = resources.list(Type.LOAD_BALANCER).stream().map(Resource::spec).toList();
-        nodePorts =
-                resources.list(Type.NODE).stream()
-                        .map(node -> node.spec().ports())
-                        .distinct()
-                        .toList();
+        balancers =
+                resources.list(Type.LOAD_BALANCER).stream().map(Resource::spec).toList();
+        nodePorts = resources.list(Type.NODE).stream()
+                .map(node -> node.spec().ports())
+                .distinct()
+                .toList();
     }
 
     /** Returns the rules that precede the administrator's, and so cannot be overridden. */
@@ -83,30 +76,24 @@ final class AutomaticRules {
         outgoing.addAll(transfers);
         inbounds.forEach(inbound -> outgoing.add(inbound.port()));
         balancersOn(node)
-                .forEach(
-                        balancer ->
-                                balancer.members()
-                                        .forEach(member -> outgoing.add(member.at().port())));
+                .forEach(balancer -> balancer.members()
+                        .forEach(member -> outgoing.add(member.at().port())));
 
         String text = "Cluster traffic between nodes";
         List<FirewallRule> rules = new ArrayList<>(NETWORK);
         Stream.of(tcp(text, incoming), udp(text, tunnels))
-                .forEach(rule -> rules.add(rule.setSource(FirewallCompiler.NODES).build()));
-        Stream.of(tcp(text, outgoing), udp(text, tunnels))
                 .forEach(
-                        rule ->
-                                rules.add(
-                                        rule.setChain(FirewallChain.NODE_OUT)
-                                                .setDestination(FirewallCompiler.NODES)
-                                                .build()));
+                        rule -> rules.add(rule.setSource(FirewallCompiler.NODES).build()));
+        Stream.of(tcp(text, outgoing), udp(text, tunnels))
+                .forEach(rule -> rules.add(rule.setChain(FirewallChain.NODE_OUT)
+                        .setDestination(FirewallCompiler.NODES)
+                        .build()));
         return rules;
     }
 
     /** Returns the rules between the administrator's and the policy. */
     List<FirewallRule> services(
-            Resource<NodeSpec, NodeStatus> node,
-            List<JoinStringSpec> openJoins,
-            boolean dropsByDefault) {
+            Resource<NodeSpec, NodeStatus> node, List<JoinStringSpec> openJoins, boolean dropsByDefault) {
         NodeSpec spec = node.spec();
         List<Integer> https = List.of(spec.ports().https());
         List<FirewallRule.Builder> rules = new ArrayList<>();
@@ -134,25 +121,21 @@ final class AutomaticRules {
             openJoins.stream()
                     .map(JoinStringSpec::cidr)
                     .distinct()
-                    .forEach(
-                            cidr ->
-                                    rules.add(
-                                            tcp("Joining, while a join string is valid", https)
-                                                    .setSource(cidr)));
+                    .forEach(cidr -> rules.add(
+                            tcp("Joining, while a join string is valid", https).setSource(cidr)));
             inventory
                     .stableAddress()
                     .dnsZone()
                     .map(zone -> List.of(zone.port()))
-                    .ifPresent(
-                            port ->
-                                    rules.addAll(
-                                            List.of(tcp("DNS zone", port), udp("DNS zone", port))));
+                    .ifPresent(port -> rules.addAll(List.of(tcp("DNS zone", port), udp("DNS zone", port))));
         }
         return rules.stream().map(FirewallRule.Builder::build).toList();
     }
 
     List<LoadBalancerSpec> balancersOn(String node) {
-        return balancers.stream().filter(balancer -> balancer.node().equals(node)).toList();
+        return balancers.stream()
+                .filter(balancer -> balancer.node().equals(node))
+                .toList();
     }
 
     List<Integer> inboundPorts(String node) {
@@ -185,18 +168,20 @@ final class AutomaticRules {
 
     /** Includes multicast listener discovery, as RFC 4890, 4.4.1 requires. */
     private static List<FirewallRule> neighborDiscovery(FirewallChain chain) {
-        return List.of(
-                accept("IPv6 neighbor discovery")
-                        .setSection(NETWORK_SECTION)
-                        .setChain(chain)
-                        .setProtocol(IpProtocols.ICMPV6)
-                        .addAllPorts(PortRanges.parse("types", "130:136,143"))
-                        .build());
+        return List.of(accept("IPv6 neighbor discovery")
+                .setSection(NETWORK_SECTION)
+                .setChain(chain)
+                .setProtocol(IpProtocols.ICMPV6)
+                .addAllPorts(PortRanges.parse("types", "130:136,143"))
+                .build());
     }
 
     private static List<FirewallRule> network(String text, String line) {
         return FirewallRuleParser.parse(line).stream()
-                .map(rule -> rule.toBuilder().setSection(NETWORK_SECTION).setText(text).build())
+                .map(rule -> rule.toBuilder()
+                        .setSection(NETWORK_SECTION)
+                        .setText(text)
+                        .build())
                 .toList();
     }
 }

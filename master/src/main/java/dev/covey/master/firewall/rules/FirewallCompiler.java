@@ -53,8 +53,8 @@ public final class FirewallCompiler {
     /**
      * Creates a compiler.
      *
-     * @param boundIds the id that each reference had when it was applied, so that rules follow a
-     *     rename; if that id is gone, the name counts again
+     * @param boundIds the id that each reference had when it was applied, so that rules follow a rename; if that id is
+     *     gone, the name counts again
      * @param openJoins the join strings whose holders must reach the masters
      */
     public FirewallCompiler(
@@ -73,12 +73,8 @@ public final class FirewallCompiler {
                     .ifPresent(resource -> referenced.put(reference, resource));
         }
         referenced.forEach(
-                (reference, resource) ->
-                        Optional.ofNullable(config.sections().get(reference))
-                                .ifPresent(
-                                        section ->
-                                                sectionsById.merge(
-                                                        resource.id(), section, Section::over)));
+                (reference, resource) -> Optional.ofNullable(config.sections().get(reference))
+                        .ifPresent(section -> sectionsById.merge(resource.id(), section, Section::over)));
     }
 
     /** Returns the rules of the node with an id; throws {@link ProblemException} for too many. */
@@ -95,13 +91,12 @@ public final class FirewallCompiler {
         rules.addAll(nodeSection(nodeId).isEnabled() ? nodeRules(node) : balancerRules(nodeId));
         rules.sort(Comparator.comparing(FirewallRule::getChain));
 
-        FirewallRuleset ruleset =
-                FirewallRuleset.newBuilder()
-                        .setLogsPerHour(config.logsPerHour())
-                        .setLogBurst(config.logBurst())
-                        .addAllRules(rules.stream().map(FirewallCompiler::withId).toList())
-                        .addAllSets(addressSets(rules, node.name()))
-                        .build();
+        FirewallRuleset ruleset = FirewallRuleset.newBuilder()
+                .setLogsPerHour(config.logsPerHour())
+                .setLogBurst(config.logBurst())
+                .addAllRules(rules.stream().map(FirewallCompiler::withId).toList())
+                .addAllSets(addressSets(rules, node.name()))
+                .build();
         checkSize(ruleset.getSerializedSize(), node.name());
         return ruleset;
     }
@@ -109,12 +104,11 @@ public final class FirewallCompiler {
     private List<FirewallAddressSet> addressSets(List<FirewallRule> rules, String node) {
         List<FirewallAddressSet> used = new ArrayList<>();
         int bytes = 0;
-        for (String name :
-                rules.stream()
-                        .flatMap(rule -> Stream.of(rule.getSource(), rule.getDestination()))
-                        .filter(each -> !each.isEmpty())
-                        .distinct()
-                        .toList()) {
+        for (String name : rules.stream()
+                .flatMap(rule -> Stream.of(rule.getSource(), rule.getDestination()))
+                .filter(each -> !each.isEmpty())
+                .distinct()
+                .toList()) {
             used.add(sets.computeIfAbsent(name, this::addressSet));
             bytes += used.getLast().getSerializedSize();
             checkSize(bytes, node);
@@ -124,11 +118,9 @@ public final class FirewallCompiler {
 
     private static void checkSize(int bytes, String node) {
         if (bytes > MAX_BYTES) {
-            throw new ProblemException(
-                    new Problem.Conflict(
-                            "firewall_too_large",
-                            "The compiled rules of node '%s' exceed 768 KiB. Use fewer rules or addresses."
-                                    .formatted(node)));
+            throw new ProblemException(new Problem.Conflict(
+                    "firewall_too_large",
+                    "The compiled rules of node '%s' exceed 768 KiB. Use fewer rules or addresses.".formatted(node)));
         }
     }
 
@@ -144,20 +136,19 @@ public final class FirewallCompiler {
         Section section = nodeSection(node.id());
         List<FirewallRule> rules = new ArrayList<>(automatic.mandatory(node.id()));
         // Docker serves some published ports through a proxy on the node instead of NAT.
-        List<Integer> published =
-                inventory.instancesOn(node.id()).stream()
-                        .flatMap(instance -> instance.spec().ports().stream())
-                        .map(PublishedPort::outside)
-                        .toList();
+        List<Integer> published = inventory.instancesOn(node.id()).stream()
+                .flatMap(instance -> instance.spec().ports().stream())
+                .map(PublishedPort::outside)
+                .toList();
         if (!published.isEmpty()) {
-            rules.add(AutomaticRules.tcp("Published ports, already filtered", published).build());
+            rules.add(AutomaticRules.tcp("Published ports, already filtered", published)
+                    .build());
         }
         rules.addAll(blacklist());
         rules.addAll(section.rules());
         rules.addAll(balancerRules(node.id()));
         FirewallRule policy = section.policy(FirewallChain.NODE_IN);
-        rules.addAll(
-                automatic.services(node, openJoins, policy.getAction() != FirewallAction.ACCEPT));
+        rules.addAll(automatic.services(node, openJoins, policy.getAction() != FirewallAction.ACCEPT));
         rules.add(policy);
         rules.add(section.policy(FirewallChain.NODE_OUT));
         return rules;
@@ -167,37 +158,30 @@ public final class FirewallCompiler {
         List<FirewallRule> rules = new ArrayList<>();
         for (LoadBalancerSpec balancer : automatic.balancersOn(node)) {
             List<FirewallRule> incoming =
-                    incoming(
-                            section(balancer.cluster()).filter(Section::isEnabled),
-                            "Load balancers");
+                    incoming(section(balancer.cluster()).filter(Section::isEnabled), "Load balancers");
             for (int port : new TreeSet<>(balancer.ports())) {
-                rules.addAll(
-                        forPort(incoming, new PublishedPort(port, port), FirewallChain.NODE_IN));
+                rules.addAll(forPort(incoming, new PublishedPort(port, port), FirewallChain.NODE_IN));
             }
         }
         return rules;
     }
 
-    private List<FirewallRule> instanceRules(
-            Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+    private List<FirewallRule> instanceRules(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
         WorkerInstanceSpec spec = instance.spec();
-        Optional<Section> section =
-                Stream.of(instance.id(), FirewallInventory.ownerOf(instance))
-                        .flatMap(id -> section(id).stream())
-                        .reduce(Section::over)
-                        .filter(Section::isEnabled);
+        Optional<Section> section = Stream.of(instance.id(), FirewallInventory.ownerOf(instance))
+                .flatMap(id -> section(id).stream())
+                .reduce(Section::over)
+                .filter(Section::isEnabled);
         List<FirewallRule> incoming = new ArrayList<>(blacklist());
         incoming.addAll(incoming(section, "Published ports of instances without rules"));
 
         List<FirewallRule> rules = new ArrayList<>();
         for (PublishedPort port : spec.ports()) {
             if (spec.owner().filter(owner -> !owner.isBastion()).isPresent()) {
-                rules.add(
-                        AutomaticRules.tcp(
-                                        "Load balancers to their members", List.of(port.outside()))
-                                .setChain(FirewallChain.PUBLISHED)
-                                .setSource(NODES)
-                                .build());
+                rules.add(AutomaticRules.tcp("Load balancers to their members", List.of(port.outside()))
+                        .setChain(FirewallChain.PUBLISHED)
+                        .setSource(NODES)
+                        .build());
             }
             rules.addAll(forPort(incoming, port, FirewallChain.PUBLISHED));
         }
@@ -223,37 +207,34 @@ public final class FirewallCompiler {
     }
 
     /** Returns the rules that cover the inner port, narrowed to the outer one. */
-    private static List<FirewallRule> forPort(
-            List<FirewallRule> rules, PublishedPort port, FirewallChain chain) {
+    private static List<FirewallRule> forPort(List<FirewallRule> rules, PublishedPort port, FirewallChain chain) {
         return rules.stream()
                 .filter(rule -> FirewallEvaluator.covers(rule, IpProtocols.TCP, port.inside()))
-                .map(
-                        rule ->
-                                rule.toBuilder()
-                                        .setChain(chain)
-                                        .setProtocol(IpProtocols.TCP)
-                                        .clearPorts()
-                                        .addPorts(PortRanges.range(port.outside(), port.outside()))
-                                        .build())
+                .map(rule -> rule.toBuilder()
+                        .setChain(chain)
+                        .setProtocol(IpProtocols.TCP)
+                        .clearPorts()
+                        .addPorts(PortRanges.range(port.outside(), port.outside()))
+                        .build())
                 .toList();
     }
 
     private List<FirewallRule> blacklist() {
         return config.addresses().containsKey(BLACKLIST)
-                ? List.of(
-                        AutomaticRules.accept("Addresses in " + BLACKLIST)
-                                .setAction(FirewallAction.DROP)
-                                .setSource(BLACKLIST)
-                                .setLog(config.shared().policy(FirewallChain.NODE_IN).getLog())
-                                .build())
+                ? List.of(AutomaticRules.accept("Addresses in " + BLACKLIST)
+                        .setAction(FirewallAction.DROP)
+                        .setSource(BLACKLIST)
+                        .setLog(config.shared().policy(FirewallChain.NODE_IN).getLog())
+                        .build())
                 : List.of();
     }
 
     /** The id ignores the line number, so that counters survive edits elsewhere. */
     private static FirewallRule withId(FirewallRule rule) {
-        String identity =
-                String.join("\n", rule.getChain().name(), rule.getSection(), rule.getText());
-        return rule.toBuilder().setId(Sha256Digests.hex(identity).substring(0, 12)).build();
+        String identity = String.join("\n", rule.getChain().name(), rule.getSection(), rule.getText());
+        return rule.toBuilder()
+                .setId(Sha256Digests.hex(identity).substring(0, 12))
+                .build();
     }
 
     private FirewallAddressSet addressSet(String selectors) {
@@ -266,7 +247,10 @@ public final class FirewallCompiler {
                     .getOrDefault(word, word.startsWith("+") ? List.of() : List.of(word))
                     .forEach(member -> networks.addAll(networks(member)));
         }
-        return FirewallAddressSet.newBuilder().setName(selectors).addAllNetworks(networks).build();
+        return FirewallAddressSet.newBuilder()
+                .setName(selectors)
+                .addAllNetworks(networks)
+                .build();
     }
 
     private List<String> networks(String member) {
@@ -280,11 +264,7 @@ public final class FirewallCompiler {
     /** Describes the parts of the configuration that cannot take effect. */
     public List<String> ineffective() {
         return config.references().stream()
-                .flatMap(
-                        reference ->
-                                whyIneffective(reference)
-                                        .map(why -> "'" + reference + "' " + why)
-                                        .stream())
+                .flatMap(reference -> whyIneffective(reference).map(why -> "'" + reference + "' " + why).stream())
                 .toList();
     }
 
@@ -294,18 +274,14 @@ public final class FirewallCompiler {
         if (resource == null) {
             return Optional.of("does not exist.");
         }
-        ResourceSpec spec =
-                resource.spec() instanceof ElasticClusterSpec elastic
-                        ? elastic.definition().member()
-                        : resource.spec();
+        ResourceSpec spec = resource.spec() instanceof ElasticClusterSpec elastic
+                ? elastic.definition().member()
+                : resource.spec();
         if (spec instanceof WorkerInstanceSpec container) {
             boolean needsAddress =
-                    section.filter(Section::restrictsOutput).isPresent()
-                            || config.usesAsAddress(reference);
+                    section.filter(Section::restrictsOutput).isPresent() || config.usesAsAddress(reference);
             return needsAddress && container.setting().network().isEmpty()
-                    ? Optional.of(
-                            "needs a private network to have OUT rules or to be used as an"
-                                    + " address.")
+                    ? Optional.of("needs a private network to have OUT rules or to be used as an" + " address.")
                     : Optional.empty();
         }
         return spec instanceof NodeSpec || (spec instanceof OwnClusterSpec && section.isEmpty())
@@ -316,39 +292,31 @@ public final class FirewallCompiler {
     /** Describes consequences that the administrator may not expect. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>();
-        referenced.forEach(
-                (reference, resource) -> {
-                    if (inventory
-                            .find(reference)
-                            .filter(named -> named.id().equals(resource.id()))
-                            .isEmpty()) {
-                        warnings.add(
-                                "'%s' was renamed to '%s'. Its rules still apply."
-                                        .formatted(reference, resource.name()));
-                    }
-                });
+        referenced.forEach((reference, resource) -> {
+            if (inventory
+                    .find(reference)
+                    .filter(named -> named.id().equals(resource.id()))
+                    .isEmpty()) {
+                warnings.add("'%s' was renamed to '%s'. Its rules still apply.".formatted(reference, resource.name()));
+            }
+        });
         for (var node : inventory.resources().list(Type.NODE)) {
             if (config.isEnabled()
                     && nodeSection(node.id()).restrictsOutput()
                     && !automatic.inboundPorts(node.id()).isEmpty()) {
-                warnings.add(
-                        "The OUT rules of node '%s' also restrict its VPN users."
-                                .formatted(node.name()));
+                warnings.add("The OUT rules of node '%s' also restrict its VPN users.".formatted(node.name()));
             }
         }
         if (config.isEnabled()) {
             inventory.resources().list(Type.WORKER_INSTANCE).stream()
-                    .filter(
-                            instance ->
-                                    instance.spec()
-                                            .options()
-                                            .machine()
-                                            .filter(machine -> !machine.bridges().isEmpty())
-                                            .isPresent())
-                    .map(
-                            instance ->
-                                    "No rule applies to the bridged cards of instance '%s'. Filter them inside the guest."
-                                            .formatted(instance.name()))
+                    .filter(instance -> instance.spec()
+                            .options()
+                            .machine()
+                            .filter(machine -> !machine.bridges().isEmpty())
+                            .isPresent())
+                    .map(instance ->
+                            "No rule applies to the bridged cards of instance '%s'. Filter them inside the guest."
+                                    .formatted(instance.name()))
                     .forEach(warnings::add);
         }
         return warnings;

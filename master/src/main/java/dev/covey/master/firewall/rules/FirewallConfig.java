@@ -14,8 +14,8 @@ import java.util.stream.Stream;
  *
  * @param shared the options and rules of every node
  * @param sections by the reference that they apply to, such as {@code node:berlin}
- * @param addresses the members of each alias ({@code office}) and address set ({@code +office}):
- *     networks and references
+ * @param addresses the members of each alias ({@code office}) and address set ({@code +office}): networks and
+ *     references
  * @param references every node, instance and elastic cluster that the text names
  */
 public record FirewallConfig(
@@ -36,7 +36,9 @@ public record FirewallConfig(
             Map<String, String> merged = new HashMap<>(general.options);
             merged.putAll(options);
             return new Section(
-                    title, merged, Stream.concat(rules.stream(), general.rules.stream()).toList());
+                    title,
+                    merged,
+                    Stream.concat(rules.stream(), general.rules.stream()).toList());
         }
 
         List<FirewallRule> rules(FirewallChain direction) {
@@ -44,25 +46,22 @@ public record FirewallConfig(
         }
 
         List<FirewallRule> rulesAndPolicy(FirewallChain direction) {
-            return Stream.concat(rules(direction).stream(), Stream.of(policy(direction))).toList();
+            return Stream.concat(rules(direction).stream(), Stream.of(policy(direction)))
+                    .toList();
         }
 
         /** Returns the rule that decides what no other rule matches. */
         FirewallRule policy(FirewallChain direction) {
             String suffix = direction == FirewallChain.NODE_IN ? "in" : "out";
-            FirewallAction action =
-                    FirewallRuleParser.action(
-                            options.getOrDefault(
-                                    "policy_" + suffix, suffix.equals("in") ? "DROP" : "ACCEPT"));
+            FirewallAction action = FirewallRuleParser.action(
+                    options.getOrDefault("policy_" + suffix, suffix.equals("in") ? "DROP" : "ACCEPT"));
             return FirewallRule.newBuilder()
                     .setChain(direction)
                     .setAction(action)
                     .setSection(title)
                     .setText("policy_" + suffix + ": " + action)
-                    .setLog(
-                            action != FirewallAction.ACCEPT
-                                    && FirewallRuleParser.logs(
-                                            options.getOrDefault("log_level_" + suffix, "nolog")))
+                    .setLog(action != FirewallAction.ACCEPT
+                            && FirewallRuleParser.logs(options.getOrDefault("log_level_" + suffix, "nolog")))
                     .build();
         }
 
@@ -82,11 +81,7 @@ public record FirewallConfig(
         return addresses.values().stream().anyMatch(members -> members.contains(reference))
                 || Stream.concat(Stream.of(shared), sections.values().stream())
                         .flatMap(section -> section.rules().stream())
-                        .flatMap(
-                                rule ->
-                                        Stream.of(
-                                                (rule.getSource() + "," + rule.getDestination())
-                                                        .split(",")))
+                        .flatMap(rule -> Stream.of((rule.getSource() + "," + rule.getDestination()).split(",")))
                         .anyMatch(reference::equals);
     }
 

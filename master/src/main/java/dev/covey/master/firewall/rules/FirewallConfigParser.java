@@ -27,14 +27,10 @@ final class FirewallConfigParser {
     private static final int MAX_LINE_LENGTH = 500;
     private static final int MAX_RULES = 2000;
     private static final String NAME = "[A-Za-z][\\w-]{0,62}";
-    private static final Pattern HEADING =
-            Pattern.compile(
-                    "(?i)\\[(OPTIONS|RULES|ALIASES|(?:IPSET|GROUP) "
-                            + NAME
-                            + "|(?:NODE|INSTANCE|CLUSTER) .{1,128})]");
+    private static final Pattern HEADING = Pattern.compile(
+            "(?i)\\[(OPTIONS|RULES|ALIASES|(?:IPSET|GROUP) " + NAME + "|(?:NODE|INSTANCE|CLUSTER) .{1,128})]");
     private static final Pattern OPTION = Pattern.compile("(\\w+) ?: ?(.*)");
-    private static final Pattern RATE =
-            Pattern.compile("rate=([1-9][0-9]?|100)/(second|minute|hour)");
+    private static final Pattern RATE = Pattern.compile("rate=([1-9][0-9]?|100)/(second|minute|hour)");
 
     /** In reading order: a section may use what the kinds before it define. */
     private enum SectionKind {
@@ -67,15 +63,13 @@ final class FirewallConfigParser {
     private int lineNumber;
 
     FirewallConfig parse(String text) {
-        FieldChecks.that(
-                text.length() <= MAX_LENGTH, "text", "at most 131072 characters", text.length());
+        FieldChecks.that(text.length() <= MAX_LENGTH, "text", "at most 131072 characters", text.length());
         try {
             split(text).forEach(this::read);
         } catch (ProblemException e) {
-            throw new ProblemException(
-                    new Problem.Malformed(
-                            "firewall_syntax",
-                            "Line %d: %s".formatted(lineNumber, e.problem().message())));
+            throw new ProblemException(new Problem.Malformed(
+                    "firewall_syntax",
+                    "Line %d: %s".formatted(lineNumber, e.problem().message())));
         }
         return new FirewallConfig(shared, sections, addresses, references, logsPerHour, logBurst);
     }
@@ -106,37 +100,31 @@ final class FirewallConfigParser {
                 "[OPTIONS], [RULES], [ALIASES] or [IPSET|GROUP|NODE|INSTANCE|CLUSTER name]",
                 line);
         String[] words = heading.group(1).split(" ", 2);
-        return new Heading(
-                SectionKind.valueOf(words[0].toUpperCase(Locale.ROOT)),
-                words.length > 1 ? words[1] : "");
+        return new Heading(SectionKind.valueOf(words[0].toUpperCase(Locale.ROOT)), words.length > 1 ? words[1] : "");
     }
 
     private void read(Heading heading, List<Line> lines) {
-        Consumer<String> reader =
-                switch (heading.kind()) {
-                    case ALIASES -> this::alias;
-                    case IPSET -> {
-                        List<String> members = new ArrayList<>();
-                        addresses.put("+" + heading.name(), members);
-                        yield line -> members.addAll(member(line));
-                    }
-                    case GROUP -> {
-                        Section group = newSection(heading.title());
-                        groups.put(heading.name(), group);
-                        yield line -> add(group, rules(heading, line));
-                    }
-                    case OPTIONS, RULES -> line -> entry(heading, shared, line);
-                    case NODE, INSTANCE, CLUSTER -> {
-                        String reference =
-                                heading.kind().name().toLowerCase(Locale.ROOT)
-                                        + ":"
-                                        + heading.name();
-                        Section section = newSection(heading.title());
-                        references.add(reference);
-                        sections.put(reference, section);
-                        yield line -> entry(heading, section, line);
-                    }
-                };
+        Consumer<String> reader = switch (heading.kind()) {
+            case ALIASES -> this::alias;
+            case IPSET -> {
+                List<String> members = new ArrayList<>();
+                addresses.put("+" + heading.name(), members);
+                yield line -> members.addAll(member(line));
+            }
+            case GROUP -> {
+                Section group = newSection(heading.title());
+                groups.put(heading.name(), group);
+                yield line -> add(group, rules(heading, line));
+            }
+            case OPTIONS, RULES -> line -> entry(heading, shared, line);
+            case NODE, INSTANCE, CLUSTER -> {
+                String reference = heading.kind().name().toLowerCase(Locale.ROOT) + ":" + heading.name();
+                Section section = newSection(heading.title());
+                references.add(reference);
+                sections.put(reference, section);
+                yield line -> entry(heading, section, line);
+            }
+        };
         for (Line line : lines) {
             lineNumber = line.number();
             reader.accept(line.text());
@@ -151,11 +139,7 @@ final class FirewallConfigParser {
         FieldChecks.that(line.matches(NAME + " \\S+"), "alias", "NAME ADDRESS", line);
         String[] words = line.split(" ");
         CidrBlock.parse("address", words[1]);
-        FieldChecks.that(
-                addresses.put(words[0], List.of(words[1])) == null,
-                "alias",
-                "defined once",
-                words[0]);
+        FieldChecks.that(addresses.put(words[0], List.of(words[1])) == null, "alias", "defined once", words[0]);
     }
 
     /** Checks a network, alias or reference, and returns what it stands for. */
@@ -197,19 +181,16 @@ final class FirewallConfigParser {
 
     private List<FirewallRule> rules(Heading heading, String line) {
         // Proxmox VE 8 prefixes the datacenter's aliases and sets with "dc/".
-        List<FirewallRule> rules =
-                FirewallRuleParser.parse(line.replaceAll("(?<=[ ,+])dc/(?=\\w)", ""));
+        List<FirewallRule> rules = FirewallRuleParser.parse(line.replaceAll("(?<=[ ,+])dc/(?=\\w)", ""));
         Stream.of(rules.getFirst().getSource(), rules.getFirst().getDestination())
                 .filter(list -> !list.isEmpty())
                 .flatMap(list -> Stream.of(list.split(",", -1)))
                 .forEach(this::checkSelector);
         return rules.stream()
-                .map(
-                        rule ->
-                                rule.toBuilder()
-                                        .setSection(heading.title())
-                                        .setLine(lineNumber)
-                                        .build())
+                .map(rule -> rule.toBuilder()
+                        .setSection(heading.title())
+                        .setLine(lineNumber)
+                        .build())
                 .toList();
     }
 
@@ -231,32 +212,26 @@ final class FirewallConfigParser {
             case "policy_in", "policy_out" -> FirewallRuleParser.action(value);
             case "log_level_in", "log_level_out" -> FirewallRuleParser.logs(value);
             case "log_ratelimit" -> {
-                FieldChecks.that(
-                        heading.kind() == SectionKind.OPTIONS,
-                        name,
-                        "under [OPTIONS]",
-                        heading.title());
+                FieldChecks.that(heading.kind() == SectionKind.OPTIONS, name, "under [OPTIONS]", heading.title());
                 Stream.of(value.split(",", -1)).forEach(this::rateLimit);
             }
             default ->
-                    FieldChecks.that(
-                            false,
-                            "option",
-                            "enable, policy_in, policy_out, log_level_in, log_level_out or"
-                                    + " log_ratelimit",
-                            name);
+                FieldChecks.that(
+                        false,
+                        "option",
+                        "enable, policy_in, policy_out, log_level_in, log_level_out or" + " log_ratelimit",
+                        name);
         }
     }
 
     private void rateLimit(String part) {
         Matcher rate = RATE.matcher(part);
         if (rate.matches()) {
-            int unitsPerHour =
-                    switch (rate.group(2)) {
-                        case "second" -> 3600;
-                        case "minute" -> 60;
-                        default -> 1;
-                    };
+            int unitsPerHour = switch (rate.group(2)) {
+                case "second" -> 3600;
+                case "minute" -> 60;
+                default -> 1;
+            };
             logsPerHour = Integer.parseInt(rate.group(1)) * unitsPerHour;
         } else if (part.matches("burst=([1-9][0-9]?|100)")) {
             logBurst = Integer.parseInt(part.substring("burst=".length()));

@@ -21,12 +21,7 @@ public record FirewallEvaluator(FirewallInventory inventory, FirewallCompiler co
      * @param device the network interface; if empty, rules that name one do not match
      */
     public record Packet(
-            InetAddress source,
-            InetAddress destination,
-            int protocol,
-            int sourcePort,
-            int port,
-            String device) {}
+            InetAddress source, InetAddress destination, int protocol, int sourcePort, int port, String device) {}
 
     /** A rule that matched on the node with an id. */
     public record Decision(String node, FirewallRule rule) {
@@ -41,9 +36,7 @@ public record FirewallEvaluator(FirewallInventory inventory, FirewallCompiler co
         }
     }
 
-    /**
-     * Returns the decision that stops a packet, or else the last one; empty if it is unfiltered.
-     */
+    /** Returns the decision that stops a packet, or else the last one; empty if it is unfiltered. */
     public Optional<Decision> decide(Packet packet) {
         Optional<String> fromNode = inventory.nodeAt(packet.source());
         Optional<String> toNode = inventory.nodeAt(packet.destination());
@@ -51,11 +44,10 @@ public record FirewallEvaluator(FirewallInventory inventory, FirewallCompiler co
             return Optional.empty();
         }
         Optional<String> fromWorker = workerOf(packet.source());
-        Packet arriving =
-                fromWorker
-                        .filter(_ -> !fromWorker.equals(toNode))
-                        .map(worker -> masqueraded(packet, worker))
-                        .orElse(packet);
+        Packet arriving = fromWorker
+                .filter(_ -> !fromWorker.equals(toNode))
+                .map(worker -> masqueraded(packet, worker))
+                .orElse(packet);
         return Stream.of(
                         fromNode.flatMap(node -> first(node, FirewallChain.NODE_OUT, packet)),
                         fromWorker.flatMap(node -> first(node, FirewallChain.INSTANCE_OUT, packet)),
@@ -69,32 +61,22 @@ public record FirewallEvaluator(FirewallInventory inventory, FirewallCompiler co
 
     /** Returns a node's decision on a packet that is addressed to it. */
     public Optional<Decision> incoming(String node, Packet packet) {
-        return first(node, FirewallChain.PUBLISHED, packet)
-                .or(() -> first(node, FirewallChain.NODE_IN, packet));
+        return first(node, FirewallChain.PUBLISHED, packet).or(() -> first(node, FirewallChain.NODE_IN, packet));
     }
 
     private Optional<String> workerOf(InetAddress address) {
-        return inventory
-                .instanceAt(address)
-                .map(FirewallInventory::nodeOf)
-                .filter(node -> !node.isEmpty());
+        return inventory.instanceAt(address).map(FirewallInventory::nodeOf).filter(node -> !node.isEmpty());
     }
 
     /** Other nodes see an instance's connections come from its worker. */
     private Packet masqueraded(Packet packet, String worker) {
-        InetAddress source =
-                inventory.addressesOf(worker).stream()
-                        .map(InetAddress::ofLiteral)
-                        .filter(Inet4Address.class::isInstance)
-                        .findFirst()
-                        .orElse(packet.source());
+        InetAddress source = inventory.addressesOf(worker).stream()
+                .map(InetAddress::ofLiteral)
+                .filter(Inet4Address.class::isInstance)
+                .findFirst()
+                .orElse(packet.source());
         return new Packet(
-                source,
-                packet.destination(),
-                packet.protocol(),
-                packet.sourcePort(),
-                packet.port(),
-                packet.device());
+                source, packet.destination(), packet.protocol(), packet.sourcePort(), packet.port(), packet.device());
     }
 
     private Optional<Decision> first(String node, FirewallChain chain, Packet packet) {
@@ -106,10 +88,7 @@ public record FirewallEvaluator(FirewallInventory inventory, FirewallCompiler co
     }
 
     private static boolean matches(FirewallRuleset ruleset, FirewallRule rule, Packet packet) {
-        InetAddress instance =
-                rule.getChain() == FirewallChain.INSTANCE_IN
-                        ? packet.destination()
-                        : packet.source();
+        InetAddress instance = rule.getChain() == FirewallChain.INSTANCE_IN ? packet.destination() : packet.source();
         return covers(rule, packet.protocol(), packet.port())
                 && PortRanges.matches(rule.getSourcePortsList(), packet.sourcePort())
                 && (rule.getInstanceAddress().isEmpty()

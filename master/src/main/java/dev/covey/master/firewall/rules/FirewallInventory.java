@@ -30,10 +30,7 @@ public final class FirewallInventory {
         for (var node : resources.list(Type.NODE)) {
             List<String> hosts = new ArrayList<>(node.spec().hosts());
             hosts.addAll(ObservedAddresses.of(resources.view(), node.id()));
-            stableAddress()
-                    .virtualIp()
-                    .filter(_ -> node.spec().master())
-                    .ifPresent(ip -> hosts.add(ip.address()));
+            stableAddress().virtualIp().filter(_ -> node.spec().master()).ifPresent(ip -> hosts.add(ip.address()));
             nodeAddresses.put(
                     node.id(),
                     hosts.stream()
@@ -60,12 +57,7 @@ public final class FirewallInventory {
     /** Returns the instance that has an address in a private network. */
     public Optional<Resource<WorkerInstanceSpec, InstanceStatus>> instanceAt(InetAddress address) {
         return instances.stream()
-                .filter(
-                        instance ->
-                                instance.spec()
-                                        .setting()
-                                        .address()
-                                        .equals(address.getHostAddress()))
+                .filter(instance -> instance.spec().setting().address().equals(address.getHostAddress()))
                 .findFirst();
     }
 
@@ -75,16 +67,12 @@ public final class FirewallInventory {
             return allNodeAddresses();
         }
         return Optional.ofNullable(nodeAddresses.get(id))
-                .orElseGet(
-                        () ->
-                                instances.stream()
-                                        .filter(
-                                                instance ->
-                                                        instance.id().equals(id)
-                                                                || ownerOf(instance).equals(id))
-                                        .map(instance -> instance.spec().setting().address())
-                                        .filter(address -> !address.isEmpty())
-                                        .toList());
+                .orElseGet(() -> instances.stream()
+                        .filter(instance ->
+                                instance.id().equals(id) || ownerOf(instance).equals(id))
+                        .map(instance -> instance.spec().setting().address())
+                        .filter(address -> !address.isEmpty())
+                        .toList());
     }
 
     /** Finds what a reference such as {@code node:berlin} names, by name or id. */
@@ -94,12 +82,11 @@ public final class FirewallInventory {
 
     /** Finds another resource of the same kind as a reference. */
     Optional<Resource<?, ?>> find(String reference, String nameOrId) {
-        Type<?, ?> type =
-                switch (reference.split(":", 2)[0]) {
-                    case "node" -> Type.NODE;
-                    case "instance" -> Type.INSTANCE;
-                    default -> Type.CLUSTER;
-                };
+        Type<?, ?> type = switch (reference.split(":", 2)[0]) {
+            case "node" -> Type.NODE;
+            case "instance" -> Type.INSTANCE;
+            default -> Type.CLUSTER;
+        };
         try {
             return Optional.of(resources.find(type, nameOrId));
         } catch (ProblemException e) {
@@ -120,7 +107,9 @@ public final class FirewallInventory {
     }
 
     List<Resource<WorkerInstanceSpec, InstanceStatus>> instancesOn(String node) {
-        return instances.stream().filter(instance -> nodeOf(instance).equals(node)).toList();
+        return instances.stream()
+                .filter(instance -> nodeOf(instance).equals(node))
+                .toList();
     }
 
     static String nodeOf(Resource<WorkerInstanceSpec, InstanceStatus> instance) {

@@ -8,8 +8,7 @@ import java.util.TreeMap;
 
 /** The named services that a rule can use instead of a protocol and ports. */
 public final class FirewallMacros {
-    private static final String TABLE =
-            """
+    private static final String TABLE = """
             BGP tcp/179
             Ceph tcp/3300,6789,6800:7300
             DHCPfwd udp/67:68
@@ -71,15 +70,10 @@ public final class FirewallMacros {
         FieldChecks.that(!services.isEmpty(), "macro", "one of 'covey firewall macros'", macro);
         return services.stream()
                 .map(service -> service.split("/"))
-                .map(
-                        parts ->
-                                rule.toBuilder()
-                                        .setProtocol(IpProtocols.parse(parts[0]))
-                                        .addAllPorts(
-                                                parts.length > 1
-                                                        ? PortRanges.parse(macro, parts[1])
-                                                        : List.of())
-                                        .build())
+                .map(parts -> rule.toBuilder()
+                        .setProtocol(IpProtocols.parse(parts[0]))
+                        .addAllPorts(parts.length > 1 ? PortRanges.parse(macro, parts[1]) : List.of())
+                        .build())
                 .toList();
     }
 }

@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Compares two rulesets of a node. It splits the ports at every boundary that a rule names and
- * lists the rules that apply to each piece, so the comparison is exact and not a sample.
+ * Compares two rulesets of a node. It splits the ports at every boundary that a rule names and lists the rules that
+ * apply to each piece, so the comparison is exact and not a sample.
  */
 public final class FirewallPlanner {
     private static final int MAX_SHOWN_NETWORKS = 3;
@@ -31,25 +31,18 @@ public final class FirewallPlanner {
      * @param direction {@code in} or {@code out}
      */
     public record Row(
-            String instanceAddress,
-            String direction,
-            String ports,
-            String before,
-            String after,
-            boolean changed) {}
+            String instanceAddress, String direction, String ports, String before, String after, boolean changed) {}
 
     private record Target(String instanceAddress, String direction) {
         static Target of(FirewallRule rule) {
             boolean outgoing =
-                    rule.getChain() == FirewallChain.NODE_OUT
-                            || rule.getChain() == FirewallChain.INSTANCE_OUT;
+                    rule.getChain() == FirewallChain.NODE_OUT || rule.getChain() == FirewallChain.INSTANCE_OUT;
             return new Target(rule.getInstanceAddress(), outgoing ? "out" : "in");
         }
     }
 
     /** What one rule does for whom; {@code peers} is empty for everyone. */
-    private record Clause(
-            FirewallAction action, String peers, List<String> sources, List<String> destinations) {}
+    private record Clause(FirewallAction action, String peers, List<String> sources, List<String> destinations) {}
 
     private record Entry(FirewallRule rule, Clause clause) {}
 
@@ -72,28 +65,23 @@ public final class FirewallPlanner {
         return Stream.concat(rules(after), rules(before))
                 .map(Target::of)
                 .distinct()
-                .flatMap(
-                        target ->
-                                rows(target, entries(before, target), entries(after, target))
-                                        .stream())
+                .flatMap(target -> rows(target, entries(before, target), entries(after, target)).stream())
                 .toList();
     }
 
     private static List<Row> rows(Target target, List<Entry> before, List<Entry> after) {
         Outcome rest = new Outcome(clauses(before, 0, 0), clauses(after, 0, 0));
         List<Row> rows = new ArrayList<>();
-        var rules = Stream.concat(before.stream(), after.stream()).map(Entry::rule).toList();
+        var rules =
+                Stream.concat(before.stream(), after.stream()).map(Entry::rule).toList();
         for (var boundary : boundaries(rules).entrySet()) {
             int protocol = boundary.getKey();
             List<Integer> starts = List.copyOf(boundary.getValue());
             Map<Outcome, List<PortRange>> pieces = new LinkedHashMap<>();
             for (int i = 1; i < starts.size(); i++) {
                 int port = starts.get(i - 1);
-                var outcome =
-                        new Outcome(
-                                clauses(before, protocol, port), clauses(after, protocol, port));
-                pieces.computeIfAbsent(outcome, _ -> new ArrayList<>())
-                        .add(PortRanges.range(port, starts.get(i) - 1));
+                var outcome = new Outcome(clauses(before, protocol, port), clauses(after, protocol, port));
+                pieces.computeIfAbsent(outcome, _ -> new ArrayList<>()).add(PortRanges.range(port, starts.get(i) - 1));
             }
             boolean whole = pieces.size() == 1;
             pieces.remove(rest);
@@ -111,12 +99,8 @@ public final class FirewallPlanner {
         Map<Integer, Set<Integer>> byProtocol = new TreeMap<>();
         for (FirewallRule rule : rules) {
             int end = IpProtocols.hasPorts(rule.getProtocol()) ? PortRanges.MAX_PORT + 1 : 256;
-            Set<Integer> starts =
-                    byProtocol.computeIfAbsent(
-                            rule.getProtocol(), _ -> new TreeSet<>(List.of(0, end)));
-            rule.getPortsList()
-                    .forEach(
-                            range -> starts.addAll(List.of(range.getFirst(), range.getLast() + 1)));
+            Set<Integer> starts = byProtocol.computeIfAbsent(rule.getProtocol(), _ -> new TreeSet<>(List.of(0, end)));
+            rule.getPortsList().forEach(range -> starts.addAll(List.of(range.getFirst(), range.getLast() + 1)));
         }
         byProtocol.remove(0);
         return byProtocol;
@@ -131,15 +115,9 @@ public final class FirewallPlanner {
     private static List<Entry> entries(FirewallRuleset ruleset, Target target) {
         return rules(ruleset)
                 .filter(rule -> Target.of(rule).equals(target))
-                .filter(
-                        rule ->
-                                Stream.of(rule.getSource(), rule.getDestination())
-                                        .allMatch(
-                                                set ->
-                                                        set.isEmpty()
-                                                                || !FirewallEvaluator.networks(
-                                                                                ruleset, set)
-                                                                        .isEmpty()))
+                .filter(rule -> Stream.of(rule.getSource(), rule.getDestination())
+                        .allMatch(set -> set.isEmpty()
+                                || !FirewallEvaluator.networks(ruleset, set).isEmpty()))
                 .sorted(Comparator.comparing(rule -> rule.getChain() != FirewallChain.PUBLISHED))
                 .map(rule -> new Entry(rule, clause(ruleset, rule)))
                 .toList();
@@ -148,11 +126,10 @@ public final class FirewallPlanner {
     private static Clause clause(FirewallRuleset ruleset, FirewallRule rule) {
         List<String> sources = FirewallEvaluator.networks(ruleset, rule.getSource());
         List<String> destinations = FirewallEvaluator.networks(ruleset, rule.getDestination());
-        String peers =
-                phrase("from", label(rule.getSource(), sources))
-                        + phrase("from port", PortRanges.format(rule.getSourcePortsList()))
-                        + phrase("to", label(rule.getDestination(), destinations))
-                        + phrase("on", rule.getDevice());
+        String peers = phrase("from", label(rule.getSource(), sources))
+                + phrase("from port", PortRanges.format(rule.getSourcePortsList()))
+                + phrase("to", label(rule.getDestination(), destinations))
+                + phrase("on", rule.getDevice());
         return new Clause(rule.getAction(), peers, sources, destinations);
     }
 
@@ -161,9 +138,7 @@ public final class FirewallPlanner {
     }
 
     private static String label(String set, List<String> networks) {
-        if (set.isEmpty()
-                || set.equals(FirewallCompiler.NODES)
-                || networks.containsAll(List.of(set.split(",")))) {
+        if (set.isEmpty() || set.equals(FirewallCompiler.NODES) || networks.containsAll(List.of(set.split(",")))) {
             return set;
         }
         return "%s (%s)"
@@ -176,23 +151,19 @@ public final class FirewallPlanner {
 
     /** Returns the exceptions for a port in order, and last the clause for everyone else. */
     private static List<Clause> clauses(List<Entry> entries, int protocol, int port) {
-        List<Clause> covering =
-                entries.stream()
-                        .filter(entry -> FirewallEvaluator.covers(entry.rule(), protocol, port))
-                        .map(Entry::clause)
-                        .toList();
-        Clause fallback =
-                covering.stream()
-                        .filter(clause -> clause.peers().isEmpty())
-                        .findFirst()
-                        .orElse(new Clause(FirewallAction.ACCEPT, "", List.of(), List.of()));
+        List<Clause> covering = entries.stream()
+                .filter(entry -> FirewallEvaluator.covers(entry.rule(), protocol, port))
+                .map(Entry::clause)
+                .toList();
+        Clause fallback = covering.stream()
+                .filter(clause -> clause.peers().isEmpty())
+                .findFirst()
+                .orElse(new Clause(FirewallAction.ACCEPT, "", List.of(), List.of()));
         Set<String> decided = new HashSet<>();
-        List<Clause> clauses =
-                new ArrayList<>(
-                        covering.stream()
-                                .takeWhile(clause -> !clause.peers().isEmpty())
-                                .filter(clause -> decided.add(clause.peers()))
-                                .toList());
+        List<Clause> clauses = new ArrayList<>(covering.stream()
+                .takeWhile(clause -> !clause.peers().isEmpty())
+                .filter(clause -> decided.add(clause.peers()))
+                .toList());
         while (!clauses.isEmpty() && clauses.getLast().action() == fallback.action()) {
             clauses.removeLast();
         }
@@ -203,16 +174,12 @@ public final class FirewallPlanner {
     private static String describe(List<Clause> clauses) {
         StringJoiner text = new StringJoiner("; ");
         for (Clause clause : clauses) {
-            String state =
-                    switch (clause.action()) {
-                        case ACCEPT -> "open";
-                        case REJECT -> "rejected";
-                        case DROP, UNRECOGNIZED -> "closed";
-                    };
-            text.add(
-                    (clause.peers().isEmpty() && clauses.size() > 1 ? "else " : "")
-                            + state
-                            + clause.peers());
+            String state = switch (clause.action()) {
+                case ACCEPT -> "open";
+                case REJECT -> "rejected";
+                case DROP, UNRECOGNIZED -> "closed";
+            };
+            text.add((clause.peers().isEmpty() && clauses.size() > 1 ? "else " : "") + state + clause.peers());
         }
         return text.toString();
     }

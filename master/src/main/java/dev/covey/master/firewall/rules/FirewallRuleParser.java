@@ -19,9 +19,7 @@ final class FirewallRuleParser {
 
     private FirewallRuleParser() {}
 
-    /**
-     * Returns rules in the chain {@code NODE_IN} or {@code NODE_OUT}; a macro may yield several.
-     */
+    /** Returns rules in the chain {@code NODE_IN} or {@code NODE_OUT}; a macro may yield several. */
     static List<FirewallRule> parse(String text) {
         String[] words = text.split(" ");
         FieldChecks.that(
@@ -30,14 +28,10 @@ final class FirewallRuleParser {
                 "IN|OUT ACTION [-OPTION VALUE]...",
                 text);
         Matcher macro = MACRO.matcher(words[1]);
-        FirewallRule.Builder rule =
-                FirewallRule.newBuilder()
-                        .setText(text)
-                        .setChain(
-                                words[0].equalsIgnoreCase("IN")
-                                        ? FirewallChain.NODE_IN
-                                        : FirewallChain.NODE_OUT)
-                        .setAction(action(macro.matches() ? macro.group(2) : words[1]));
+        FirewallRule.Builder rule = FirewallRule.newBuilder()
+                .setText(text)
+                .setChain(words[0].equalsIgnoreCase("IN") ? FirewallChain.NODE_IN : FirewallChain.NODE_OUT)
+                .setAction(action(macro.matches() ? macro.group(2) : words[1]));
         // Sorted in reverse, so that -p is known when -icmp-type is read.
         Map<String, String> options = new TreeMap<>(Comparator.reverseOrder());
         for (int i = 2; i < words.length; i += 2) {
@@ -70,8 +64,7 @@ final class FirewallRuleParser {
             case "-dest" -> rule.setDestination(value);
             case "-sport" -> rule.addAllSourcePorts(PortRanges.parse(name, value));
             case "-dport" -> rule.addAllPorts(PortRanges.parse(name, value));
-            case "-icmp-type" ->
-                    rule.addAllPorts(PortRanges.of(List.of(icmpType(rule.getProtocol(), value))));
+            case "-icmp-type" -> rule.addAllPorts(PortRanges.of(List.of(icmpType(rule.getProtocol(), value))));
             case "-log" -> rule.setLog(logs(value));
             case "-i" -> {
                 FieldChecks.that(
@@ -82,11 +75,7 @@ final class FirewallRuleParser {
                 rule.setDevice(value);
             }
             default ->
-                    FieldChecks.that(
-                            false,
-                            "option",
-                            "-p, -dport, -sport, -source, -dest, -i, -icmp-type or -log",
-                            name);
+                FieldChecks.that(false, "option", "-p, -dport, -sport, -source, -dest, -i, -icmp-type or -log", name);
         }
     }
 
@@ -108,8 +97,7 @@ final class FirewallRuleParser {
     }
 
     static FirewallAction action(String word) {
-        FieldChecks.that(
-                word.matches("(?i)ACCEPT|DROP|REJECT"), "action", "ACCEPT, DROP or REJECT", word);
+        FieldChecks.that(word.matches("(?i)ACCEPT|DROP|REJECT"), "action", "ACCEPT, DROP or REJECT", word);
         return FirewallAction.valueOf(word.toUpperCase(Locale.ROOT));
     }
 

@@ -12,23 +12,18 @@ public final class IpProtocols {
     public static final int ICMPV6 = 58;
     private static final int SCTP = 132;
 
-    private static final Map<String, Integer> NUMBERS =
-            Map.of(
-                    "icmp", ICMP, "igmp", 2, "tcp", TCP, "udp", UDP, "gre", 47, "esp", 50, "ah", 51,
-                    "icmpv6", ICMPV6, "vrrp", 112, "sctp", SCTP);
+    private static final Map<String, Integer> NUMBERS = Map.of(
+            "icmp", ICMP, "igmp", 2, "tcp", TCP, "udp", UDP, "gre", 47, "esp", 50, "ah", 51, "icmpv6", ICMPV6, "vrrp",
+            112, "sctp", SCTP);
 
     private IpProtocols() {}
 
     /** Parses a name or a number, and refuses anything else. */
     public static int parse(String text) {
         String name = text.toLowerCase(Locale.ROOT).replace("ipv6-icmp", "icmpv6");
-        int number =
-                name.matches("[0-9]{1,3}") ? Integer.parseInt(name) : NUMBERS.getOrDefault(name, 0);
+        int number = name.matches("[0-9]{1,3}") ? Integer.parseInt(name) : NUMBERS.getOrDefault(name, 0);
         FieldChecks.that(
-                number > 0 && number < 256,
-                "protocol",
-                "tcp, udp, icmp, icmpv6 or a number from 1 to 255",
-                text);
+                number > 0 && number < 256, "protocol", "tcp, udp, icmp, icmpv6 or a number from 1 to 255", text);
         return number;
     }
 

@@ -46,12 +46,7 @@ public final class CandidateNode {
             Optional<ObservedNode.Machines> machines) {
 
         /** Creates the capacity of a worker that runs only containers. */
-        public NodeCapacity(
-                int cpuMillis,
-                long memoryBytes,
-                long diskBytes,
-                boolean watchdog,
-                boolean tunnels) {
+        public NodeCapacity(int cpuMillis, long memoryBytes, long diskBytes, boolean watchdog, boolean tunnels) {
             this(cpuMillis, memoryBytes, diskBytes, watchdog, tunnels, true, Optional.empty());
         }
     }
@@ -103,7 +98,8 @@ public final class CandidateNode {
     }
 
     /** Returns why the instance cannot run here; null if it can. */
-    @Nullable UnschedulableReason obstacle(ResourceRequirements requirements) {
+    @Nullable
+    UnschedulableReason obstacle(ResourceRequirements requirements) {
         if (!requirements.placement().node().isEmpty()
                 && !requirements.placement().node().equals(id)) {
             return UnschedulableReason.ANOTHER_NODE;
@@ -122,7 +118,8 @@ public final class CandidateNode {
     }
 
     /** Returns what this worker lacks, whether or not it is schedulable; null if nothing. */
-    @Nullable UnschedulableReason misfit(ResourceRequirements requirements) {
+    @Nullable
+    UnschedulableReason misfit(ResourceRequirements requirements) {
         UnschedulableReason lacking = requirements.host().obstacle(id, all);
         if (lacking != null) {
             return lacking;
@@ -150,8 +147,7 @@ public final class CandidateNode {
             return UnschedulableReason.DISK;
         }
         long promised = (long) all.cpuMillis() * CPU_OVERCOMMIT;
-        return requirements.cpuMillis() > all.cpuMillis()
-                        || cpuMillis + requirements.cpuMillis() > promised
+        return requirements.cpuMillis() > all.cpuMillis() || cpuMillis + requirements.cpuMillis() > promised
                 ? UnschedulableReason.CPU
                 : null;
     }
@@ -171,10 +167,7 @@ public final class CandidateNode {
         return Math.max(0, all.memoryBytes() - OWN_MEMORY_BYTES - memoryBytes);
     }
 
-    /**
-     * Returns the scheduling score: the highest allocated fraction of CPU, memory or disk. May
-     * exceed 1.
-     */
+    /** Returns the scheduling score: the highest allocated fraction of CPU, memory or disk. May exceed 1. */
     double load() {
         double memory = share(memoryBytes, all.memoryBytes());
         double cpu = share(cpuMillis, (long) all.cpuMillis() * CPU_OVERCOMMIT);

@@ -13,15 +13,14 @@ import org.jspecify.annotations.Nullable;
  * @param hardware of a virtual machine that asks for any
  * @param hasVolumes whether the instance can use its volumes on the worker with this id
  */
-public record HostRequirements(
-        boolean machine, Optional<MachineSettings> hardware, Predicate<String> hasVolumes) {
+public record HostRequirements(boolean machine, Optional<MachineSettings> hardware, Predicate<String> hasVolumes) {
 
     /** The needs of a container without volumes. */
-    public static final HostRequirements CONTAINER =
-            new HostRequirements(false, Optional.empty(), _ -> true);
+    public static final HostRequirements CONTAINER = new HostRequirements(false, Optional.empty(), _ -> true);
 
     /** Returns why a worker does not meet them; null if it does. */
-    @Nullable UnschedulableReason obstacle(String node, CandidateNode.NodeCapacity capacity) {
+    @Nullable
+    UnschedulableReason obstacle(String node, CandidateNode.NodeCapacity capacity) {
         if (!hasVolumes.test(node)) {
             return UnschedulableReason.VOLUMES;
         }
@@ -31,11 +30,12 @@ public record HostRequirements(
         if (capacity.machines().isEmpty()) {
             return UnschedulableReason.HYPERVISOR;
         }
-        return hardware.isEmpty() ? null : obstacle(hardware.get(), capacity.machines().get());
+        return hardware.isEmpty()
+                ? null
+                : obstacle(hardware.get(), capacity.machines().get());
     }
 
-    private static @Nullable UnschedulableReason obstacle(
-            MachineSettings wanted, ObservedNode.Machines offered) {
+    private static @Nullable UnschedulableReason obstacle(MachineSettings wanted, ObservedNode.Machines offered) {
         if (!MachineSettings.supports(offered.cpuModel(), wanted.cpuModel())) {
             return UnschedulableReason.CPU_MODEL;
         }

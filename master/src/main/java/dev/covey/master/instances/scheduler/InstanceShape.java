@@ -14,7 +14,8 @@ public final class InstanceShape {
     public static FlavorSpec size(Resources resources, WorkerInstanceSpec instance) {
         return instance.options()
                 .size()
-                .orElseGet(() -> resources.require(Type.FLAVOR, instance.flavor()).spec());
+                .orElseGet(
+                        () -> resources.require(Type.FLAVOR, instance.flavor()).spec());
     }
 
     /** Returns whether it is a virtual machine. Members of elastic clusters are by their image. */

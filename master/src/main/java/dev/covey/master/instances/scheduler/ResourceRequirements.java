@@ -58,15 +58,7 @@ public record ResourceRequirements(
     /** Returns a copy that excludes the workers on which the instance failed. */
     public ResourceRequirements failedOn(Set<String> workers) {
         return new ResourceRequirements(
-                cpuMillis,
-                memoryBytes,
-                diskBytes,
-                ports,
-                watchdog,
-                network,
-                placement,
-                workers,
-                host);
+                cpuMillis, memoryBytes, diskBytes, ports, watchdog, network, placement, workers, host);
     }
 
     /** Returns the requirements of a flavor, without placement constraints. */
@@ -89,9 +81,7 @@ public record ResourceRequirements(
                 flavor.cpuMillis(),
                 flavor.memoryBytes(),
                 diskBytes,
-                instance.ports().stream()
-                        .map(PublishedPort::outside)
-                        .collect(Collectors.toUnmodifiableSet()),
+                instance.ports().stream().map(PublishedPort::outside).collect(Collectors.toUnmodifiableSet()),
                 instance.kind() == InstanceClass.SINGLETON,
                 !instance.setting().network().isEmpty(),
                 instance.wish(),

@@ -21,12 +21,11 @@ public final class Scheduler {
 
     /** Creates a scheduler for these workers. Ties go to the lowest id. */
     public Scheduler(Collection<CandidateNode> hosts) {
-        this.hosts = hosts.stream().sorted(Comparator.comparing(CandidateNode::id)).toList();
+        this.hosts =
+                hosts.stream().sorted(Comparator.comparing(CandidateNode::id)).toList();
     }
 
-    /**
-     * Allocates an instance on its preferred worker, or else the least loaded; empty if none fits.
-     */
+    /** Allocates an instance on its preferred worker, or else the least loaded; empty if none fits. */
     public Optional<CandidateNode> place(ResourceRequirements requirements) {
         Optional<CandidateNode> chosen = choose(requirements, _ -> 0);
         chosen.ifPresent(node -> node.allocate(requirements));
@@ -38,16 +37,13 @@ public final class Scheduler {
      *
      * @param rank of a worker id; the lowest wins, and spare room only breaks ties
      */
-    public Optional<CandidateNode> choose(
-            ResourceRequirements requirements, ToLongFunction<String> rank) {
+    public Optional<CandidateNode> choose(ResourceRequirements requirements, ToLongFunction<String> rank) {
         Optional<CandidateNode> home = affinityNode(requirements);
         return preferred(requirements, home).or(() -> leastLoaded(requirements, home, rank));
     }
 
     private Optional<CandidateNode> leastLoaded(
-            ResourceRequirements requirements,
-            Optional<CandidateNode> home,
-            ToLongFunction<String> rank) {
+            ResourceRequirements requirements, Optional<CandidateNode> home, ToLongFunction<String> rank) {
         long lowest = Long.MAX_VALUE;
         CandidateNode best = null;
         double least = Double.MAX_VALUE;
@@ -63,8 +59,7 @@ public final class Scheduler {
         return Optional.ofNullable(best);
     }
 
-    private Optional<CandidateNode> preferred(
-            ResourceRequirements requirements, Optional<CandidateNode> home) {
+    private Optional<CandidateNode> preferred(ResourceRequirements requirements, Optional<CandidateNode> home) {
         String wished = requirements.placement().prefer();
         return wished.isEmpty()
                 ? Optional.empty()
@@ -107,8 +102,7 @@ public final class Scheduler {
     /** Explains in one sentence why an instance cannot be scheduled. */
     public String why(ResourceRequirements requirements) {
         Optional<CandidateNode> home = affinityNode(requirements);
-        Map<UnschedulableReason, List<CandidateNode>> all =
-                new EnumMap<>(UnschedulableReason.class);
+        Map<UnschedulableReason, List<CandidateNode>> all = new EnumMap<>(UnschedulableReason.class);
         for (CandidateNode node : hosts) {
             UnschedulableReason reason = obstacle(node, requirements, home);
             if (reason != null) {
@@ -119,11 +113,7 @@ public final class Scheduler {
             return hosts.isEmpty() ? "There is no worker." : "There is room for it now.";
         }
         return all.entrySet().stream()
-                .map(
-                        each ->
-                                each.getValue().size()
-                                        + " "
-                                        + words(each.getKey(), each.getValue(), requirements))
+                .map(each -> each.getValue().size() + " " + words(each.getKey(), each.getValue(), requirements))
                 .collect(Collectors.joining("; ", "No worker can take it: ", "."));
     }
 
@@ -132,66 +122,54 @@ public final class Scheduler {
      *
      * @param resident whether the instance is there already, so that a drain does not matter
      */
-    public Optional<String> whyNotOn(
-            String node, ResourceRequirements requirements, boolean resident) {
+    public Optional<String> whyNotOn(String node, ResourceRequirements requirements, boolean resident) {
         return hosts.stream()
                 .filter(host -> host.id().equals(node))
                 .findFirst()
-                .map(
-                        host ->
-                                Optional.ofNullable(
-                                                resident
-                                                        ? host.misfit(requirements)
-                                                        : obstacle(
-                                                                host,
-                                                                requirements,
-                                                                affinityNode(requirements)))
-                                        .map(reason -> words(reason, List.of(host), requirements)))
+                .map(host -> Optional.ofNullable(
+                                resident
+                                        ? host.misfit(requirements)
+                                        : obstacle(host, requirements, affinityNode(requirements)))
+                        .map(reason -> words(reason, List.of(host), requirements)))
                 .orElse(Optional.of("not a worker"));
     }
 
     private static String words(
-            UnschedulableReason reason,
-            List<CandidateNode> hosts,
-            ResourceRequirements requirements) {
+            UnschedulableReason reason, List<CandidateNode> hosts, ResourceRequirements requirements) {
         Optional<MachineSettings> hardware = requirements.host().hardware();
         return switch (reason) {
             case VOLUMES -> "without its volumes, their pool or a replica";
             case CONTAINER_ENGINE -> "without Podman or Docker";
             case HYPERVISOR -> "without QEMU (see docs/guests.md for the packages)";
             case CPU_MODEL ->
-                    "with a processor below " + hardware.map(MachineSettings::cpuModel).orElse("");
+                "with a processor below "
+                        + hardware.map(MachineSettings::cpuModel).orElse("");
             case FIRMWARE -> "without UEFI firmware (package ovmf)";
             case BRIDGE ->
-                    "without the bridge "
-                            + String.join(
-                                    " or ",
-                                    hardware.map(MachineSettings::bridges).orElse(List.of()));
+                "without the bridge "
+                        + String.join(
+                                " or ", hardware.map(MachineSettings::bridges).orElse(List.of()));
             case ANOTHER_NODE -> "not the requested node";
-            case ANOTHER_ZONE -> "not in zone '%s'".formatted(requirements.placement().zone());
+            case ANOTHER_ZONE ->
+                "not in zone '%s'".formatted(requirements.placement().zone());
             case CLOSED -> closed(hosts);
             case FAILED -> "on which it already failed";
             case LEASH -> "that cannot stop a singleton by itself";
             case NETWORK -> "without WireGuard (packages wireguard-tools and nftables)";
             case TOGETHER ->
-                    "without the others of '%s'".formatted(requirements.placement().together());
+                "without the others of '%s'".formatted(requirements.placement().together());
             case APART -> "with another '%s'".formatted(requirements.placement().apart());
             case PORTS -> "where its port is taken";
             case MEMORY ->
-                    "without %d MiB of free memory (the most is %d)"
-                            .formatted(requirements.memoryBytes() / MEBIBYTE, freest(hosts));
-            case DISK ->
-                    "without %d MiB of free disk".formatted(requirements.diskBytes() / MEBIBYTE);
+                "without %d MiB of free memory (the most is %d)"
+                        .formatted(requirements.memoryBytes() / MEBIBYTE, freest(hosts));
+            case DISK -> "without %d MiB of free disk".formatted(requirements.diskBytes() / MEBIBYTE);
             case CPU -> "with too few processors";
         };
     }
 
     private static String closed(List<CandidateNode> hosts) {
-        return hosts.stream()
-                .map(CandidateNode::closed)
-                .distinct()
-                .sorted()
-                .collect(Collectors.joining(", "));
+        return hosts.stream().map(CandidateNode::closed).distinct().sorted().collect(Collectors.joining(", "));
     }
 
     private static long freest(List<CandidateNode> hosts) {

@@ -6,10 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Counts a group of instances by zone and by worker. A worker without a zone is a zone of its own.
- * Not thread-safe.
- */
+/** Counts a group of instances by zone and by worker. A worker without a zone is a zone of its own. Not thread-safe. */
 public final class SpreadCounts {
 
     /** More than the instances of one cluster, so that zones always outweigh workers. */
@@ -37,8 +34,7 @@ public final class SpreadCounts {
 
     /** Ranks a worker by the instances in its zone, then by its own. Lower is emptier. */
     public long crowding(String worker) {
-        return (long) byZone.getOrDefault(zone(worker), 0) * ZONE_WEIGHT
-                + byWorker.getOrDefault(worker, 0);
+        return (long) byZone.getOrDefault(zone(worker), 0) * ZONE_WEIGHT + byWorker.getOrDefault(worker, 0);
     }
 
     private String zone(String worker) {

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Places instances, and spreads those of an elastic cluster over zones, then workers. Spreading is
- * a preference: it never keeps an instance from running. Used for one pass, by one thread.
+ * Places instances, and spreads those of an elastic cluster over zones, then workers. Spreading is a preference: it
+ * never keeps an instance from running. Used for one pass, by one thread.
  */
 public final class SpreadPlacer {
 
@@ -27,15 +27,13 @@ public final class SpreadPlacer {
     /**
      * The instances of one cluster.
      *
-     * @param lasting those that are not about to be replaced; they decide, so that an update ends
-     *     evenly spread
+     * @param lasting those that are not about to be replaced; they decide, so that an update ends evenly spread
      * @param present also those that still wait for their replacement; they break ties
      */
     private record Group(SpreadCounts lasting, SpreadCounts present, Set<String> avoided) {
         long rank(String worker) {
             long penalty = avoided.contains(worker) ? SpreadCounts.LIMIT : 0;
-            return (penalty + lasting.crowding(worker)) * SpreadCounts.LIMIT
-                    + present.crowding(worker);
+            return (penalty + lasting.crowding(worker)) * SpreadCounts.LIMIT + present.crowding(worker);
         }
 
         void add(String worker, boolean lasts) {
@@ -59,11 +57,10 @@ public final class SpreadPlacer {
         }
         Group group = groups.computeIfAbsent(cluster.get(), this::read);
         Optional<CandidateNode> chosen = scheduler.choose(requirements, group::rank);
-        chosen.ifPresent(
-                node -> {
-                    node.allocate(requirements);
-                    group.add(node.id(), true);
-                });
+        chosen.ifPresent(node -> {
+            node.allocate(requirements);
+            group.add(node.id(), true);
+        });
         return chosen;
     }
 
@@ -73,36 +70,31 @@ public final class SpreadPlacer {
     }
 
     private static Optional<String> cluster(InstanceSpec instance) {
-        return instance.owner()
-                .filter(owner -> !owner.isBastion())
-                .map(InstanceSpec.Owner::cluster);
+        return instance.owner().filter(owner -> !owner.isBastion()).map(InstanceSpec.Owner::cluster);
     }
 
     private Group read(String cluster) {
-        ElasticState state =
-                ElasticState.of(resources.view(), cluster).orElseGet(() -> ElasticState.first(0));
-        Optional<ElasticSpec> rolling =
-                resources
-                        .get(Type.CLUSTER, cluster)
-                        .flatMap(c -> c.spec().elastic())
-                        .filter(spec -> spec.rollout().mode() == ElasticSpec.Rollout.Mode.ROLLING)
-                        .filter(spec -> spec.rollout().canary() == 0);
-        Group group =
-                new Group(
-                        new SpreadCounts(resources, List.of()),
-                        new SpreadCounts(resources, List.of()),
-                        state.spread().avoided().keySet());
+        ElasticState state = ElasticState.of(resources.view(), cluster).orElseGet(() -> ElasticState.first(0));
+        Optional<ElasticSpec> rolling = resources
+                .get(Type.CLUSTER, cluster)
+                .flatMap(c -> c.spec().elastic())
+                .filter(spec -> spec.rollout().mode() == ElasticSpec.Rollout.Mode.ROLLING)
+                .filter(spec -> spec.rollout().canary() == 0);
+        Group group = new Group(
+                new SpreadCounts(resources, List.of()),
+                new SpreadCounts(resources, List.of()),
+                state.spread().avoided().keySet());
         for (Resource<InstanceSpec, InstanceStatus> instance : resources.list(Type.INSTANCE)) {
             String worker = instance.status().map(InstanceStatus::node).orElse("");
             if (cluster(instance.spec()).equals(Optional.of(cluster))
                     && workers.isOpen(worker)
                     && !state.leaving().containsKey(instance.id())) {
-                int version =
-                        instance.spec()
-                                .owner()
-                                .flatMap(InstanceSpec.Owner::memberVersion)
-                                .orElseThrow();
-                boolean outdated = rolling.filter(spec -> spec.version() != version).isPresent();
+                int version = instance.spec()
+                        .owner()
+                        .flatMap(InstanceSpec.Owner::memberVersion)
+                        .orElseThrow();
+                boolean outdated =
+                        rolling.filter(spec -> spec.version() != version).isPresent();
                 group.add(worker, !outdated && !state.spread().isMoving(instance.id()));
             }
         }

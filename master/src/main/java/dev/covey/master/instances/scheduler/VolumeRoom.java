@@ -41,7 +41,10 @@ public final class VolumeRoom {
                     "Expected %d MiB of unallocated disk on '%s', but it has %d MiB."
                             .formatted(
                                     bytes >> 20,
-                                    resources.get(Type.NODE, node).map(Resource::name).orElse(node),
+                                    resources
+                                            .get(Type.NODE, node)
+                                            .map(Resource::name)
+                                            .orElse(node),
                                     free >> 20));
         }
     }

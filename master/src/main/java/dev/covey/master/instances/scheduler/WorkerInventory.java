@@ -22,8 +22,7 @@ import java.util.stream.Stream;
 /** Reads the workers and their allocations from the store for the scheduler. */
 public final class WorkerInventory {
 
-    private static final CandidateNode.NodeCapacity NONE =
-            new CandidateNode.NodeCapacity(0, 0, 0, false, false);
+    private static final CandidateNode.NodeCapacity NONE = new CandidateNode.NodeCapacity(0, 0, 0, false, false);
 
     private final Resources resources;
     private final Predicate<String> silent;
@@ -51,7 +50,9 @@ public final class WorkerInventory {
                 hosts.put(node.id(), host(node));
             }
         }
-        resources.list(Type.INBOUND).forEach(i -> occupy(i.spec().node(), i.spec().port()));
+        resources
+                .list(Type.INBOUND)
+                .forEach(i -> occupy(i.spec().node(), i.spec().port()));
         resources
                 .list(Type.LOAD_BALANCER)
                 .forEach(b -> b.spec().ports().forEach(port -> occupy(b.spec().node(), port)));
@@ -80,15 +81,14 @@ public final class WorkerInventory {
     /** Returns an instance's requirements while its volumes stay where they are. */
     public ResourceRequirements need(WorkerInstanceSpec instance) {
         return need(
-                instance, PlacedVolume::isUsableOn, volume -> volume.location().node().isEmpty());
+                instance,
+                PlacedVolume::isUsableOn,
+                volume -> volume.location().node().isEmpty());
     }
 
     /** Returns an instance's requirements after its worker was lost and fenced. */
     public ResourceRequirements needAfterLoss(WorkerInstanceSpec instance) {
-        return need(
-                instance,
-                (volume, node) -> volume.canFailOverTo(resources.view(), node),
-                _ -> false);
+        return need(instance, (volume, node) -> volume.canFailOverTo(resources.view(), node), _ -> false);
     }
 
     /** Returns what the target of a migration must offer, including room for the volumes. */
@@ -97,18 +97,15 @@ public final class WorkerInventory {
     }
 
     private ResourceRequirements need(
-            WorkerInstanceSpec instance,
-            BiPredicate<PlacedVolume, String> usable,
-            Predicate<PlacedVolume> needsRoom) {
+            WorkerInstanceSpec instance, BiPredicate<PlacedVolume, String> usable, Predicate<PlacedVolume> needsRoom) {
         FlavorSpec size = InstanceShape.size(resources, instance);
         List<PlacedVolume> volumes = PlacedVolume.attachedTo(resources, instance);
         long root = instance.options().rootVolume().isPresent() ? 0 : size.diskBytes();
-        long disk =
-                root
-                        + volumes.stream()
-                                .filter(needsRoom)
-                                .mapToLong(WorkerInventory::reserved)
-                                .sum();
+        long disk = root
+                + volumes.stream()
+                        .filter(needsRoom)
+                        .mapToLong(WorkerInventory::reserved)
+                        .sum();
         return ResourceRequirements.of(
                 instance,
                 size,
@@ -149,19 +146,16 @@ public final class WorkerInventory {
 
     private CandidateNode host(Resource<NodeSpec, NodeStatus> node) {
         ObservedNode observed = ObservedNode.of(resources.view(), node.id());
-        CandidateNode.NodeCapacity capacity =
-                observed.capacity()
-                        .map(
-                                c ->
-                                        new CandidateNode.NodeCapacity(
-                                                c.cpuMillis(),
-                                                c.memoryBytes(),
-                                                c.diskBytes(),
-                                                c.leash(),
-                                                !c.tunnelKey().isEmpty(),
-                                                c.containers(),
-                                                c.machines()))
-                        .orElse(NONE);
+        CandidateNode.NodeCapacity capacity = observed.capacity()
+                .map(c -> new CandidateNode.NodeCapacity(
+                        c.cpuMillis(),
+                        c.memoryBytes(),
+                        c.diskBytes(),
+                        c.leash(),
+                        !c.tunnelKey().isEmpty(),
+                        c.containers(),
+                        c.machines()))
+                .orElse(NONE);
         CandidateNode candidateNode =
                 new CandidateNode(node.id(), node.spec().zone(), closed(node, observed), capacity);
         node.spec().ports().own().forEach(candidateNode::occupy);
@@ -169,8 +163,7 @@ public final class WorkerInventory {
     }
 
     private Optional<String> closed(Resource<NodeSpec, NodeStatus> node, ObservedNode observed) {
-        if (node.status().filter(s -> s.state() == NodeStatus.State.READY).isEmpty()
-                || silent.test(node.id())) {
+        if (node.status().filter(s -> s.state() == NodeStatus.State.READY).isEmpty() || silent.test(node.id())) {
             return Optional.of("not ready");
         }
         if (node.spec().availability() != NodeSpec.Availability.ACTIVE) {

@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Checks that a joining machine is reachable by dialing its ports in parallel and asking it to
- * prove its identity. Reveals no response data. Blocks for 15 seconds at most. Thread-safe.
+ * Checks that a joining machine is reachable by dialing its ports in parallel and asking it to prove its identity.
+ * Reveals no response data. Blocks for 15 seconds at most. Thread-safe.
  */
 public final class DialBackProber {
 
@@ -56,14 +56,11 @@ public final class DialBackProber {
      * @param joinString the authorizing join string, which is rate-limited
      * @param origin the source address of the request
      */
-    public List<Finding> dial(
-            String joinString, InetAddress origin, List<DialBackTarget> aims, DialProof proof) {
+    public List<Finding> dial(String joinString, InetAddress origin, List<DialBackTarget> aims, DialProof proof) {
         limiter.take(joinString);
         if (!turns.tryAcquire()) {
-            throw new ProblemException(
-                    new Problem.Unavailable(
-                            "Expected fewer machines to be checked at once. Try again in a moment.",
-                            Duration.ofSeconds(5)));
+            throw new ProblemException(new Problem.Unavailable(
+                    "Expected fewer machines to be checked at once. Try again in a moment.", Duration.ofSeconds(5)));
         }
         try {
             return findings(origin, aims, proof);
@@ -102,16 +99,13 @@ public final class DialBackProber {
     private DialBackResult look(InetAddress origin, DialBackTarget target, DialProof proof) {
         try {
             InetAddress address = InetAddress.getByName(target.link().address());
-            return DialBackAddressFilter.admits(address, origin)
-                    ? call(address, target, proof)
-                    : DialBackResult.BARRED;
+            return DialBackAddressFilter.admits(address, origin) ? call(address, target, proof) : DialBackResult.BARRED;
         } catch (IOException e) {
             return DialBackResult.SILENT;
         }
     }
 
-    private DialBackResult call(InetAddress address, DialBackTarget target, DialProof proof)
-            throws IOException {
+    private DialBackResult call(InetAddress address, DialBackTarget target, DialProof proof) throws IOException {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(address, target.port()), CONNECT_MILLIS);
             return proven(socket, proof) ? DialBackResult.YES : DialBackResult.ANOTHER;
@@ -122,8 +116,7 @@ public final class DialBackProber {
     private boolean proven(Socket socket, DialProof proof) {
         try {
             socket.setSoTimeout(ANSWER_MILLIS);
-            return proof.verifyPeer(
-                    socket.getInputStream(), socket.getOutputStream(), ids.secret(DialProof.BYTES));
+            return proof.verifyPeer(socket.getInputStream(), socket.getOutputStream(), ids.secret(DialProof.BYTES));
         } catch (IOException e) {
             return false;
         }

@@ -7,10 +7,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * Limits dial-back checks per join string and minute. Tracks the most recently used strings.
- * Thread-safe.
- */
+/** Limits dial-back checks per join string and minute. Tracks the most recently used strings. Thread-safe. */
 final class DialBackRateLimiter {
 
     static final int A_MINUTE = 20;
@@ -31,16 +28,13 @@ final class DialBackRateLimiter {
     synchronized void take(String joinString) {
         long now = clock.nanos();
         Window known = windows.get(joinString);
-        Window next =
-                known == null || now - known.since() > WINDOW.toNanos()
-                        ? new Window(now, 1)
-                        : new Window(known.since(), known.count() + 1);
+        Window next = known == null || now - known.since() > WINDOW.toNanos()
+                ? new Window(now, 1)
+                : new Window(known.since(), known.count() + 1);
         if (next.count() > A_MINUTE) {
-            throw new ProblemException(
-                    new Problem.LimitReached(
-                            "too_many_checks",
-                            "Expected at most %d checks a minute with one join string. Wait a minute."
-                                    .formatted(A_MINUTE)));
+            throw new ProblemException(new Problem.LimitReached(
+                    "too_many_checks",
+                    "Expected at most %d checks a minute with one join string. Wait a minute.".formatted(A_MINUTE)));
         }
         windows.put(joinString, next);
         if (windows.size() > MOST) {

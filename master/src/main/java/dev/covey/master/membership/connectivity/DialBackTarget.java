@@ -15,18 +15,9 @@ import java.util.stream.Stream;
 public record DialBackTarget(NodeLink link, String use, int port) {
 
     /** Returns the targets for each address of a node with these roles; none for a worker. */
-    public static List<DialBackTarget> at(
-            Set<NodeRole> roles, List<NodeLink> links, NodePorts ports) {
+    public static List<DialBackTarget> at(Set<NodeRole> roles, List<NodeLink> links, NodePorts ports) {
         return links.stream()
-                .flatMap(
-                        link ->
-                                link.hosts().stream()
-                                        .map(
-                                                host ->
-                                                        new NodeLink(
-                                                                link.number(),
-                                                                host,
-                                                                link.priority())))
+                .flatMap(link -> link.hosts().stream().map(host -> new NodeLink(link.number(), host, link.priority())))
                 .flatMap(link -> at(roles, link, ports))
                 .toList();
     }

@@ -15,8 +15,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes the other masters and witnesses for a master. Callers share a round that is running or has
- * just started, so many requests cause few connections. Safe from any thread.
+ * Probes the other masters and witnesses for a master. Callers share a round that is running or has just started, so
+ * many requests cause few connections. Safe from any thread.
  */
 public final class MemberProber {
 
@@ -58,9 +58,7 @@ public final class MemberProber {
     private List<HostPort> endpoints(String id, NodeSpec node) {
         NodePorts ports = node.ports();
         List<Integer> needed =
-                node.master()
-                        ? List.of(ports.https(), ports.agents(), ports.raft())
-                        : List.of(ports.raft());
+                node.master() ? List.of(ports.https(), ports.agents(), ports.raft()) : List.of(ports.raft());
         return node.links().stream()
                 .map(link -> choice.host(id, link, ports))
                 .flatMap(host -> needed.stream().map(port -> new HostPort(host, port)))

@@ -35,18 +35,16 @@ public record PortProbe(String node, HostPort address, Result result) {
                     Math.toIntExact(Math.max(1, timeout.toMillis())));
             return new PortProbe(node, address, Result.OPEN);
         } catch (IOException e) {
-            return new PortProbe(
-                    node, address, e instanceof ConnectException ? Result.REFUSED : Result.SILENT);
+            return new PortProbe(node, address, e instanceof ConnectException ? Result.REFUSED : Result.SILENT);
         }
     }
 
     /** Reads a probe from the response of {@code GET /v1/status}. */
     public static PortProbe fromJson(JsonNode json) {
-        Result result =
-                Stream.of(Result.values())
-                        .filter(each -> EnumNames.of(each).equals(json.path("result").asString("")))
-                        .findFirst()
-                        .orElse(Result.SILENT);
+        Result result = Stream.of(Result.values())
+                .filter(each -> EnumNames.of(each).equals(json.path("result").asString("")))
+                .findFirst()
+                .orElse(Result.SILENT);
         return new PortProbe(
                 json.path("node").asString(""),
                 new HostPort(json.path("host").asString(""), json.path("port").asInt(0)),

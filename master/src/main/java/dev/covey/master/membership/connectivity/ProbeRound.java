@@ -21,8 +21,7 @@ public final class ProbeRound {
     private final long deadline;
 
     /** Starts a probe for each address; the keys of {@code targets} are node ids. */
-    public ProbeRound(
-            Map<String, List<HostPort>> targets, Duration timeout, Executor executor, Clock clock) {
+    public ProbeRound(Map<String, List<HostPort>> targets, Duration timeout, Executor executor, Clock clock) {
         for (var target : targets.entrySet()) {
             for (HostPort address : target.getValue()) {
                 var task = new FutureTask<>(() -> PortProbe.run(target.getKey(), address, timeout));

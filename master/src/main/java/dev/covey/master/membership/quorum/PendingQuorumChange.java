@@ -15,8 +15,7 @@ import java.util.Optional;
  * @param retryAt cluster time; absent while the attempt is under way
  * @param error why the last attempt failed; empty if none has
  */
-record PendingQuorumChange(
-        String words, String epoch, int attempt, Optional<Instant> retryAt, String error) {
+record PendingQuorumChange(String words, String epoch, int attempt, Optional<Instant> retryAt, String error) {
     static final String ROW = "e/quorum";
 
     static Optional<PendingQuorumChange> of(StoreView view) {

@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Admits new masters to the database and removes old ones, following the nodes' roles. Its one key
- * stands for the group.
+ * Admits new masters to the database and removes old ones, following the nodes' roles. Its one key stands for the
+ * group.
  */
 public final class QuorumController implements Controller {
     private static final String GROUP = "group";
@@ -47,7 +47,9 @@ public final class QuorumController implements Controller {
     /** Returns whether a node's removal from the Raft group is in progress. */
     public static boolean isRemoving(StoreView view, String node) {
         String words = new QuorumChange.Remove(node).description();
-        return PendingQuorumChange.of(view).filter(row -> row.words().equals(words)).isPresent();
+        return PendingQuorumChange.of(view)
+                .filter(row -> row.words().equals(words))
+                .isPresent();
     }
 
     @Override
@@ -57,10 +59,7 @@ public final class QuorumController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(
-                Key.specPrefix(Kind.NODE),
-                Key.statusPrefix(Kind.NODE),
-                Key.statusPrefix(Kind.OPERATION));
+        return Set.of(Key.specPrefix(Kind.NODE), Key.statusPrefix(Kind.NODE), Key.statusPrefix(Kind.OPERATION));
     }
 
     @Override
@@ -89,16 +88,10 @@ public final class QuorumController implements Controller {
                 return failed(context, row.get(), failed);
             }
         }
-        QuorumPolicy policy =
-                new QuorumPolicy(
-                        quorum.view(),
-                        context.resources().list(Type.NODE),
-                        successors(context),
-                        quorum::caughtUp);
+        QuorumPolicy policy = new QuorumPolicy(
+                quorum.view(), context.resources().list(Type.NODE), successors(context), quorum::caughtUp);
         ReconcilePlan plan =
-                policy.next()
-                        .map(change -> begin(context, row, change))
-                        .orElseGet(() -> rest(context, row));
+                policy.next().map(change -> begin(context, row, change)).orElseGet(() -> rest(context, row));
         return plan.withRequeueAfter(policy.isWaiting() ? OFTEN : SELDOM);
     }
 
@@ -113,30 +106,24 @@ public final class QuorumController implements Controller {
 
     private static ReconcilePlan begin(
             ReconcileContext context, Optional<PendingQuorumChange> before, QuorumChange change) {
-        Optional<PendingQuorumChange> same =
-                before.filter(
-                        r ->
-                                r.words().equals(change.description())
-                                        && r.epoch().equals(context.epoch()));
-        boolean waiting =
-                same.flatMap(PendingQuorumChange::retryAt)
-                        .filter(at -> context.time().isBefore(at))
-                        .isPresent();
+        Optional<PendingQuorumChange> same = before.filter(
+                r -> r.words().equals(change.description()) && r.epoch().equals(context.epoch()));
+        boolean waiting = same.flatMap(PendingQuorumChange::retryAt)
+                .filter(at -> context.time().isBefore(at))
+                .isPresent();
         if (waiting) {
             return ReconcilePlan.later(OFTEN);
         }
         if (same.isPresent() && same.get().retryAt().isEmpty()) {
             return ReconcilePlan.NOTHING.with(effect(change, same.get()));
         }
-        PendingQuorumChange row =
-                new PendingQuorumChange(
-                        change.description(),
-                        context.epoch(),
-                        same.map(r -> r.attempt() + 1).orElse(1),
-                        Optional.empty(),
-                        same.map(PendingQuorumChange::error).orElse(""));
-        TransactionBuilder builder =
-                context.newTransaction().put(PendingQuorumChange.ROW, row.bytes());
+        PendingQuorumChange row = new PendingQuorumChange(
+                change.description(),
+                context.epoch(),
+                same.map(r -> r.attempt() + 1).orElse(1),
+                Optional.empty(),
+                same.map(PendingQuorumChange::error).orElse(""));
+        TransactionBuilder builder = context.newTransaction().put(PendingQuorumChange.ROW, row.bytes());
         return ReconcilePlan.of(builder, change.description()).with(effect(change, row));
     }
 
@@ -152,32 +139,27 @@ public final class QuorumController implements Controller {
                         row.get().words() + ": over");
     }
 
-    private static ReconcilePlan ended(
-            ReconcileContext context, PendingQuorumChange row, EffectUpdate.Done done) {
+    private static ReconcilePlan ended(ReconcileContext context, PendingQuorumChange row, EffectUpdate.Done done) {
         TransactionBuilder builder = context.newTransaction().delete(PendingQuorumChange.ROW);
         String text = "The group of masters changed: " + row.words() + ".";
         context.event(builder, new EventSpec(Severity.NOTICE, "quorum_changed", "", text));
         return ReconcilePlan.of(builder, done.effect() + ": done").withRequeueAfter(OFTEN);
     }
 
-    private static ReconcilePlan failed(
-            ReconcileContext context, PendingQuorumChange row, EffectUpdate.Failed failed) {
+    private static ReconcilePlan failed(ReconcileContext context, PendingQuorumChange row, EffectUpdate.Failed failed) {
         String error = failed.problem().message();
         String cut = error.substring(0, Math.min(error.length(), MAX_ERROR));
         Duration pause = FIRST_RETRY.multipliedBy(1L << Math.min(row.attempt(), MAX_DOUBLINGS));
-        PendingQuorumChange next =
-                new PendingQuorumChange(
-                        row.words(),
-                        row.epoch(),
-                        row.attempt(),
-                        Optional.of(context.time().plus(pause)),
-                        cut);
-        TransactionBuilder builder =
-                context.newTransaction().put(PendingQuorumChange.ROW, next.bytes());
+        PendingQuorumChange next = new PendingQuorumChange(
+                row.words(),
+                row.epoch(),
+                row.attempt(),
+                Optional.of(context.time().plus(pause)),
+                cut);
+        TransactionBuilder builder = context.newTransaction().put(PendingQuorumChange.ROW, next.bytes());
         if (!row.error().equals(cut)) {
             String text = "The group of masters could not %s: %s".formatted(row.words(), cut);
-            context.event(
-                    builder, new EventSpec(Severity.WARNING, "quorum_change_failed", "", text));
+            context.event(builder, new EventSpec(Severity.WARNING, "quorum_change_failed", "", text));
         }
         return ReconcilePlan.of(builder, row.words() + " failed: " + cut).withRequeueAfter(pause);
     }

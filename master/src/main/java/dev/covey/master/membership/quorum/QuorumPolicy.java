@@ -34,10 +34,9 @@ final class QuorumPolicy {
         this.group = group;
         this.caughtUp = caughtUp;
         this.successors = successors;
-        this.masters =
-                nodes.stream()
-                        .filter(n -> n.spec().mayVote())
-                        .collect(Collectors.toMap(Resource::id, Function.identity()));
+        this.masters = nodes.stream()
+                .filter(n -> n.spec().mayVote())
+                .collect(Collectors.toMap(Resource::id, Function.identity()));
     }
 
     /** Returns the next change; empty if none is needed or possible yet. */
@@ -49,16 +48,12 @@ final class QuorumPolicy {
     }
 
     private Optional<QuorumChange> removal() {
-        List<String> former =
-                group.members().stream()
-                        .map(QuorumMember::node)
-                        .filter(n -> !masters.containsKey(n))
-                        .toList();
+        List<String> former = group.members().stream()
+                .map(QuorumMember::node)
+                .filter(n -> !masters.containsKey(n))
+                .toList();
         Optional<QuorumChange> other =
-                former.stream()
-                        .filter(n -> !n.equals(group.self()))
-                        .findFirst()
-                        .map(QuorumChange.Remove::new);
+                former.stream().filter(n -> !n.equals(group.self())).findFirst().map(QuorumChange.Remove::new);
         return former.isEmpty() ? Optional.empty() : other.or(this::handOver);
     }
 
@@ -78,21 +73,19 @@ final class QuorumPolicy {
     }
 
     /**
-     * Promotes learners only to reach an odd number of voters, masters before witnesses. A
-     * successor is promoted before its predecessor is removed. Observers are never promoted.
+     * Promotes learners only to reach an odd number of voters, masters before witnesses. A successor is promoted before
+     * its predecessor is removed. Observers are never promoted.
      */
     private Optional<QuorumChange> promotion() {
         int voters = group.voters().size();
-        List<String> able =
-                group.members().stream()
-                        .filter(m -> !m.votes() && isReady(m.node()) && caughtUp.test(m.node()))
-                        .map(QuorumMember::node)
-                        .filter(node -> !isObserver(node))
-                        .sorted(
-                                Comparator.comparing(this::isWitness)
-                                        .thenComparing(this::isSlow)
-                                        .thenComparing(node -> node))
-                        .toList();
+        List<String> able = group.members().stream()
+                .filter(m -> !m.votes() && isReady(m.node()) && caughtUp.test(m.node()))
+                .map(QuorumMember::node)
+                .filter(node -> !isObserver(node))
+                .sorted(Comparator.comparing(this::isWitness)
+                        .thenComparing(this::isSlow)
+                        .thenComparing(node -> node))
+                .toList();
         boolean even = voters % 2 == 0;
         if (able.size() < (even ? 1 : 2)) {
             return able.stream()
@@ -110,7 +103,10 @@ final class QuorumPolicy {
 
     /** A slow node is promoted last, because a group of two voters stalls whenever either does. */
     private boolean isSlow(String node) {
-        return master(node).flatMap(Resource::status).flatMap(NodeStatus::slowness).isPresent();
+        return master(node)
+                .flatMap(Resource::status)
+                .flatMap(NodeStatus::slowness)
+                .isPresent();
     }
 
     private boolean isObserver(String node) {
@@ -118,11 +114,12 @@ final class QuorumPolicy {
     }
 
     /**
-     * Two voters stop when either fails, so a cluster without a third candidate keeps only one.
-     * etcd cannot take a vote away: the other member leaves, and is then admitted as a learner.
+     * Two voters stop when either fails, so a cluster without a third candidate keeps only one. etcd cannot take a vote
+     * away: the other member leaves, and is then admitted as a learner.
      */
     private Optional<QuorumChange> demotion() {
-        long candidates = masters.keySet().stream().filter(node -> !isObserver(node)).count();
+        long candidates =
+                masters.keySet().stream().filter(node -> !isObserver(node)).count();
         if (group.voters().size() != 2 || candidates > 2 || !successors.isEmpty()) {
             return Optional.empty();
         }
@@ -135,8 +132,7 @@ final class QuorumPolicy {
 
     /** Returns whether a change is in progress or a learner awaits promotion. */
     boolean isWaiting() {
-        return group.changing()
-                || group.members().stream().anyMatch(m -> !m.votes() && !isObserver(m.node()));
+        return group.changing() || group.members().stream().anyMatch(m -> !m.votes() && !isObserver(m.node()));
     }
 
     private Optional<Resource<NodeSpec, NodeStatus>> master(String node) {

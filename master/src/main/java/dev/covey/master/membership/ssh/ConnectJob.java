@@ -71,17 +71,11 @@ public final class ConnectJob implements OperationJob {
     public String run(JobContext context) throws InterruptedException {
         AtomicReference<String> invited = new AtomicReference<>("");
         try {
-            String node =
-                    dependencies
-                            .installer()
-                            .run(context, progress -> joining(context, progress, invited));
+            String node = dependencies.installer().run(context, progress -> joining(context, progress, invited));
             context.resources()
                     .get(Type.NODE, node)
-                    .ifPresent(
-                            joined ->
-                                    context.log(
-                                            "other nodes reach it at "
-                                                    + joined.spec().bestLink().describe()));
+                    .ifPresent(joined -> context.log("other nodes reach it at "
+                            + joined.spec().bestLink().describe()));
             return node;
         } catch (RuntimeException e) {
             withdraw(context, invited.get());
@@ -100,8 +94,7 @@ public final class ConnectJob implements OperationJob {
         }
     }
 
-    private RemoteJoin joining(
-            JobContext context, InstallProgressListener progress, AtomicReference<String> invited) {
+    private RemoteJoin joining(JobContext context, InstallProgressListener progress, AtomicReference<String> invited) {
         Map<String, String> given = context.spec().parameters();
         return new RemoteJoin(
                 SshInstaller.need(given, SshInstaller.HOST),

@@ -1,9 +1,6 @@
 package dev.covey.master.membership.ssh;
 
-/**
- * Receives the progress of an installation. Called from one thread; may block, and may throw to
- * stop it.
- */
+/** Receives the progress of an installation. Called from one thread; may block, and may throw to stop it. */
 public interface InstallProgressListener {
 
     /** Called when a stage starts. */

@@ -33,7 +33,9 @@ public enum InstallStage {
     }
 
     private static List<String> titles(InstallStage... last) {
-        return Stream.concat(FIRST.stream(), Stream.of(last)).map(InstallStage::title).toList();
+        return Stream.concat(FIRST.stream(), Stream.of(last))
+                .map(InstallStage::title)
+                .toList();
     }
 
     /** Returns the title shown to users. */

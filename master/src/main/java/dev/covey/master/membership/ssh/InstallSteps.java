@@ -10,9 +10,8 @@ import java.util.Deque;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Installs Covey on one server and then runs the post-install action. Every step that changes the
- * server leaves behind how it is undone; when a later one fails, all are undone in reverse. Blocks;
- * for one thread, used once.
+ * Installs Covey on one server and then runs the post-install action. Every step that changes the server leaves behind
+ * how it is undone; when a later one fails, all are undone in reverse. Blocks; for one thread, used once.
  */
 final class InstallSteps {
 
@@ -41,8 +40,7 @@ final class InstallSteps {
     /** Runs the installation and returns the id of the new node or cluster. */
     String run(SshConnector ssh) {
         progress.started(InstallStage.CONNECT);
-        try (SshSession session =
-                ssh.login(target.server(), target.hostKey(), target.credentials())) {
+        try (SshSession session = ssh.login(target.server(), target.hostKey(), target.credentials())) {
             RootShell root = RootShell.find(session, target.server(), target.credentials());
             progress.ended(InstallStage.CONNECT, "logged in as " + target.server());
             try {
@@ -81,9 +79,7 @@ final class InstallSteps {
         progress.ended(InstallStage.CHECK, "its clock says " + clock.output().strip() + " UTC");
     }
 
-    /**
-     * Uploads the package and returns its remote path; empty if this version is already installed.
-     */
+    /** Uploads the package and returns its remote path; empty if this version is already installed. */
     private String upload(SshSession session, RootShell root) {
         progress.started(InstallStage.UPLOAD);
         if (root.run("test -e " + folder() + "/.complete", "", SHORT).ok()) {
@@ -91,32 +87,28 @@ final class InstallSteps {
             return "";
         }
         long size = sizeOfBundle();
-        String directory =
-                session.run("mktemp -d /tmp/covey-install.XXXXXXXX", "", SHORT).output().strip();
+        String directory = session.run("mktemp -d /tmp/covey-install.XXXXXXXX", "", SHORT)
+                .output()
+                .strip();
         if (!directory.matches("/tmp/covey-install\\.[A-Za-z0-9]{8}")) {
             throw failed("install_failed", "Could not create a directory in /tmp on the server.");
         }
         undo.push("rm -rf " + RootShell.quote(directory));
         String archive = directory + "/covey.tar.gz";
         AtomicInteger tenths = new AtomicInteger();
-        session.send(
-                target.bundle(),
-                archive,
-                sent -> {
-                    int now = (int) (10 * sent / size);
-                    if (now < 10 && tenths.getAndSet(now) != now) {
-                        progress.log("sent %d of %d MiB".formatted(sent >> 20, size >> 20));
-                    }
-                });
+        session.send(target.bundle(), archive, sent -> {
+            int now = (int) (10 * sent / size);
+            if (now < 10 && tenths.getAndSet(now) != now) {
+                progress.log("sent %d of %d MiB".formatted(sent >> 20, size >> 20));
+            }
+        });
         String check = "echo '%s  %s' | sha256sum -c --status".formatted(target.digest(), archive);
         root.runChecked("verify the package checksum", check, "", LONG);
         progress.ended(InstallStage.UPLOAD, "uploaded and verified %d MiB".formatted(size >> 20));
         return archive;
     }
 
-    /**
-     * Returns this version's directory. Each version has its own, so a running one keeps its files.
-     */
+    /** Returns this version's directory. Each version has its own, so a running one keeps its files. */
     private String folder() {
         return HOME + "-" + target.digest().substring(0, 16);
     }
@@ -158,9 +150,7 @@ final class InstallSteps {
         progress.ended(InstallStage.INSTALL, "Covey " + target.version() + " is in " + folder());
     }
 
-    /**
-     * Switches each of the two symlinks to this version atomically and registers their rollback.
-     */
+    /** Switches each of the two symlinks to this version atomically and registers their rollback. */
     private void link(RootShell root) {
         String before = root.run("readlink " + HOME, "", SHORT).output().strip();
         undo.push(

@@ -11,12 +11,7 @@ import java.nio.file.Path;
  * @param version of Covey in the package
  */
 record InstallTarget(
-        SshTarget server,
-        String hostKey,
-        SshCredentials credentials,
-        Path bundle,
-        String digest,
-        String version) {
+        SshTarget server, String hostKey, SshCredentials credentials, Path bundle, String digest, String version) {
 
     @Override
     public String toString() {

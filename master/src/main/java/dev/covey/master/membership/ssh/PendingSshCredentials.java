@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Holds credentials in memory until their operation starts. Each can be taken once and expires
- * after ten minutes. Thread-safe.
+ * Holds credentials in memory until their operation starts. Each can be taken once and expires after ten minutes.
+ * Thread-safe.
  */
 public final class PendingSshCredentials {
 
@@ -42,11 +42,10 @@ public final class PendingSshCredentials {
         sweep();
         Kept kept = byOperation.remove(operation);
         if (kept == null) {
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "credentials_gone",
-                            "The credentials are no longer available: Covey keeps them in memory"
-                                    + " for one attempt only. Enter them again."));
+            throw new ProblemException(new Problem.Failed(
+                    "credentials_gone",
+                    "The credentials are no longer available: Covey keeps them in memory"
+                            + " for one attempt only. Enter them again."));
         }
         return kept.credentials();
     }

@@ -42,28 +42,18 @@ record RemoteBootstrap(
                 "",
                 LONG);
         progress.ended(
-                InstallStage.CREATE,
-                "the password of its 'admin' is on the server, in /var/lib/covey/admin-password");
+                InstallStage.CREATE, "the password of its 'admin' is on the server, in /var/lib/covey/admin-password");
         return link(root);
     }
 
     private String link(RootShell root) {
         progress.started(InstallStage.LINK);
-        String token =
-                RootShell.last(
-                        root.runChecked(
-                                "create a token for this console",
-                                InstallSteps.PROGRAM
-                                        + " token create --role admin -- "
-                                        + RootShell.quote(tokenName()),
-                                "",
-                                SHORT));
-        String shown =
-                root.runChecked(
-                        "read its CA digest",
-                        InstallSteps.PROGRAM + " cluster show -o json",
-                        "",
-                        SHORT);
+        String token = RootShell.last(root.runChecked(
+                "create a token for this console",
+                InstallSteps.PROGRAM + " token create --role admin -- " + RootShell.quote(tokenName()),
+                "",
+                SHORT));
+        String shown = root.runChecked("read its CA digest", InstallSteps.PROGRAM + " cluster show -o json", "", SHORT);
         String caDigest = Json.readTree(Json.utf8(shown)).path("caDigest").asString("");
         String id = linker.link(name, host, caDigest, token);
         progress.ended(InstallStage.LINK, "it is shown here as '" + name + "'");

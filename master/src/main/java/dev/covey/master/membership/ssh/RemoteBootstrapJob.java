@@ -53,20 +53,18 @@ public final class RemoteBootstrapJob implements OperationJob {
     @Override
     public String run(JobContext context) {
         Map<String, String> given = context.spec().parameters();
-        String console =
-                context.resources().list(Type.OWN_CLUSTER).stream()
-                        .map(Resource::name)
-                        .findFirst()
-                        .orElseThrow();
+        String console = context.resources().list(Type.OWN_CLUSTER).stream()
+                .map(Resource::name)
+                .findFirst()
+                .orElseThrow();
         return installer.run(
                 context,
-                progress ->
-                        new RemoteBootstrap(
-                                SshInstaller.need(given, SshInstaller.HOST),
-                                SshInstaller.need(given, SshInstaller.NAME),
-                                given.getOrDefault(SshInstaller.ZONE, ""),
-                                console,
-                                linker,
-                                progress));
+                progress -> new RemoteBootstrap(
+                        SshInstaller.need(given, SshInstaller.HOST),
+                        SshInstaller.need(given, SshInstaller.NAME),
+                        given.getOrDefault(SshInstaller.ZONE, ""),
+                        console,
+                        linker,
+                        progress));
     }
 }

@@ -42,9 +42,7 @@ record RemoteJoin(
     @Override
     public void check(RootShell root) {
         for (HostPort master : masters) {
-            String command =
-                    "timeout 5 bash -c "
-                            + RootShell.quote("</dev/tcp/" + master.host() + "/" + master.port());
+            String command = "timeout 5 bash -c " + RootShell.quote("</dev/tcp/" + master.host() + "/" + master.port());
             if (root.run(command, "", SHORT).ok()) {
                 progress.log("reaches " + master);
                 return;
@@ -53,8 +51,7 @@ record RemoteJoin(
         }
         throw failed(
                 "cluster_unreachable",
-                "Expected the server to reach a master at %s, but it reaches none. Open these ports"
-                                .formatted(masters)
+                "Expected the server to reach a master at %s, but it reaches none. Open these ports".formatted(masters)
                         + " towards the masters. If they are behind NAT, run 'covey node update"
                         + " NODE --public-address HOST' for each.");
     }
@@ -79,9 +76,7 @@ record RemoteJoin(
         if (!zone.isEmpty()) {
             command.append(" --zone=").append(RootShell.quote(zone));
         }
-        String output =
-                root.runChecked(
-                        "join the cluster", command.toString(), joinString.get() + "\n", LONG);
+        String output = root.runChecked("join the cluster", command.toString(), joinString.get() + "\n", LONG);
         String node = RootShell.last(output);
         progress.ended(InstallStage.JOIN, "it is node " + node);
         return node;
@@ -98,8 +93,7 @@ record RemoteJoin(
         }
         throw failed(
                 "node_not_ready",
-                "Expected node '%s' to report to the cluster, but it does not. See 'journalctl -u"
-                                .formatted(node)
+                "Expected node '%s' to report to the cluster, but it does not. See 'journalctl -u".formatted(node)
                         + " covey' or /var/lib/covey/log on the server.");
     }
 

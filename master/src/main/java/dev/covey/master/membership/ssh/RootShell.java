@@ -33,18 +33,15 @@ final class RootShell {
             return new RootShell(session, Escalation.SUDO, "");
         }
         if (credentials instanceof SshCredentials.Password password) {
-            RootShell root =
-                    new RootShell(session, Escalation.SUDO_WITH_PASSWORD, password.value());
+            RootShell root = new RootShell(session, Escalation.SUDO_WITH_PASSWORD, password.value());
             if (root.run("true", "", bound).ok()) {
                 return root;
             }
         }
-        throw new ProblemException(
-                new Problem.Failed(
-                        "not_root",
-                        "Expected %s to be root or to use sudo, but neither works. Log in as root or"
-                                        .formatted(target)
-                                + " allow sudo for this user."));
+        throw new ProblemException(new Problem.Failed(
+                "not_root",
+                "Expected %s to be root or to use sudo, but neither works. Log in as root or".formatted(target)
+                        + " allow sudo for this user."));
     }
 
     /** Runs a shell command as root with this on its standard input. */
@@ -54,9 +51,9 @@ final class RootShell {
             case DIRECT -> session.run(quoted, input, bound);
             case SUDO -> session.run("sudo -n " + quoted, input, bound);
             case SUDO_WITH_PASSWORD ->
-                    // Without -k, cached sudo credentials would leave the password on the
-                    // command's stdin.
-                    session.run("sudo -k -S -p '' " + quoted, password + "\n" + input, bound);
+                // Without -k, cached sudo credentials would leave the password on the
+                // command's stdin.
+                session.run("sudo -k -S -p '' " + quoted, password + "\n" + input, bound);
         };
     }
 
@@ -64,10 +61,8 @@ final class RootShell {
     String runChecked(String what, String command, String input, Duration bound) {
         SshSession.Result result = run(command, input, bound);
         if (!result.ok()) {
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "install_failed",
-                            "Expected to %s, but: %s".formatted(what, result.errorLine())));
+            throw new ProblemException(new Problem.Failed(
+                    "install_failed", "Expected to %s, but: %s".formatted(what, result.errorLine())));
         }
         return result.output();
     }

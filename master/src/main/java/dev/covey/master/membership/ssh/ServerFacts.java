@@ -26,8 +26,7 @@ record ServerFacts(
     private static final long MIN_FREE_MIB = 700;
     private static final long MIN_MEMORY_MIB = 200;
 
-    private static final String QUESTIONS =
-            """
+    private static final String QUESTIONS = """
             uname -s; uname -m
             . /etc/os-release 2>/dev/null; echo "${PRETTY_NAME:-unknown}"
             df -Pm /opt /var 2>/dev/null | awk 'NR>1 && (m=="" || $4<m) {m=$4} END {print m+0}'
@@ -38,21 +37,19 @@ record ServerFacts(
             """;
 
     static ServerFacts gather(RootShell root) {
-        String[] lines =
-                root.runChecked("inspect the server", QUESTIONS, "", Duration.ofSeconds(30))
-                        .split("\n");
+        String[] lines = root.runChecked("inspect the server", QUESTIONS, "", Duration.ofSeconds(30))
+                .split("\n");
         if (lines.length < 7) {
             throw refused(List.of("Expected a Linux server, but its responses cannot be parsed."));
         }
-        ServerFacts facts =
-                new ServerFacts(
-                        lines[0].strip(),
-                        lines[1].strip(),
-                        lines[2].replaceAll("\\p{Cntrl}", "").strip(),
-                        number(lines[3]),
-                        number(lines[4]),
-                        lines[5].strip().equals("yes"),
-                        lines[6].strip().equals("yes"));
+        ServerFacts facts = new ServerFacts(
+                lines[0].strip(),
+                lines[1].strip(),
+                lines[2].replaceAll("\\p{Cntrl}", "").strip(),
+                number(lines[3]),
+                number(lines[4]),
+                lines[5].strip().equals("yes"),
+                lines[6].strip().equals("yes"));
         if (lines.length > 7) {
             throw refused(List.of("Expected tar, gzip and bash on the server: " + lines[7] + "."));
         }
@@ -69,19 +66,14 @@ record ServerFacts(
             faults.add("Expected an x86_64 machine, but it is " + machine + ".");
         }
         if (freeMiB < MIN_FREE_MIB) {
-            faults.add(
-                    "Expected %d MiB free in /opt and /var, but there are %d."
-                            .formatted(MIN_FREE_MIB, freeMiB));
+            faults.add("Expected %d MiB free in /opt and /var, but there are %d.".formatted(MIN_FREE_MIB, freeMiB));
         }
         if (memoryMiB < MIN_MEMORY_MIB) {
-            faults.add(
-                    "Expected %d MiB of memory, but there are %d."
-                            .formatted(MIN_MEMORY_MIB, memoryMiB));
+            faults.add("Expected %d MiB of memory, but there are %d.".formatted(MIN_MEMORY_MIB, memoryMiB));
         }
         if (occupied) {
-            faults.add(
-                    "Expected a server without a node, but there is one in /var/lib/covey. Run"
-                            + " 'covey uninstall' there first.");
+            faults.add("Expected a server without a node, but there is one in /var/lib/covey. Run"
+                    + " 'covey uninstall' there first.");
         }
         if (!faults.isEmpty()) {
             throw refused(faults);
@@ -101,17 +93,10 @@ record ServerFacts(
     @Override
     public String toString() {
         return "%s, %s, %s; %s of memory, %s of disk free"
-                .formatted(
-                        distribution,
-                        machine,
-                        systemd ? "systemd" : "no systemd",
-                        size(memoryMiB),
-                        size(freeMiB));
+                .formatted(distribution, machine, systemd ? "systemd" : "no systemd", size(memoryMiB), size(freeMiB));
     }
 
     private static String size(long mebibytes) {
-        return mebibytes < 1024
-                ? mebibytes + " MiB"
-                : String.format(Locale.ROOT, "%.1f GiB", mebibytes / 1024.0);
+        return mebibytes < 1024 ? mebibytes + " MiB" : String.format(Locale.ROOT, "%.1f GiB", mebibytes / 1024.0);
     }
 }

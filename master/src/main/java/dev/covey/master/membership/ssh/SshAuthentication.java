@@ -33,12 +33,8 @@ final class SshAuthentication {
         }
         byte[] content = (text.strip() + "\n").getBytes(StandardCharsets.UTF_8);
         try {
-            Iterable<KeyPair> pairs =
-                    SecurityUtils.loadKeyPairIdentities(
-                            null,
-                            NamedResource.ofName("key"),
-                            new ByteArrayInputStream(content),
-                            FilePasswordProvider.EMPTY);
+            Iterable<KeyPair> pairs = SecurityUtils.loadKeyPairIdentities(
+                    null, NamedResource.ofName("key"), new ByteArrayInputStream(content), FilePasswordProvider.EMPTY);
             if (pairs != null && pairs.iterator().hasNext()) {
                 return pairs.iterator().next();
             }
@@ -52,11 +48,8 @@ final class SshAuthentication {
     }
 
     private static ProblemException unreadable(String why) {
-        return new ProblemException(
-                new Problem.Malformed(
-                        "malformed_private_key",
-                        "Expected an unencrypted private key in OpenSSH or PEM form, but "
-                                + why
-                                + "."));
+        return new ProblemException(new Problem.Malformed(
+                "malformed_private_key",
+                "Expected an unencrypted private key in OpenSSH or PEM form, but " + why + "."));
     }
 }

@@ -21,18 +21,15 @@ public final class SshConnector implements AutoCloseable {
     private static final Duration CONNECT = Duration.ofSeconds(10);
     private static final Duration LOGIN = Duration.ofSeconds(20);
 
-    private static final AttributeRepository.AttributeKey<HostKey> HOST_KEY =
-            new AttributeRepository.AttributeKey<>();
+    private static final AttributeRepository.AttributeKey<HostKey> HOST_KEY = new AttributeRepository.AttributeKey<>();
 
     private final SshClient client;
 
     /** Starts the client. */
     public SshConnector() {
         client = SshClient.setUpDefaultClient();
-        client.setHostConfigEntryResolver(
-                org.apache.sshd.client.config.hosts.HostConfigEntryResolver.EMPTY);
-        client.setKeyIdentityProvider(
-                org.apache.sshd.common.keyprovider.KeyIdentityProvider.EMPTY_KEYS_PROVIDER);
+        client.setHostConfigEntryResolver(org.apache.sshd.client.config.hosts.HostConfigEntryResolver.EMPTY);
+        client.setKeyIdentityProvider(org.apache.sshd.common.keyprovider.KeyIdentityProvider.EMPTY_KEYS_PROVIDER);
         CoreModuleProperties.AUTH_TIMEOUT.set(client, LOGIN);
         CoreModuleProperties.HEARTBEAT_INTERVAL.set(client, Duration.ofSeconds(5));
         CoreModuleProperties.HEARTBEAT_NO_REPLY_MAX.set(client, 3);
@@ -84,8 +81,7 @@ public final class SshConnector implements AutoCloseable {
 
     /** Verifies the host key during key exchange, before any credentials are sent. */
     private static boolean verify(ClientSession session, SocketAddress from, PublicKey key) {
-        HostKey hostKey =
-                Objects.requireNonNull(session.getConnectionContext().getAttribute(HOST_KEY));
+        HostKey hostKey = Objects.requireNonNull(session.getConnectionContext().getAttribute(HOST_KEY));
         String found = fingerprint(key);
         hostKey.seen = found;
         return hostKey.expected == null || hostKey.expected.equals(found);
@@ -106,30 +102,26 @@ public final class SshConnector implements AutoCloseable {
     }
 
     private static ProblemException unreachable(SshTarget target, IOException e) {
-        return new ProblemException(
-                new Problem.Failed(
-                        "ssh_unreachable",
-                        "Expected an SSH server at %s port %d, but: %s. Check address, port and"
-                                        .formatted(target.host(), target.port(), reason(e))
-                                + " firewall."));
+        return new ProblemException(new Problem.Failed(
+                "ssh_unreachable",
+                "Expected an SSH server at %s port %d, but: %s. Check address, port and"
+                                .formatted(target.host(), target.port(), reason(e))
+                        + " firewall."));
     }
 
     private static ProblemException refused(SshTarget target) {
-        return new ProblemException(
-                new Problem.Failed(
-                        "ssh_login_refused",
-                        "Expected to log in as %s, but the server refused. Check user, password or"
-                                        .formatted(target)
-                                + " key."));
+        return new ProblemException(new Problem.Failed(
+                "ssh_login_refused",
+                "Expected to log in as %s, but the server refused. Check user, password or".formatted(target)
+                        + " key."));
     }
 
     private static ProblemException otherKey(SshTarget target, String expected, String found) {
-        return new ProblemException(
-                new Problem.Failed(
-                        "host_key_changed",
-                        "Expected host key %s at %s, but found %s. It may be another machine: make"
-                                        .formatted(expected, target.host(), found)
-                                + " sure before you accept it."));
+        return new ProblemException(new Problem.Failed(
+                "host_key_changed",
+                "Expected host key %s at %s, but found %s. It may be another machine: make"
+                                .formatted(expected, target.host(), found)
+                        + " sure before you accept it."));
     }
 
     /** Returns the error message without library internals or control characters. */
@@ -138,8 +130,7 @@ public final class SshConnector implements AutoCloseable {
         return message == null
                 ? "the server closed the connection"
                 : message.replaceAll(
-                                "\\[ssh-connection]: |DefaultConnectFuture\\[\\S*]: |Failed"
-                                        + " \\(\\w+\\) to \\w+: ",
+                                "\\[ssh-connection]: |DefaultConnectFuture\\[\\S*]: |Failed" + " \\(\\w+\\) to \\w+: ",
                                 "")
                         .replaceAll("\\s+", " ")
                         .replaceAll("\\p{Cntrl}", "?");

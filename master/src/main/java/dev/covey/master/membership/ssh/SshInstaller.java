@@ -15,8 +15,7 @@ import java.util.function.Supplier;
  * @param bundle the package for servers; made when it is first asked for, which may take a minute
  * @param version of Covey in the package
  */
-public record SshInstaller(
-        PendingSshCredentials credentials, Supplier<PackageFile> bundle, String version) {
+public record SshInstaller(PendingSshCredentials credentials, Supplier<PackageFile> bundle, String version) {
 
     /** The operation parameter with the server's host. */
     public static final String HOST = "host";
@@ -48,25 +47,16 @@ public record SshInstaller(
         SshCredentials sshCredentials = credentials.take(context.operation());
         InstallProgressListener progress = new OperationReporter(context);
         try (SshConnector ssh = new SshConnector()) {
-            return new InstallSteps(
-                            order(context, sshCredentials), progress, purpose.apply(progress))
-                    .run(ssh);
+            return new InstallSteps(order(context, sshCredentials), progress, purpose.apply(progress)).run(ssh);
         }
     }
 
     private InstallTarget order(JobContext context, SshCredentials sshCredentials) {
         Map<String, String> given = context.spec().parameters();
-        SshTarget target =
-                new SshTarget(
-                        need(given, HOST), Integer.parseInt(need(given, PORT)), need(given, USER));
+        SshTarget target = new SshTarget(need(given, HOST), Integer.parseInt(need(given, PORT)), need(given, USER));
         PackageFile packageFile = bundle.get();
         return new InstallTarget(
-                target,
-                need(given, HOST_KEY),
-                sshCredentials,
-                packageFile.file(),
-                packageFile.digest(),
-                version);
+                target, need(given, HOST_KEY), sshCredentials, packageFile.file(), packageFile.digest(), version);
     }
 
     /** Returns a required parameter. */
@@ -82,8 +72,7 @@ public record SshInstaller(
                 context.stage(stage.title());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new ProblemException(
-                        new Problem.Failed("interrupted", "This master is losing leadership."));
+                throw new ProblemException(new Problem.Failed("interrupted", "This master is losing leadership."));
             }
         }
 

@@ -90,8 +90,7 @@ public final class SshSession implements AutoCloseable {
         }
     }
 
-    private static void copy(InputStream in, OutputStream out, LongConsumer progress)
-            throws IOException {
+    private static void copy(InputStream in, OutputStream out, LongConsumer progress) throws IOException {
         byte[] block = new byte[BLOCK];
         long sent = 0;
         for (int n = in.read(block); n >= 0; n = in.read(block)) {

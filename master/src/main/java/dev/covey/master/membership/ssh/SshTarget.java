@@ -12,8 +12,7 @@ public record SshTarget(String host, int port, String user) {
     public SshTarget {
         FieldChecks.host("server.host", host);
         FieldChecks.port("server.port", port);
-        FieldChecks.that(
-                user.matches("[a-z_][a-zA-Z0-9._-]{0,31}"), "server.user", "a user name", user);
+        FieldChecks.that(user.matches("[a-z_][a-zA-Z0-9._-]{0,31}"), "server.user", "a user name", user);
     }
 
     @Override

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The latest migration of an instance, in the row {@code e/migration/ID}. Workers act on this
- * record alone, so a migration ends cleanly whichever process dies.
+ * The latest migration of an instance, in the row {@code e/migration/ID}. Workers act on this record alone, so a
+ * migration ends cleanly whichever process dies.
  *
  * @param number rises with each migration of the instance
  * @param operation id of the operation that runs it
@@ -64,8 +64,7 @@ public record InstanceMigration(
 
     /** Returns the latest migration of an instance. */
     public static Optional<InstanceMigration> of(StoreView view, String instance) {
-        return view.get(PREFIX + instance)
-                .map(row -> Json.read(row.value(), InstanceMigration.class));
+        return view.get(PREFIX + instance).map(row -> Json.read(row.value(), InstanceMigration.class));
     }
 
     /** Returns the migration that an instance is in now. */
@@ -74,28 +73,23 @@ public record InstanceMigration(
     }
 
     /** Refuses a change while the instance migrates, also if a migration begins meanwhile. */
-    public static void requireNone(
-            Resources resources, Resource<?, ?> instance, TransactionBuilder builder) {
+    public static void requireNone(Resources resources, Resource<?, ?> instance, TransactionBuilder builder) {
         // Once the target owns the instance, it may be silent for ever; that must lock nothing.
         active(resources.view(), instance.id())
-                .filter(
-                        migration ->
-                                migration.phase != Phase.SWITCHED
-                                        || instance.status()
-                                                .filter(InstanceMigration::isUnreachable)
-                                                .isEmpty())
-                .ifPresent(
-                        migration -> {
-                            String operation =
-                                    resources
-                                            .get(Type.OPERATION, migration.operation)
-                                            .map(Resource::name)
-                                            .orElse(migration.operation);
-                            throw CommandPreconditions.conflict(
-                                    "migrating",
-                                    "Cannot change instance '%s' while it is migrating. Wait, or run 'covey operation cancel %s'."
-                                            .formatted(instance.name(), operation));
-                        });
+                .filter(migration -> migration.phase != Phase.SWITCHED
+                        || instance.status()
+                                .filter(InstanceMigration::isUnreachable)
+                                .isEmpty())
+                .ifPresent(migration -> {
+                    String operation = resources
+                            .get(Type.OPERATION, migration.operation)
+                            .map(Resource::name)
+                            .orElse(migration.operation);
+                    throw CommandPreconditions.conflict(
+                            "migrating",
+                            "Cannot change instance '%s' while it is migrating. Wait, or run 'covey operation cancel %s'."
+                                    .formatted(instance.name(), operation));
+                });
         expectUnchanged(resources.view(), instance.id(), builder);
     }
 
@@ -106,8 +100,7 @@ public record InstanceMigration(
     }
 
     /** Makes a transaction fail if the instance's migration changes first. */
-    public static void expectUnchanged(
-            StoreView view, String instance, TransactionBuilder builder) {
+    public static void expectUnchanged(StoreView view, String instance, TransactionBuilder builder) {
         builder.expect(
                 PREFIX + instance,
                 view.get(PREFIX + instance).map(StoreRow::modRevision).orElse(0L));
@@ -132,13 +125,11 @@ public record InstanceMigration(
     /** Returns the names of the volumes' data on one of the two workers, by volume id. */
     public Map<String, String> copiesOn(String node) {
         return copies.entrySet().stream()
-                .collect(
-                        Collectors.toMap(
-                                Map.Entry::getKey,
-                                each ->
-                                        node.equals(source)
-                                                ? each.getValue().source()
-                                                : each.getValue().target()));
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey,
+                        each -> node.equals(source)
+                                ? each.getValue().source()
+                                : each.getValue().target()));
     }
 
     /** Returns a copy in another phase. */

@@ -21,10 +21,7 @@ import java.util.regex.Pattern;
  * @param requestId chosen by the caller, or generated
  */
 public record ApiCall(
-        ApiRequest request,
-        Map<String, String> variables,
-        Optional<ApiCaller> authenticatedCaller,
-        String requestId) {
+        ApiRequest request, Map<String, String> variables, Optional<ApiCaller> authenticatedCaller, String requestId) {
 
     /** The header that makes a write idempotent. */
     public static final String REQUEST_ID = "Request-Id";
@@ -36,8 +33,7 @@ public record ApiCall(
         String id = request.header(REQUEST_ID).orElseGet(ids::id);
         if (!ID.matcher(id).matches()) {
             throw HttpErrors.malformed(
-                    "malformed_header",
-                    "Expected header Request-Id to be 1-128 letters, digits or ._:-.");
+                    "malformed_header", "Expected header Request-Id to be 1-128 letters, digits or ._:-.");
         }
         return id;
     }
@@ -45,14 +41,12 @@ public record ApiCall(
     /** Whether its id makes a repetition safe. The database does not record what instances run. */
     boolean isRepeatable() {
         return request.header(REQUEST_ID).isPresent()
-                && !request.target()
-                        .path()
-                        .matches(".*/instances/[^/]+(:restart|/console|/commands.*)");
+                && !request.target().path().matches(".*/instances/[^/]+(:restart|/console|/commands.*)");
     }
 
     /**
-     * Returns whether the caller only wants a plan. {@link CommandExecutor} ends such a call at its
-     * first command, so a handler need only skip the side effects that come before that.
+     * Returns whether the caller only wants a plan. {@link CommandExecutor} ends such a call at its first command, so a
+     * handler need only skip the side effects that come before that.
      */
     public boolean isDryRun() {
         return QueryParameter.PLAN.isSet(this);
@@ -95,8 +89,7 @@ public record ApiCall(
         }
         String plain = header.get().replaceAll("^\"|\"$", "");
         if (!plain.matches("[0-9]{1,18}")) {
-            throw HttpErrors.malformed(
-                    "malformed_header", "Expected header If-Match to be a revision in quotes.");
+            throw HttpErrors.malformed("malformed_header", "Expected header If-Match to be a revision in quotes.");
         }
         return OptionalLong.of(Long.parseLong(plain));
     }

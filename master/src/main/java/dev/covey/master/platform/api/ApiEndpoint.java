@@ -8,20 +8,14 @@ import java.util.TreeSet;
 
 /** One API operation: its route, required access, forwarding policy, documentation and handler. */
 public record ApiEndpoint(
-        HttpRoute route,
-        AccessLevel access,
-        ForwardingPolicy reach,
-        EndpointDoc doc,
-        EndpointHandler handler) {
+        HttpRoute route, AccessLevel access, ForwardingPolicy reach, EndpointDoc doc, EndpointHandler handler) {
 
     /** The base path of this cluster's resources. */
     public static final String SELF = "/v1/clusters/self";
 
     /** Returns whether {@code ?plan=true} makes it a dry run. */
     public boolean offersPlan() {
-        return reach == ForwardingPolicy.ACTIVE
-                && !route.method().safe()
-                && !doc.has(EndpointDoc.Trait.NO_PLAN);
+        return reach == ForwardingPolicy.ACTIVE && !route.method().safe() && !doc.has(EndpointDoc.Trait.NO_PLAN);
     }
 
     /** Returns all query parameters that it takes. */
@@ -30,13 +24,12 @@ public record ApiEndpoint(
     }
 
     /**
-     * Refuses a request that asks for something which the handler would ignore. Probes and VPN apps
-     * add parameters of their own, and nodes may be newer, so those endpoints accept any.
+     * Refuses a request that asks for something which the handler would ignore. Probes and VPN apps add parameters of
+     * their own, and nodes may be newer, so those endpoints accept any.
      */
     void checkDeclared(ApiCall call) {
         if (!offersPlan() && call.isDryRun()) {
-            throw HttpErrors.malformed(
-                    "plan_not_supported", "This request has no dry run. Nothing was changed.");
+            throw HttpErrors.malformed("plan_not_supported", "This request has no dry run. Nothing was changed.");
         }
         if (!route.method().safe()
                 && !doc.has(EndpointDoc.Trait.CONDITIONAL)
@@ -57,42 +50,23 @@ public record ApiEndpoint(
     }
 
     /** An endpoint that only reads this master's copy of the store. */
-    public static ApiEndpoint reads(
-            String path, AccessLevel access, EndpointDoc doc, EndpointHandler handler) {
-        return new ApiEndpoint(
-                HttpRoute.of(RequestMethod.GET, path),
-                access,
-                ForwardingPolicy.LOCAL,
-                doc,
-                handler);
+    public static ApiEndpoint reads(String path, AccessLevel access, EndpointDoc doc, EndpointHandler handler) {
+        return new ApiEndpoint(HttpRoute.of(RequestMethod.GET, path), access, ForwardingPolicy.LOCAL, doc, handler);
     }
 
     /** Creates an endpoint whose response includes live metrics. */
-    public static ApiEndpoint live(
-            String path, AccessLevel access, EndpointDoc doc, EndpointHandler handler) {
-        return new ApiEndpoint(
-                HttpRoute.of(RequestMethod.GET, path), access, ForwardingPolicy.LIVE, doc, handler);
+    public static ApiEndpoint live(String path, AccessLevel access, EndpointDoc doc, EndpointHandler handler) {
+        return new ApiEndpoint(HttpRoute.of(RequestMethod.GET, path), access, ForwardingPolicy.LIVE, doc, handler);
     }
 
     /** Creates a read-only POST endpoint that is never forwarded. */
-    public static ApiEndpoint queries(
-            String path, AccessLevel access, EndpointDoc doc, EndpointHandler handler) {
-        return new ApiEndpoint(
-                HttpRoute.of(RequestMethod.POST, path),
-                access,
-                ForwardingPolicy.LOCAL,
-                doc,
-                handler);
+    public static ApiEndpoint queries(String path, AccessLevel access, EndpointDoc doc, EndpointHandler handler) {
+        return new ApiEndpoint(HttpRoute.of(RequestMethod.POST, path), access, ForwardingPolicy.LOCAL, doc, handler);
     }
 
     /** Creates an endpoint that runs on the active master. */
     public static ApiEndpoint writes(
-            RequestMethod method,
-            String path,
-            AccessLevel access,
-            EndpointDoc doc,
-            EndpointHandler handler) {
-        return new ApiEndpoint(
-                HttpRoute.of(method, path), access, ForwardingPolicy.ACTIVE, doc, handler);
+            RequestMethod method, String path, AccessLevel access, EndpointDoc doc, EndpointHandler handler) {
+        return new ApiEndpoint(HttpRoute.of(method, path), access, ForwardingPolicy.ACTIVE, doc, handler);
     }
 }

@@ -5,7 +5,6 @@ import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.auth.RequestAuthenticator;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.ProblemResponses;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.http.RouteTable;
@@ -23,10 +22,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Routes and authorizes every API request, then handles it locally or forwards it. Never throws.
- * Thread-safe.
- */
+/** Routes and authorizes every API request, then handles it locally or forwards it. Never throws. Thread-safe. */
 public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApiRouter.class);
@@ -82,38 +78,32 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
     }
 
     private ApiResponse enter(ApiRequest request) {
-        ClusterPathResolver.ResolvedPath resolvedPath =
-                reader.confirmingDenial(
-                        () ->
-                                ClusterPathResolver.resolve(
-                                        request.target().rawSegments(), reader.local()),
-                        _ -> false);
+        ClusterPathResolver.ResolvedPath resolvedPath = reader.confirmingDenial(
+                () -> ClusterPathResolver.resolve(request.target().rawSegments(), reader.local()), _ -> false);
         if (resolvedPath.linked().isPresent()) {
             AccessLevel access = request.method().safe() ? AccessLevel.VIEWER : AccessLevel.ADMIN;
             return delegates
                     .clusterForwarder()
-                    .forward(call(request, Map.of(), access), resolvedPath.linked().get());
+                    .forward(
+                            call(request, Map.of(), access),
+                            resolvedPath.linked().get());
         }
-        Optional<RouteTable.Match<ApiEndpoint>> match =
-                routes.lookup(request.method(), resolvedPath.segments());
+        Optional<RouteTable.Match<ApiEndpoint>> match = routes.lookup(request.method(), resolvedPath.segments());
         if (match.isEmpty()) {
             return delegates.pages().apply(request);
         }
         ApiEndpoint endpoint = match.get().value();
         ApiCall call = call(request, match.get().variables(), endpoint.access());
         endpoint.checkDeclared(call);
-        return endpoint.reach() == ForwardingPolicy.LOCAL
-                ? handle(endpoint, call)
-                : onActiveMaster(endpoint, call);
+        return endpoint.reach() == ForwardingPolicy.LOCAL ? handle(endpoint, call) : onActiveMaster(endpoint, call);
     }
 
     private ApiCall call(ApiRequest request, Map<String, String> variables, AccessLevel access) {
-        boolean anonymous =
-                !RequestAuthenticator.hasCredentials(request) && request.peer().chain().isEmpty();
-        Optional<ApiCaller> caller =
-                anonymous
-                        ? authorize(request, access)
-                        : reader.confirmingDenial(() -> authorize(request, access), _ -> false);
+        boolean anonymous = !RequestAuthenticator.hasCredentials(request)
+                && request.peer().chain().isEmpty();
+        Optional<ApiCaller> caller = anonymous
+                ? authorize(request, access)
+                : reader.confirmingDenial(() -> authorize(request, access), _ -> false);
         if (access != AccessLevel.PUBLIC && access != AccessLevel.NEARBY) {
             reader.requireLoaded();
         }
@@ -123,8 +113,7 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
     /** Only an up-to-date master may say that something does not exist. */
     private ApiResponse handle(ApiEndpoint endpoint, ApiCall call) {
         if (endpoint.reach() != ForwardingPolicy.ACTIVE) {
-            return reader.confirmingDenial(
-                    () -> endpoint.handler().handle(call), response -> response.status() == 404);
+            return reader.confirmingDenial(() -> endpoint.handler().handle(call), response -> response.status() == 404);
         }
         try {
             return endpoint.handler().handle(call);
@@ -140,13 +129,12 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
 
     private ApiResponse onActiveMaster(ApiEndpoint endpoint, ApiCall call) {
         boolean forwarded = ForwardedHeaders.is(call.request());
-        Supplier<Optional<ApiResponse>> attempt =
-                () -> {
-                    if (delegates.leadership().leadershipState().isActive()) {
-                        return Optional.of(handle(endpoint, call));
-                    }
-                    return forwarded ? Optional.empty() : delegates.forwarder().forward(call);
-                };
+        Supplier<Optional<ApiResponse>> attempt = () -> {
+            if (delegates.leadership().leadershipState().isActive()) {
+                return Optional.of(handle(endpoint, call));
+            }
+            return forwarded ? Optional.empty() : delegates.forwarder().forward(call);
+        };
         if (forwarded) {
             return attempt.get().orElseThrow(ApiRouter::noActiveMaster);
         }
@@ -158,48 +146,38 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
     }
 
     private static ProblemException noActiveMaster() {
-        return new ProblemException(
-                new Problem.Unavailable(
-                        "Expected an active master, but none can be reached from here. Nothing was"
-                                + " done. Try again in a moment.",
-                        Duration.ofSeconds(1)));
+        return new ProblemException(new Problem.Unavailable(
+                "Expected an active master, but none can be reached from here. Nothing was"
+                        + " done. Try again in a moment.",
+                Duration.ofSeconds(1)));
     }
 
     private Optional<ApiCaller> authorize(ApiRequest request, AccessLevel access) {
         boolean near = access == AccessLevel.NEARBY && request.peer().address().isLoopbackAddress();
-        boolean member =
-                access == AccessLevel.MEMBER
-                        && ForwardedHeaders.node(request, reader.local()).isPresent();
+        boolean member = access == AccessLevel.MEMBER
+                && ForwardedHeaders.node(request, reader.local()).isPresent();
         if (access == AccessLevel.PUBLIC || near || member) {
             return Optional.empty();
         }
-        ApiCaller caller =
-                authenticator.caller(request, reader.local()).orElseThrow(ApiRouter::unknown);
+        ApiCaller caller = authenticator.caller(request, reader.local()).orElseThrow(ApiRouter::unknown);
         request.markAuthenticated();
         boolean mustChange =
                 caller.session().map(ApiCaller.Session::mustChangePassword).orElse(false);
         if (mustChange && access != AccessLevel.OWN) {
-            throw new ProblemException(
-                    new Problem.Forbidden(
-                            "password_change_required",
-                            "Expected the temporary password to be changed first. Use POST"
-                                    + " /v1/session:password."));
+            throw new ProblemException(new Problem.Forbidden(
+                    "password_change_required",
+                    "Expected the temporary password to be changed first. Use POST" + " /v1/session:password."));
         }
         if (access == AccessLevel.ADMIN && !caller.isAdmin()) {
-            throw new ProblemException(
-                    new Problem.Forbidden(
-                            "viewer",
-                            "Expected the role admin, but "
-                                    + caller.actor().name()
-                                    + " has read-only access."));
+            throw new ProblemException(new Problem.Forbidden(
+                    "viewer", "Expected the role admin, but " + caller.actor().name() + " has read-only access."));
         }
         return Optional.of(caller);
     }
 
     private static ProblemException unknown() {
         return new ProblemException(
-                new Problem.Unauthenticated(
-                        "Expected a valid token or session, but found none. Log in."));
+                new Problem.Unauthenticated("Expected a valid token or session, but found none. Log in."));
     }
 
     /** A subscription's path holds its secret. */

@@ -3,7 +3,6 @@ package dev.covey.master.platform.api;
 import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpErrors;
-import dev.covey.master.platform.http.RequestTarget;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.blob.BlobStore;
@@ -26,14 +25,12 @@ public final class BlobChunks {
 
     /** Returns the chunk at {@code ?offset=} of blob {@code {digest}}, to nodes only. */
     public static ApiResponse download(ApiCall call, StoreReader reader, BlobStore blobs) {
-        boolean member =
-                ForwardedHeaders.node(call.request(), reader.local()).isPresent()
-                        && !ForwardedHeaders.is(call.request());
-        Path file =
-                Optional.of(call.variable("digest"))
-                        .filter(digest -> member && digest.matches("[0-9a-f]{64}"))
-                        .flatMap(blobs::find)
-                        .orElseThrow(HttpErrors::noSuchPath);
+        boolean member = ForwardedHeaders.node(call.request(), reader.local()).isPresent()
+                && !ForwardedHeaders.is(call.request());
+        Path file = Optional.of(call.variable("digest"))
+                .filter(digest -> member && digest.matches("[0-9a-f]{64}"))
+                .flatMap(blobs::find)
+                .orElseThrow(HttpErrors::noSuchPath);
         try (FileChannel from = FileChannel.open(file)) {
             long offset = offset(call);
             long left = Math.max(0, from.size() - offset);
@@ -41,11 +38,9 @@ public final class BlobChunks {
             while (part.hasRemaining() && from.read(part, offset + part.position()) >= 0) {}
             return ApiResponse.of(200, "application/octet-stream", part.array());
         } catch (IOException e) {
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "blob_unreadable",
-                            "Expected to read a file, but: %s. Check this master's disk."
-                                    .formatted(e.getMessage())));
+            throw new ProblemException(new Problem.Failed(
+                    "blob_unreadable",
+                    "Expected to read a file, but: %s. Check this master's disk.".formatted(e.getMessage())));
         }
     }
 

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Resolves {@code /v1/clusters/{name}/{id}/…} to {@code /v1/clusters/self/…} or to a linked
- * cluster. Only the id matters, so former names still work.
+ * Resolves {@code /v1/clusters/{name}/{id}/…} to {@code /v1/clusters/self/…} or to a linked cluster. Only the id
+ * matters, so former names still work.
  */
 final class ClusterPathResolver {
 
@@ -30,29 +30,21 @@ final class ClusterPathResolver {
      * @param segments the path to route locally
      * @param linked the linked cluster to forward to instead, if any
      */
-    record ResolvedPath(
-            List<String> segments, Optional<Resource<ClusterSpec, ClusterStatus>> linked) {}
+    record ResolvedPath(List<String> segments, Optional<Resource<ClusterSpec, ClusterStatus>> linked) {}
 
     static ResolvedPath resolve(List<String> segments, Resources resources) {
-        boolean named =
-                segments.size() > ID
-                        && segments.get(0).equals("v1")
-                        && segments.get(1).equals("clusters")
-                        && Kind.ofPlural(segments.get(ID)).isEmpty();
+        boolean named = segments.size() > ID
+                && segments.get(0).equals("v1")
+                && segments.get(1).equals("clusters")
+                && Kind.ofPlural(segments.get(ID)).isEmpty();
         if (!named || isVerbOfSelf(segments)) {
             return new ResolvedPath(segments, Optional.empty());
         }
         String id = segments.get(ID).replaceFirst(":[a-z]+$", "");
-        Resource<ClusterSpec, ClusterStatus> cluster =
-                resources
-                        .get(Type.CLUSTER, id)
-                        .orElseThrow(
-                                () ->
-                                        new ProblemException(
-                                                new Problem.NotFound(
-                                                        Kind.CLUSTER,
-                                                        id.substring(
-                                                                0, Math.min(id.length(), 64)))));
+        Resource<ClusterSpec, ClusterStatus> cluster = resources
+                .get(Type.CLUSTER, id)
+                .orElseThrow(() -> new ProblemException(
+                        new Problem.NotFound(Kind.CLUSTER, id.substring(0, Math.min(id.length(), 64)))));
         if (!(cluster.spec() instanceof OwnClusterSpec)) {
             boolean below = segments.size() > ID + 1;
             boolean elsewhere = below && cluster.spec().remote().isPresent();
@@ -63,12 +55,8 @@ final class ClusterPathResolver {
         return new ResolvedPath(canonical, Optional.empty());
     }
 
-    /**
-     * Matches paths directly under the alias, such as {@code self/masters} or {@code
-     * self/mail:test}.
-     */
+    /** Matches paths directly under the alias, such as {@code self/masters} or {@code self/mail:test}. */
     private static boolean isVerbOfSelf(List<String> segments) {
-        return segments.get(2).equals("self")
-                && segments.get(3).matches("[a-z]+(-[a-z]+)*(:[a-z]+)?");
+        return segments.get(2).equals("self") && segments.get(3).matches("[a-z]+(-[a-z]+)*(:[a-z]+)?");
     }
 }

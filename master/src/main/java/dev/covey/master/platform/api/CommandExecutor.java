@@ -68,8 +68,8 @@ public final class CommandExecutor {
     }
 
     /**
-     * Runs a command as the given actor. Waits for a bounded time. In a dry run it does not return:
-     * the router answers with the command's plan.
+     * Runs a command as the given actor. Waits for a bounded time. In a dry run it does not return: the router answers
+     * with the command's plan.
      */
     public CommandResult execute(ApiCall call, CommandActor actor, Command command) {
         if (call.isDryRun()) {
@@ -117,9 +117,7 @@ public final class CommandExecutor {
         return respond(201, call, execute(call, command));
     }
 
-    /**
-     * Runs a command and responds 201 with the created resource and its secret, shown only once.
-     */
+    /** Runs a command and responds 201 with the created resource and its secret, shown only once. */
     public ApiResponse create(ApiCall call, Command command, String secretName) {
         return respond(201, call, execute(call, command), secretName);
     }
@@ -154,8 +152,7 @@ public final class CommandExecutor {
         return respond(status, call, commandResult, "");
     }
 
-    private ApiResponse respond(
-            int status, ApiCall call, CommandResult commandResult, String secretName) {
+    private ApiResponse respond(int status, ApiCall call, CommandResult commandResult, String secretName) {
         var resources = reader.local();
         Optional<? extends Resource<?, ?>> resource =
                 commandResult.subject().flatMap(key -> KindLookup.one(resources, key));
@@ -163,9 +160,7 @@ public final class CommandExecutor {
             // The resource was deleted since, or its history was compacted: report only the
             // revision.
             return withWriteHeaders(
-                    ApiResponse.json(Json.object().put("revision", commandResult.revision())),
-                    call,
-                    commandResult);
+                    ApiResponse.json(Json.object().put("revision", commandResult.revision())), call, commandResult);
         }
         ObjectNode shape = Json.tree(new ViewContext(resources, live).of(resource.get()));
         commandResult.secret().ifPresent(secret -> shape.put(secretName, secret));
@@ -174,8 +169,7 @@ public final class CommandExecutor {
     }
 
     /** Adds the revision and request id headers to a write's response. */
-    public static ApiResponse withWriteHeaders(
-            ApiResponse response, ApiCall call, CommandResult commandResult) {
+    public static ApiResponse withWriteHeaders(ApiResponse response, ApiCall call, CommandResult commandResult) {
         return response.with(ReadResult.REVISION, String.valueOf(commandResult.revision()))
                 .with(ApiCall.REQUEST_ID, call.requestId());
     }

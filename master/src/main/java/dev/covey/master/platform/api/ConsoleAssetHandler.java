@@ -16,8 +16,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Serves the web console's static files on all non-API paths, with {@code index.html} as the
- * fallback for pages. Browsers cache files with hashed names for a year. Thread-safe.
+ * Serves the web console's static files on all non-API paths, with {@code index.html} as the fallback for pages.
+ * Browsers cache files with hashed names for a year. Thread-safe.
  */
 public final class ConsoleAssetHandler implements Function<ApiRequest, ApiResponse> {
 
@@ -29,22 +29,21 @@ public final class ConsoleAssetHandler implements Function<ApiRequest, ApiRespon
 
     private static final String POLICY =
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
-                + " font-src 'self'; connect-src 'self'; manifest-src 'self'; worker-src 'self';"
-                + " base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+                    + " font-src 'self'; connect-src 'self'; manifest-src 'self'; worker-src 'self';"
+                    + " base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
-    private static final Map<String, String> TYPES =
-            Map.ofEntries(
-                    Map.entry("html", "text/html; charset=utf-8"),
-                    Map.entry("js", "text/javascript; charset=utf-8"),
-                    Map.entry("css", "text/css; charset=utf-8"),
-                    Map.entry("json", "application/json"),
-                    Map.entry("map", "application/json"),
-                    Map.entry("svg", "image/svg+xml"),
-                    Map.entry("png", "image/png"),
-                    Map.entry("ico", "image/x-icon"),
-                    Map.entry("webmanifest", "application/manifest+json"),
-                    Map.entry("txt", "text/plain; charset=utf-8"),
-                    Map.entry("woff2", "font/woff2"));
+    private static final Map<String, String> TYPES = Map.ofEntries(
+            Map.entry("html", "text/html; charset=utf-8"),
+            Map.entry("js", "text/javascript; charset=utf-8"),
+            Map.entry("css", "text/css; charset=utf-8"),
+            Map.entry("json", "application/json"),
+            Map.entry("map", "application/json"),
+            Map.entry("svg", "image/svg+xml"),
+            Map.entry("png", "image/png"),
+            Map.entry("ico", "image/x-icon"),
+            Map.entry("webmanifest", "application/manifest+json"),
+            Map.entry("txt", "text/plain; charset=utf-8"),
+            Map.entry("woff2", "font/woff2"));
 
     private final String folder;
     private final Map<String, Asset> assets = new ConcurrentHashMap<>();
@@ -91,8 +90,8 @@ public final class ConsoleAssetHandler implements Function<ApiRequest, ApiRespon
         if (segments.isEmpty()) {
             return INDEX;
         }
-        boolean plain =
-                segments.size() <= 8 && segments.stream().allMatch(s -> NAME.matcher(s).matches());
+        boolean plain = segments.size() <= 8
+                && segments.stream().allMatch(s -> NAME.matcher(s).matches());
         return plain ? String.join("/", segments) : "-";
     }
 
@@ -103,9 +102,7 @@ public final class ConsoleAssetHandler implements Function<ApiRequest, ApiRespon
             response = new ApiResponse(304, Map.of(), ApiResponse.empty().content());
         } else if (asset.zipped().isPresent()
                 && request.header("Accept-Encoding").orElse("").contains("gzip")) {
-            response =
-                    ApiResponse.of(200, type(name), asset.zipped().get())
-                            .with("Content-Encoding", "gzip");
+            response = ApiResponse.of(200, type(name), asset.zipped().get()).with("Content-Encoding", "gzip");
         } else {
             response = ApiResponse.of(200, type(name), asset.content());
         }
@@ -137,14 +134,9 @@ public final class ConsoleAssetHandler implements Function<ApiRequest, ApiRespon
         if (known != null) {
             return Optional.of(known);
         }
-        Optional<Asset> read =
-                read(name)
-                        .map(
-                                content ->
-                                        new Asset(
-                                                content,
-                                                read(name + ".gz"),
-                                                Sha256Digests.hex(content).substring(0, 32)));
+        Optional<Asset> read = read(name)
+                .map(content -> new Asset(
+                        content, read(name + ".gz"), Sha256Digests.hex(content).substring(0, 32)));
         read.ifPresent(asset -> assets.put(name, asset));
         return read;
     }

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Declares what an endpoint takes and returns. The router refuses what is not declared, and the
- * OpenAPI document is written from it.
+ * Declares what an endpoint takes and returns. The router refuses what is not declared, and the OpenAPI document is
+ * written from it.
  *
  * @param status the HTTP status of a success
  * @param parameters the query parameters that its handler reads, except for {@code plan}
@@ -73,8 +73,7 @@ public record EndpointDoc(
     private EndpointDoc with(Trait trait) {
         Set<Trait> all = EnumSet.of(trait);
         all.addAll(traits);
-        return new EndpointDoc(
-                tag, summary, request, status, response, parameters, Set.copyOf(all));
+        return new EndpointDoc(tag, summary, request, status, response, parameters, Set.copyOf(all));
     }
 
     /**
@@ -111,28 +110,21 @@ public record EndpointDoc(
     /** Describes an endpoint that returns all of a few records at once. */
     public static EndpointDoc lists(String tag, String summary, Class<?> item) {
         return new EndpointDoc(
-                tag,
-                summary,
-                Payload.NONE,
-                200,
-                new Payload("application/json", Optional.of(item), true));
+                tag, summary, Payload.NONE, 200, new Payload("application/json", Optional.of(item), true));
     }
 
     /** Describes an endpoint that {@link ListHandler} serves, in pages or as a stream. */
     public static EndpointDoc pages(String tag, String summary, Class<?> item) {
-        return lists(tag, summary, item)
-                .with(ListPage.LIMIT, ListPage.CONTINUE, ListPage.SEARCH, ListHandler.WATCH);
+        return lists(tag, summary, item).with(ListPage.LIMIT, ListPage.CONTINUE, ListPage.SEARCH, ListHandler.WATCH);
     }
 
     /** Describes an endpoint that takes a record and returns one. */
-    public static EndpointDoc takes(
-            String tag, String summary, Class<?> request, Class<?> response) {
+    public static EndpointDoc takes(String tag, String summary, Class<?> request, Class<?> response) {
         return new EndpointDoc(tag, summary, Payload.of(request), 200, Payload.of(response));
     }
 
     /** Describes an endpoint that creates a resource. */
-    public static EndpointDoc creates(
-            String tag, String summary, Class<?> request, Class<?> response) {
+    public static EndpointDoc creates(String tag, String summary, Class<?> request, Class<?> response) {
         return new EndpointDoc(tag, summary, Payload.of(request), 201, Payload.of(response));
     }
 

@@ -3,8 +3,8 @@ package dev.covey.master.platform.api;
 import dev.covey.master.platform.http.ApiResponse;
 
 /**
- * Handles the calls to one API endpoint. Rejects a call by throwing {@link
- * dev.covey.model.ProblemException}. May block.
+ * Handles the calls to one API endpoint. Rejects a call by throwing {@link dev.covey.model.ProblemException}. May
+ * block.
  */
 @FunctionalInterface
 public interface EndpointHandler {

@@ -16,12 +16,7 @@ public interface EventStreamSource {
      * @param after the last revision that a resuming client has seen
      * @param allowed checked periodically; false ends the stream
      */
-    record Options(
-            Set<Kind> kinds,
-            boolean metrics,
-            boolean prefixed,
-            OptionalLong after,
-            BooleanSupplier allowed) {}
+    record Options(Set<Kind> kinds, boolean metrics, boolean prefixed, OptionalLong after, BooleanSupplier allowed) {}
 
     /** Returns a response that streams until the client disconnects or loses access. */
     ApiResponse open(Options options);

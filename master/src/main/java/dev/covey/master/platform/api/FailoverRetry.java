@@ -12,10 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/**
- * Holds a write while the active master changes, so that a client sees a pause and no error.
- * Thread-safe; blocks.
- */
+/** Holds a write while the active master changes, so that a client sees a pause and no error. Thread-safe; blocks. */
 record FailoverRetry(StoreLeadership leadership, Clock clock) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -23,9 +20,9 @@ record FailoverRetry(StoreLeadership leadership, Clock clock) {
     private static final int UNAVAILABLE = 503;
 
     /**
-     * Runs an attempt, which is empty if it reached no active master. If a forwarded request loses
-     * its answer and is repeatable, this sends it once more under its id. Only a success then
-     * replaces the unknown outcome: a refusal may be the effect of the first attempt.
+     * Runs an attempt, which is empty if it reached no active master. If a forwarded request loses its answer and is
+     * repeatable, this sends it once more under its id. Only a success then replaces the unknown outcome: a refusal may
+     * be the effect of the first attempt.
      */
     Optional<ApiResponse> run(boolean repeatable, Supplier<Optional<ApiResponse>> attempt) {
         boolean forwards = !leadership.leadershipState().isActive();
@@ -35,10 +32,9 @@ record FailoverRetry(StoreLeadership leadership, Clock clock) {
             if (!repeatable || !forwards) {
                 throw unknown;
             }
-            return Optional.of(
-                    untilAvailable(attempt)
-                            .filter(response -> response.status() < 300)
-                            .orElseThrow(() -> unknown));
+            return Optional.of(untilAvailable(attempt)
+                    .filter(response -> response.status() < 300)
+                    .orElseThrow(() -> unknown));
         }
     }
 

@@ -4,9 +4,7 @@ package dev.covey.master.platform.api;
 public enum ForwardingPolicy {
     /** Any master answers from its own copy of the store. */
     LOCAL,
-    /**
-     * The active master answers, with live metrics; if it is unreachable, the local master does.
-     */
+    /** The active master answers, with live metrics; if it is unreachable, the local master does. */
     LIVE,
     /** Only the active master answers. */
     ACTIVE

@@ -51,8 +51,8 @@ public final class KindLookup {
     }
 
     /** One resource, if it exists. */
-    public static Optional<? extends Resource<? extends ResourceSpec, ? extends ResourceStatus>>
-            one(Resources resources, Key key) {
+    public static Optional<? extends Resource<? extends ResourceSpec, ? extends ResourceStatus>> one(
+            Resources resources, Key key) {
         return resources.get(type(key.kind()), key.id());
     }
 }

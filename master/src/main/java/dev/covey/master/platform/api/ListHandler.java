@@ -21,20 +21,16 @@ import java.util.Set;
 /** Serves the paginated lists and watch streams of all resource endpoints. Thread-safe. */
 public final class ListHandler {
 
-    static final QueryParameter WATCH =
-            QueryParameter.flag(
-                    "watch",
-                    "Streams the list and its changes as server-sent events. The header Last-Event-ID resumes a stream.");
+    static final QueryParameter WATCH = QueryParameter.flag(
+            "watch",
+            "Streams the list and its changes as server-sent events. The header Last-Event-ID resumes a stream.");
 
     private final CommandExecutor executor;
     private final EventStreamSource streams;
     private final RequestAuthenticator authenticator;
 
     /** Creates the handler. */
-    public ListHandler(
-            CommandExecutor executor,
-            EventStreamSource streams,
-            RequestAuthenticator authenticator) {
+    public ListHandler(CommandExecutor executor, EventStreamSource streams, RequestAuthenticator authenticator) {
         this.executor = executor;
         this.streams = streams;
         this.authenticator = authenticator;
@@ -50,13 +46,10 @@ public final class ListHandler {
         ViewContext views = new ViewContext(result, executor.live());
         List<Record> items = new ArrayList<>();
         for (String id : ordered(kind, page.ids(), result.resources())) {
-            KindLookup.one(result.resources(), new Key(kind, id))
-                    .ifPresent(resource -> items.add(views.of(resource)));
+            KindLookup.one(result.resources(), new Key(kind, id)).ifPresent(resource -> items.add(views.of(resource)));
         }
-        return result.mark(
-                ApiResponse.json(
-                        new ResourceList<>(
-                                items, page.next(), result.resources().view().revision())));
+        return result.mark(ApiResponse.json(
+                new ResourceList<>(items, page.next(), result.resources().view().revision())));
     }
 
     /** Sorts this cluster before the others. */
@@ -64,11 +57,8 @@ public final class ListHandler {
         return kind != Kind.CLUSTER
                 ? ids
                 : ids.stream()
-                        .sorted(
-                                Comparator.comparing(
-                                        id ->
-                                                !(resources.require(Type.CLUSTER, id).spec()
-                                                        instanceof OwnClusterSpec)))
+                        .sorted(Comparator.comparing(
+                                id -> !(resources.require(Type.CLUSTER, id).spec() instanceof OwnClusterSpec)))
                         .toList();
     }
 
@@ -78,8 +68,7 @@ public final class ListHandler {
             return ApiResponse.of(200, SseWriter.TYPE, new byte[0]); // the stream would never close
         }
         return streams.open(
-                new EventStreamSource.Options(
-                        kinds, metrics, prefixed, after(call), () -> stillKnown(call)));
+                new EventStreamSource.Options(kinds, metrics, prefixed, after(call), () -> stillKnown(call)));
     }
 
     private static OptionalLong after(ApiCall call) {
@@ -88,18 +77,16 @@ public final class ListHandler {
             return OptionalLong.empty();
         }
         if (!last.matches("[0-9]{1,18}")) {
-            throw HttpErrors.malformed(
-                    "malformed_header", "Expected header Last-Event-ID to be a revision.");
+            throw HttpErrors.malformed("malformed_header", "Expected header Last-Event-ID to be a revision.");
         }
         return OptionalLong.of(Long.parseLong(last));
     }
 
-    /**
-     * Rechecks credentials, which may expire while a stream is open. Forwarded callers are not
-     * rechecked here.
-     */
+    /** Rechecks credentials, which may expire while a stream is open. Forwarded callers are not rechecked here. */
     private boolean stillKnown(ApiCall call) {
         return call.caller().forwarded()
-                || authenticator.caller(call.request(), executor.reader().local()).isPresent();
+                || authenticator
+                        .caller(call.request(), executor.reader().local())
+                        .isPresent();
     }
 }

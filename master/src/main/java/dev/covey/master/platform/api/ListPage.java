@@ -4,7 +4,6 @@ import dev.covey.kv.Bytes;
 import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeyValue;
 import dev.covey.master.platform.http.HttpErrors;
-import dev.covey.master.platform.http.RequestTarget;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
@@ -18,8 +17,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * One page of an API list: resource ids and a continuation token. Named kinds are ordered by name,
- * others newest first.
+ * One page of an API list: resource ids and a continuation token. Named kinds are ordered by name, others newest first.
  *
  * @param next absent on the last page
  */
@@ -29,22 +27,18 @@ record ListPage(List<String> ids, Optional<String> next) {
     private static final int MAX_LIMIT = 5000;
     private static final int CHUNK = 2000;
 
-    static final QueryParameter LIMIT =
-            QueryParameter.number(
-                    "limit",
-                    "Items in a page, from 1 to %d. Default: %d.".formatted(MAX_LIMIT, DEFAULT_LIMIT));
+    static final QueryParameter LIMIT = QueryParameter.number(
+            "limit", "Items in a page, from 1 to %d. Default: %d.".formatted(MAX_LIMIT, DEFAULT_LIMIT));
     static final QueryParameter CONTINUE =
             QueryParameter.text("continue", "The token that the previous page returned.");
     static final QueryParameter SEARCH =
-            QueryParameter.text(
-                    "q", "Text that the name must contain, in any case. Not for lists without names.");
+            QueryParameter.text("q", "Text that the name must contain, in any case. Not for lists without names.");
 
     /** Reads the page that a request asks for. */
     static ListPage of(StoreView view, Kind kind, ApiCall call) {
         int limit = limit(call);
         Optional<String> after = CONTINUE.of(call).map(ListPage::decode);
-        String sought =
-                DisplayNames.normalized(SEARCH.of(call).orElse("")).toLowerCase(Locale.ROOT);
+        String sought = DisplayNames.normalized(SEARCH.of(call).orElse("")).toLowerCase(Locale.ROOT);
         FieldChecks.text("q", sought, 0, 2 * DisplayNames.MAX_LENGTH);
         return kind.named()
                 ? byName(view, kind, new Query(limit, sought), after.orElse(""))
@@ -59,8 +53,7 @@ record ListPage(List<String> ids, Optional<String> next) {
 
     private static int limit(ApiCall call) {
         String text = LIMIT.of(call).orElse(String.valueOf(DEFAULT_LIMIT));
-        FieldChecks.that(
-                text.matches("[0-9]{1,6}"), "limit", "a number from 1 to " + MAX_LIMIT, text);
+        FieldChecks.that(text.matches("[0-9]{1,6}"), "limit", "a number from 1 to " + MAX_LIMIT, text);
         FieldChecks.range("limit", Integer.parseInt(text), 1, MAX_LIMIT);
         return Integer.parseInt(text);
     }
@@ -89,26 +82,20 @@ record ListPage(List<String> ids, Optional<String> next) {
         return new ListPage(ids, Optional.empty());
     }
 
-    private static ListPage newestFirst(
-            StoreView view, Kind kind, int limit, Optional<String> before) {
+    private static ListPage newestFirst(StoreView view, Kind kind, int limit, Optional<String> before) {
         String prefix = Key.specPrefix(kind);
-        Bytes end =
-                before.map(id -> Bytes.of(prefix + id))
-                        .orElseGet(() -> Bytes.of(prefix).afterPrefix());
+        Bytes end = before.map(id -> Bytes.of(prefix + id))
+                .orElseGet(() -> Bytes.of(prefix).afterPrefix());
         List<KeyValue> found = view.keys().list(new KeyRange(Bytes.of(prefix), end));
-        List<String> ids =
-                found.reversed().stream()
-                        .limit(limit)
-                        .map(kv -> kv.key().utf8().substring(prefix.length()))
-                        .toList();
-        return new ListPage(
-                ids, found.size() > limit ? Optional.of(encode(ids.getLast())) : Optional.empty());
+        List<String> ids = found.reversed().stream()
+                .limit(limit)
+                .map(kv -> kv.key().utf8().substring(prefix.length()))
+                .toList();
+        return new ListPage(ids, found.size() > limit ? Optional.of(encode(ids.getLast())) : Optional.empty());
     }
 
     private static String encode(String position) {
-        return Base64.getUrlEncoder()
-                .withoutPadding()
-                .encodeToString(position.getBytes(StandardCharsets.UTF_8));
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(position.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String decode(String position) {
@@ -116,8 +103,7 @@ record ListPage(List<String> ids, Optional<String> next) {
             return new String(Base64.getUrlDecoder().decode(position), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
             throw HttpErrors.malformed(
-                    "malformed_continue",
-                    "Expected 'continue' to be the token from the previous page.");
+                    "malformed_continue", "Expected 'continue' to be the token from the previous page.");
         }
     }
 }

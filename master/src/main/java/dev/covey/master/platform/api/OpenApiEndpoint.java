@@ -17,8 +17,7 @@ public final class OpenApiEndpoint {
             return ApiEndpoint.reads(
                     "/v1/openapi.json",
                     AccessLevel.PUBLIC,
-                    EndpointDoc.reads(
-                            "system", "Returns this OpenAPI document.", "application/json"),
+                    EndpointDoc.reads("system", "Returns this OpenAPI document.", "application/json"),
                     _ -> ApiResponse.of(200, "application/json", document));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

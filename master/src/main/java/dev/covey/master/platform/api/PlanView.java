@@ -56,7 +56,8 @@ public record PlanView(
             }
             Optional<JsonNode> before = view(preview.before(), key, live);
             Optional<JsonNode> after = view(preview.after(), key, live);
-            String name = before.or(() -> after).map(v -> v.path("name").asString("")).orElse("");
+            String name =
+                    before.or(() -> after).map(v -> v.path("name").asString("")).orElse("");
             var resource = new PlannedResource(key.kind().word(), key.id(), name);
             if (before.isPresent() && after.isPresent()) {
                 List<FieldChange> fields = compare(before.get(), after.get());
@@ -69,8 +70,7 @@ public record PlanView(
     }
 
     private static Optional<JsonNode> view(Resources resources, Key key, LiveState live) {
-        return KindLookup.one(resources, key)
-                .map(resource -> Json.tree(new ViewContext(resources, live).of(resource)));
+        return KindLookup.one(resources, key).map(resource -> Json.tree(new ViewContext(resources, live).of(resource)));
     }
 
     private static List<FieldChange> compare(JsonNode before, JsonNode after) {

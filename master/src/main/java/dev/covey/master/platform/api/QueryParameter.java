@@ -3,16 +3,14 @@ package dev.covey.master.platform.api;
 import java.util.Optional;
 
 /**
- * A query parameter. An endpoint lists those that it reads in its {@link EndpointDoc}, and the
- * router refuses all others.
+ * A query parameter. An endpoint lists those that it reads in its {@link EndpointDoc}, and the router refuses all
+ * others.
  */
 public record QueryParameter(String name, ValueType type, String description) {
 
     /** Asks for a dry run. Every write has it, unless it is {@link EndpointDoc#withoutPlan}. */
     public static final QueryParameter PLAN =
-            flag(
-                    "plan",
-                    "Runs the same checks, changes nothing, and answers 200 with what would change.");
+            flag("plan", "Runs the same checks, changes nothing, and answers 200 with what would change.");
 
     /** The JSON Schema type of a value. */
     public enum ValueType {

@@ -10,8 +10,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Decides for all API responses whether the cluster has quorum. A stored status cannot report lost
- * quorum, because it cannot be written then.
+ * Decides for all API responses whether the cluster has quorum. A stored status cannot report lost quorum, because it
+ * cannot be written then.
  *
  * @param confirmed false if a majority was asked for this answer and did not confirm it
  */
@@ -44,17 +44,15 @@ public record QuorumState(QuorumView view, boolean confirmed) {
                     List.of());
         }
         // The stored count may be seconds old, and must not contradict the rest of the response.
-        List<String> warnings =
-                Stream.concat(
-                                view.tolerance(_ -> "").warning().stream(),
-                                stored.warnings().stream()
-                                        .filter(warning -> !FaultTolerance.isWarning(warning)))
-                        .toList();
+        List<String> warnings = Stream.concat(
+                        view.tolerance(_ -> "").warning().stream(),
+                        stored.warnings().stream().filter(warning -> !FaultTolerance.isWarning(warning)))
+                .toList();
         if (stored.state() != ClusterStatus.State.ACTIVE || silentVoters().isEmpty()) {
             return new ClusterStatus(stored.state(), stored.why(), warnings);
         }
-        String why =
-                "The vote of '%s' is missing.".formatted(names.apply(silentVoters().getFirst()));
+        String why = "The vote of '%s' is missing."
+                .formatted(names.apply(silentVoters().getFirst()));
         return new ClusterStatus(ClusterStatus.State.DEGRADED, why, warnings);
     }
 }

@@ -23,9 +23,8 @@ public record ReadResult(Resources resources, OptionalLong staleSeconds) {
 
     /** Returns the response with revision and staleness headers added. */
     public ApiResponse mark(ApiResponse response) {
-        ApiResponse marked = response.with(REVISION, String.valueOf(resources.view().revision()));
-        return staleSeconds.isPresent()
-                ? marked.with(STALE, String.valueOf(staleSeconds.getAsLong()))
-                : marked;
+        ApiResponse marked =
+                response.with(REVISION, String.valueOf(resources.view().revision()));
+        return staleSeconds.isPresent() ? marked.with(STALE, String.valueOf(staleSeconds.getAsLong())) : marked;
     }
 }

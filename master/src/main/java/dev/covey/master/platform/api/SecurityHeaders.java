@@ -6,14 +6,13 @@ import java.util.Map;
 /** Adds default security headers to every HTTP response. */
 public final class SecurityHeaders {
 
-    private static final Map<String, String> HEADERS =
-            Map.of(
-                    "Cache-Control", "no-store",
-                    "X-Content-Type-Options", "nosniff",
-                    "Referrer-Policy", "no-referrer",
-                    "X-Frame-Options", "DENY",
-                    "Cross-Origin-Resource-Policy", "same-origin",
-                    "Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'");
+    private static final Map<String, String> HEADERS = Map.of(
+            "Cache-Control", "no-store",
+            "X-Content-Type-Options", "nosniff",
+            "Referrer-Policy", "no-referrer",
+            "X-Frame-Options", "DENY",
+            "Cross-Origin-Resource-Policy", "same-origin",
+            "Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'");
 
     private SecurityHeaders() {}
 

@@ -21,10 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/**
- * Gives API requests a view of the store with the consistency they ask for. Blocks for a bounded
- * time. Thread-safe.
- */
+/** Gives API requests a view of the store with the consistency they ask for. Blocks for a bounded time. Thread-safe. */
 public final class StoreReader {
 
     private static final String MIN_REVISION_HEADER = "Covey-Least-Revision";
@@ -69,8 +66,8 @@ public final class StoreReader {
     }
 
     /**
-     * Runs a lookup that reads the local view. An answer of 401, 403 or 404 stands only if a quorum
-     * confirms that view; if the view was behind, the lookup runs again.
+     * Runs a lookup that reads the local view. An answer of 401, 403 or 404 stands only if a quorum confirms that view;
+     * if the view was behind, the lookup runs again.
      *
      * @param isDenial whether a result says that something does not exist or is not allowed
      * @throws ProblemException with {@link Problem.Unavailable} if no quorum confirms a denial
@@ -101,10 +98,7 @@ public final class StoreReader {
                 || problem instanceof Problem.NotFound;
     }
 
-    /**
-     * Returns an up-to-date view, or fails with {@link Problem.Unavailable}; at once if there is no
-     * leader.
-     */
+    /** Returns an up-to-date view, or fails with {@link Problem.Unavailable}; at once if there is no leader. */
     public Resources requireFresh() {
         return store.leadership()
                 .leadershipState()
@@ -125,15 +119,13 @@ public final class StoreReader {
     }
 
     private ProblemException outdated() {
-        return new ProblemException(
-                new Problem.Unavailable(
-                        isEmpty()
-                                ? "This master is still receiving the database. Try again, or ask"
-                                        + " another master."
-                                : "This master cannot answer: it is catching up or has no quorum,"
-                                        + " so its data may be outdated. Try again, or ask another"
-                                        + " master.",
-                        AFTER_FAILURE));
+        return new ProblemException(new Problem.Unavailable(
+                isEmpty()
+                        ? "This master is still receiving the database. Try again, or ask" + " another master."
+                        : "This master cannot answer: it is catching up or has no quorum,"
+                                + " so its data may be outdated. Try again, or ask another"
+                                + " master.",
+                AFTER_FAILURE));
     }
 
     /** Returns a view confirmed by a quorum within the timeout, or else the local view. */
@@ -147,16 +139,14 @@ public final class StoreReader {
     }
 
     private ReadResult stale(Resources resources) {
-        return new ReadResult(resources, OptionalLong.of(clock.since(confirmed.get()).toSeconds()));
+        return new ReadResult(
+                resources, OptionalLong.of(clock.since(confirmed.get()).toSeconds()));
     }
 
     private Optional<Resources> confirm(Duration wait) {
         long begun = clock.nanos();
         try {
-            StoreView view =
-                    store.confirmedView()
-                            .toCompletableFuture()
-                            .get(wait.toMillis(), TimeUnit.MILLISECONDS);
+            StoreView view = store.confirmedView().toCompletableFuture().get(wait.toMillis(), TimeUnit.MILLISECONDS);
             confirmed.accumulateAndGet(begun, Math::max);
             return Optional.of(new Resources(view, cache));
         } catch (InterruptedException e) {
@@ -178,11 +168,10 @@ public final class StoreReader {
         Resources stale = local();
         boolean allowed = !request.header(ALLOW_STALE).orElse("true").equals("false");
         if (!allowed || (least.isPresent() && least.getAsLong() > stale.view().revision())) {
-            throw new ProblemException(
-                    new Problem.Unavailable(
-                            "Expected an up-to-date read, but a majority of the masters is"
-                                    + " unreachable. Try again, or allow stale reads.",
-                            AFTER_FAILURE));
+            throw new ProblemException(new Problem.Unavailable(
+                    "Expected an up-to-date read, but a majority of the masters is"
+                            + " unreachable. Try again, or allow stale reads.",
+                    AFTER_FAILURE));
         }
         return stale(stale);
     }

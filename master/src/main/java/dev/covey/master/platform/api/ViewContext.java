@@ -29,10 +29,7 @@ public final class ViewContext {
 
     /** Creates a context for a read; an unconfirmed one shows no active master. */
     public ViewContext(ReadResult result, LiveState live) {
-        this(
-                result.resources(),
-                live,
-                () -> new QuorumState(live.quorum().view(), result.confirmed()));
+        this(result.resources(), live, () -> new QuorumState(live.quorum().view(), result.confirmed()));
     }
 
     /** Creates a context that asks for the quorum's state at most once. */

@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sums up failed logins by minute and network, and writes them to the audit in one transaction when
- * the minute is over. The log gets the same lines, because the write is lost if this master is no
- * longer the active one by then. Thread-safe; never waits for the store.
+ * Sums up failed logins by minute and network, and writes them to the audit in one transaction when the minute is over.
+ * The log gets the same lines, because the write is lost if this master is no longer the active one by then.
+ * Thread-safe; never waits for the store.
  */
 public final class FailedLoginAudit {
 
@@ -92,23 +92,17 @@ public final class FailedLoginAudit {
         }
         Instant now = time.instant();
         TransactionBuilder builder = new TransactionBuilder(store.view());
-        byActor.forEach(
-                (actor, sum) -> {
-                    AuditSpec line = new AuditSpec(actor, ACTION, "", detail(sum));
-                    LOG.warn("{}: {}", actor, line.detail());
-                    builder.audit(
-                            TimeOrderedIds.id(now, ids) + AuditSpec.ANONYMOUS_ID_SUFFIX, now, line);
-                });
+        byActor.forEach((actor, sum) -> {
+            AuditSpec line = new AuditSpec(actor, ACTION, "", detail(sum));
+            LOG.warn("{}: {}", actor, line.detail());
+            builder.audit(TimeOrderedIds.id(now, ids) + AuditSpec.ANONYMOUS_ID_SUFFIX, now, line);
+        });
         byActor.clear();
-        var _ =
-                store.commit(
-                        StoreTransaction.of(
-                                builder.conditions(), builder.changes(), "api", ACTION));
+        var _ = store.commit(StoreTransaction.of(builder.conditions(), builder.changes(), "api", ACTION));
     }
 
     private String detail(Sum sum) {
-        String accounts =
-                sum.accounts.isEmpty() ? "unknown names" : String.join(", ", sum.accounts);
+        String accounts = sum.accounts.isEmpty() ? "unknown names" : String.join(", ", sum.accounts);
         return "%s in the minute from %s, for %s"
                 .formatted(PluralForms.count(sum.attempts, "failed login"), minute, accounts);
     }

@@ -22,8 +22,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The headers with which a forwarding master identifies the original caller. They are trusted only
- * together with the client certificate of a current master.
+ * The headers with which a forwarding master identifies the original caller. They are trusted only together with the
+ * client certificate of a current master.
  */
 public final class ForwardedHeaders {
 
@@ -66,9 +66,7 @@ public final class ForwardedHeaders {
             throw HttpErrors.malformed("malformed_header", "Expected an actor with its role.");
         }
         String name = URLDecoder.decode(header.get().substring(0, end), StandardCharsets.UTF_8);
-        return Optional.of(
-                new CommandActor(
-                        name, role.equals("admin") ? AccessRole.ADMIN : AccessRole.VIEWER));
+        return Optional.of(new CommandActor(name, role.equals("admin") ? AccessRole.ADMIN : AccessRole.VIEWER));
     }
 
     /** Returns the original client's address. */
@@ -97,16 +95,13 @@ public final class ForwardedHeaders {
     }
 
     private static void check(ApiRequest request, Resources resources) {
-        boolean master =
-                request.peer().chain().stream()
-                        .findFirst()
-                        .filter(leaf -> isMaster(leaf, resources))
-                        .isPresent();
+        boolean master = request.peer().chain().stream()
+                .findFirst()
+                .filter(leaf -> isMaster(leaf, resources))
+                .isPresent();
         if (!master) {
             throw new ProblemException(
-                    new Problem.Forbidden(
-                            NOT_A_MASTER,
-                            "Expected a master's client certificate with this header."));
+                    new Problem.Forbidden(NOT_A_MASTER, "Expected a master's client certificate with this header."));
         }
     }
 
@@ -115,14 +110,12 @@ public final class ForwardedHeaders {
     }
 
     /** Returns the current member whose client certificate is on the connection. */
-    public static Optional<Resource<NodeSpec, NodeStatus>> node(
-            ApiRequest request, Resources resources) {
+    public static Optional<Resource<NodeSpec, NodeStatus>> node(ApiRequest request, Resources resources) {
         return request.peer().chain().stream().findFirst().flatMap(leaf -> node(leaf, resources));
     }
 
     /** The chain itself was verified in the handshake. */
-    private static Optional<Resource<NodeSpec, NodeStatus>> node(
-            X509Certificate leaf, Resources resources) {
+    private static Optional<Resource<NodeSpec, NodeStatus>> node(X509Certificate leaf, Resources resources) {
         String pin = X509Fingerprint.ofKey(leaf.getPublicKey());
         return PeerName.of(leaf)
                 .filter(name -> name.kind() == PeerName.Kind.NODE)

@@ -11,8 +11,8 @@ import dev.covey.runtime.store.StoreView;
 import java.util.Optional;
 
 /**
- * A node's pending key rotation, in the row {@code k/ID}. Both keys are valid until the node
- * presents the new one, which deletes the row.
+ * A node's pending key rotation, in the row {@code k/ID}. Both keys are valid until the node presents the new one,
+ * which deletes the row.
  *
  * @param next SHA-256 of the new public key, hex; empty until the node has generated it
  */
@@ -33,8 +33,7 @@ public record KeyChange(String next) {
 
     /** Returns whether a key is the node's pinned or pending key. */
     public static boolean fits(StoreView view, Resource<NodeSpec, NodeStatus> node, String pin) {
-        return Sha256Digests.constantTimeEquals(node.spec().keyPin(), pin)
-                || isNext(view, node.id(), pin);
+        return Sha256Digests.constantTimeEquals(node.spec().keyPin(), pin) || isNext(view, node.id(), pin);
     }
 
     /** Returns whether a key is the node's pending key. */

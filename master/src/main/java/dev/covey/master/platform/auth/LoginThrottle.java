@@ -9,9 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
 /**
- * Slows down password guessing: after five failures, each further one doubles the wait. It counts
- * account and network together, so a stranger cannot lock out anybody in another network. It
- * remembers a bounded number of the latest clients. Thread-safe.
+ * Slows down password guessing: after five failures, each further one doubles the wait. It counts account and network
+ * together, so a stranger cannot lock out anybody in another network. It remembers a bounded number of the latest
+ * clients. Thread-safe.
  */
 public final class LoginThrottle {
 
@@ -44,20 +44,17 @@ public final class LoginThrottle {
             return;
         }
         int doublings = Math.min(failures.count() - FREE_FAILURES, MAX_DOUBLINGS);
-        Duration left =
-                FIRST_WAIT.multipliedBy(1L << doublings).minus(clock.since(failures.lastNanos()));
+        Duration left = FIRST_WAIT.multipliedBy(1L << doublings).minus(clock.since(failures.lastNanos()));
         if (left.isPositive()) {
-            throw new ProblemException(
-                    new Problem.LimitReached(
-                            "too_many_logins",
-                            "Expected fewer failed logins. Try again in %d s."
-                                    .formatted(left.toSeconds() + 1)));
+            throw new ProblemException(new Problem.LimitReached(
+                    "too_many_logins",
+                    "Expected fewer failed logins. Try again in %d s.".formatted(left.toSeconds() + 1)));
         }
     }
 
     /**
-     * Returns an attempt's rank in the {@link PasswordHashingPool}: the first if the account has
-     * logged in from this network before, and otherwise the number of the network's failures.
+     * Returns an attempt's rank in the {@link PasswordHashingPool}: the first if the account has logged in from this
+     * network before, and otherwise the number of the network's failures.
      */
     public synchronized int rank(String account, ClientNetwork network) {
         return succeeded.containsKey(new Source(account, network))
@@ -84,9 +81,7 @@ public final class LoginThrottle {
 
     private <K> Failures recent(SequencedMap<K, Failures> table, K key) {
         Failures known = table.get(key);
-        return known == null || clock.since(known.lastNanos()).compareTo(EXPIRY) > 0
-                ? new Failures(0, 0)
-                : known;
+        return known == null || clock.since(known.lastNanos()).compareTo(EXPIRY) > 0 ? new Failures(0, 0) : known;
     }
 
     private static <K, V> void remember(SequencedMap<K, V> table, K key, V value) {

@@ -12,8 +12,8 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The headers with which a token holder acts on behalf of a user, as a linked console does for all
- * its users. They can only reduce permissions, and the token's name stays in the audit log.
+ * The headers with which a token holder acts on behalf of a user, as a linked console does for all its users. They can
+ * only reduce permissions, and the token's name stays in the audit log.
  */
 public final class OnBehalfHeaders {
 
@@ -33,15 +33,13 @@ public final class OnBehalfHeaders {
     }
 
     static CommandActor of(ApiRequest request, CommandActor actor) {
-        boolean less =
-                request.header(ROLE)
-                        .map(word -> EnumNames.parse(ROLE, word, AccessRole.class))
-                        .filter(role -> role == AccessRole.VIEWER)
-                        .isPresent();
-        String name =
-                request.header(WHO)
-                        .map(who -> actor.name() + " for " + decoded(who))
-                        .orElse(actor.name());
+        boolean less = request.header(ROLE)
+                .map(word -> EnumNames.parse(ROLE, word, AccessRole.class))
+                .filter(role -> role == AccessRole.VIEWER)
+                .isPresent();
+        String name = request.header(WHO)
+                .map(who -> actor.name() + " for " + decoded(who))
+                .orElse(actor.name());
         return new CommandActor(name, less ? AccessRole.VIEWER : actor.permission());
     }
 
@@ -51,8 +49,7 @@ public final class OnBehalfHeaders {
             FieldChecks.text(WHO, name, 1, LONGEST);
             return name;
         } catch (IllegalArgumentException e) {
-            throw HttpErrors.malformed(
-                    "malformed_header", "Expected " + WHO + " to be percent-encoded.");
+            throw HttpErrors.malformed("malformed_header", "Expected " + WHO + " to be percent-encoded.");
         }
     }
 }

@@ -19,9 +19,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * Runs password hashes one at a time on a thread of its own, so that they neither occupy request
- * threads nor multiply their memory. The lowest rank runs first, and a full queue drops the
- * highest. Thread-safe.
+ * Runs password hashes one at a time on a thread of its own, so that they neither occupy request threads nor multiply
+ * their memory. The lowest rank runs first, and a full queue drops the highest. Thread-safe.
  */
 public final class PasswordHashingPool {
 
@@ -62,7 +61,8 @@ public final class PasswordHashingPool {
 
     synchronized <T> Future<T> submit(Optional<ClientNetwork> network, int rank, Supplier<T> work) {
         FutureTask<T> task = new FutureTask<>(work::get);
-        int queued = (int) queue.stream().filter(job -> job.network().equals(network)).count();
+        int queued = (int)
+                queue.stream().filter(job -> job.network().equals(network)).count();
         queue.add(new Job(network, rank + queued, task));
         queue.sort(Comparator.comparingInt(Job::rank));
         if (queue.size() > MAX_QUEUED) {
@@ -94,9 +94,7 @@ public final class PasswordHashingPool {
         try {
             return result.get(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException cause
-                    ? cause
-                    : new IllegalStateException(e);
+            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw busy();
@@ -108,10 +106,9 @@ public final class PasswordHashingPool {
     }
 
     private static ProblemException busy() {
-        return new ProblemException(
-                new Problem.LimitReached(
-                        "too_many_logins",
-                        "Expected to check a password, but too many logins are being checked."
-                                + " Try again in a few seconds."));
+        return new ProblemException(new Problem.LimitReached(
+                "too_many_logins",
+                "Expected to check a password, but too many logins are being checked."
+                        + " Try again in a few seconds."));
     }
 }

@@ -16,10 +16,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Identifies the caller of an API request by token, session cookie or forwarding headers.
- * Thread-safe.
- */
+/** Identifies the caller of an API request by token, session cookie or forwarding headers. Thread-safe. */
 public final class RequestAuthenticator {
 
     private static final String BEARER = "Bearer ";
@@ -38,8 +35,8 @@ public final class RequestAuthenticator {
     }
 
     /**
-     * Returns the caller, or empty if the credentials are not valid in this view. Rejects a write
-     * that has a cookie but no CSRF token.
+     * Returns the caller, or empty if the credentials are not valid in this view. Rejects a write that has a cookie but
+     * no CSRF token.
      */
     public Optional<ApiCaller> caller(ApiRequest request, Resources resources) {
         Optional<CommandActor> forwarded = ForwardedHeaders.actor(request, resources);
@@ -84,21 +81,13 @@ public final class RequestAuthenticator {
             return Optional.empty();
         }
         String token = header.substring(BEARER.length()).strip();
-        Optional<CommandActor> local =
-                root == null ? Optional.empty() : root.recognise(request, token);
+        Optional<CommandActor> local = root == null ? Optional.empty() : root.recognise(request, token);
         return local.or(() -> token(token, resources))
-                .map(
-                        actor ->
-                                new ApiCaller(
-                                        OnBehalfHeaders.of(request, actor),
-                                        Optional.empty(),
-                                        false));
+                .map(actor -> new ApiCaller(OnBehalfHeaders.of(request, actor), Optional.empty(), false));
     }
 
     private Optional<CommandActor> token(String token, Resources resources) {
-        return BearerTokens.isApi(token)
-                ? tokenWithHash(BearerTokens.hash(token), resources)
-                : Optional.empty();
+        return BearerTokens.isApi(token) ? tokenWithHash(BearerTokens.hash(token), resources) : Optional.empty();
     }
 
     private Optional<CommandActor> tokenWithHash(String hash, Resources resources) {
@@ -128,22 +117,18 @@ public final class RequestAuthenticator {
         return resources.get(Type.ADMIN, session.spec().admin());
     }
 
-    private static ApiCaller caller(
-            ApiRequest request, String id, Resource<AdminSpec, NoStatus> admin, String cookie) {
+    private static ApiCaller caller(ApiRequest request, String id, Resource<AdminSpec, NoStatus> admin, String cookie) {
         String repeated = request.header(SessionCookies.CSRF_HEADER).orElse("");
-        if (!request.method().safe()
-                && !Sha256Digests.constantTimeEquals(SessionCookies.csrf(cookie), repeated)) {
-            throw new ProblemException(
-                    new Problem.Forbidden(
-                            "csrf",
-                            "Expected the session's CSRF token in the header "
-                                    + SessionCookies.CSRF_HEADER
-                                    + ". Read it from /v1/session."));
+        if (!request.method().safe() && !Sha256Digests.constantTimeEquals(SessionCookies.csrf(cookie), repeated)) {
+            throw new ProblemException(new Problem.Forbidden(
+                    "csrf",
+                    "Expected the session's CSRF token in the header "
+                            + SessionCookies.CSRF_HEADER
+                            + ". Read it from /v1/session."));
         }
         return new ApiCaller(
                 new CommandActor("admin:" + admin.name(), admin.spec().role()),
-                Optional.of(
-                        new ApiCaller.Session(id, admin.id(), admin.spec().mustChangePassword())),
+                Optional.of(new ApiCaller.Session(id, admin.id(), admin.spec().mustChangePassword())),
                 false);
     }
 

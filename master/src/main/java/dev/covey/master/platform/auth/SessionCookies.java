@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Reads and writes the console's session cookie and its CSRF token. The token is derived from the
- * cookie's value, so it needs no storage and other sites cannot know it.
+ * Reads and writes the console's session cookie and its CSRF token. The token is derived from the cookie's value, so it
+ * needs no storage and other sites cannot know it.
  */
 public final class SessionCookies {
 
@@ -41,11 +41,7 @@ public final class SessionCookies {
 
     /** The header that sets the cookie. */
     public static String set(String value, Duration life) {
-        return NAME
-                + "="
-                + value
-                + "; Path=/; HttpOnly; Secure; SameSite=Strict; Max-Age="
-                + life.toSeconds();
+        return NAME + "=" + value + "; Path=/; HttpOnly; Secure; SameSite=Strict; Max-Age=" + life.toSeconds();
     }
 
     /** Returns the header value that deletes the cookie. */

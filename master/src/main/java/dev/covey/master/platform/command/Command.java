@@ -3,10 +3,7 @@ package dev.covey.master.platform.command;
 import dev.covey.model.Kind;
 import java.util.Optional;
 
-/**
- * A requested change to the cluster, with its input. It is pure: it reads only its context and
- * returns a plan.
- */
+/** A requested change to the cluster, with its input. It is pure: it reads only its context and returns a plan. */
 public interface Command {
 
     /** Returns the kind of resource it affects. */
@@ -15,16 +12,10 @@ public interface Command {
     /** Returns the audit verb, such as {@code create}. */
     String verb();
 
-    /**
-     * Validates the command and plans its changes. Rejects it by throwing {@link
-     * dev.covey.model.ProblemException}.
-     */
+    /** Validates the command and plans its changes. Rejects it by throwing {@link dev.covey.model.ProblemException}. */
     CommandPlan plan(CommandContext context);
 
-    /**
-     * Returns a key under which commands run one at a time, because they would conflict on the same
-     * row.
-     */
+    /** Returns a key under which commands run one at a time, because they would conflict on the same row. */
     default Optional<String> serializationKey() {
         return Optional.empty();
     }

@@ -16,9 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
-/**
- * Plans and commits one command, with a bounded number of retries when what it read has changed.
- */
+/** Plans and commits one command, with a bounded number of retries when what it read has changed. */
 final class CommandAttempt {
 
     private static final int MAX_ATTEMPTS = 64;
@@ -33,11 +31,7 @@ final class CommandAttempt {
     private int judged;
 
     CommandAttempt(
-            Store store,
-            CommandTransactionFactory factory,
-            CommandActor actor,
-            IdempotencyKey key,
-            Command command) {
+            Store store, CommandTransactionFactory factory, CommandActor actor, IdempotencyKey key, Command command) {
         this.store = store;
         this.factory = factory;
         this.actor = actor;
@@ -46,9 +40,7 @@ final class CommandAttempt {
     }
 
     CompletionStage<CommandResult> begin() {
-        return store.confirmedView()
-                .thenCompose(this::planAndCommit)
-                .exceptionallyCompose(CommandAttempt::failed);
+        return store.confirmedView().thenCompose(this::planAndCommit).exceptionallyCompose(CommandAttempt::failed);
     }
 
     private CompletionStage<CommandResult> planAndCommit(StoreView view) {
@@ -69,26 +61,22 @@ final class CommandAttempt {
                 .thenCompose(outcome -> concluded(outcome, Optional.of(plan)));
     }
 
-    private CompletionStage<CommandResult> concluded(
-            CommitOutcome outcome, Optional<CommandPlan> drafted) {
+    private CompletionStage<CommandResult> concluded(CommitOutcome outcome, Optional<CommandPlan> drafted) {
         return switch (outcome) {
             case CommitOutcome.Done _ when drafted.isPresent() && !drafted.get().last() -> again();
             case CommitOutcome.Done(long revision, boolean repeated)
-                    when drafted.isEmpty() || repeated ->
-                    done(RepeatedRequestLookup.done(store.view(), command.kind(), revision));
+            when drafted.isEmpty() || repeated ->
+                done(RepeatedRequestLookup.done(store.view(), command.kind(), revision));
             case CommitOutcome.Done(long revision, boolean _) ->
-                    done(
-                            new CommandResult(
-                                    present(drafted.orElseThrow()),
-                                    revision,
-                                    drafted.orElseThrow().secret(),
-                                    false));
+                done(new CommandResult(
+                        present(drafted.orElseThrow()),
+                        revision,
+                        drafted.orElseThrow().secret(),
+                        false));
             case CommitOutcome.Refused(StoreRefusal.Conflict _) when drafted.isPresent() -> again();
             case CommitOutcome.Refused(StoreRefusal refusal) -> throw refused(refusal);
-            case CommitOutcome.NotLeader _ ->
-                    throw unavailable("this master is not the active one");
-            case CommitOutcome.Unknown _ ->
-                    throw new ProblemException(new Problem.Unknown(key.id()));
+            case CommitOutcome.NotLeader _ -> throw unavailable("this master is not the active one");
+            case CommitOutcome.Unknown _ -> throw new ProblemException(new Problem.Unknown(key.id()));
         };
     }
 
@@ -114,30 +102,22 @@ final class CommandAttempt {
             cause = cause.getCause();
         }
         return CompletableFuture.failedStage(
-                cause instanceof UnavailableException
-                        ? unavailable(String.valueOf(cause.getMessage()))
-                        : cause);
+                cause instanceof UnavailableException ? unavailable(String.valueOf(cause.getMessage())) : cause);
     }
 
     private static ProblemException unavailable(String why) {
         return new ProblemException(
-                new Problem.Unavailable(
-                        "Expected to change the cluster, but " + why + ". Nothing was done.",
-                        SOON));
+                new Problem.Unavailable("Expected to change the cluster, but " + why + ". Nothing was done.", SOON));
     }
 
     private static RuntimeException refused(StoreRefusal refusal) {
         return switch (refusal) {
-            case StoreRefusal.Conflict _, StoreRefusal.StaleEpoch _ ->
-                    unavailable("a concurrent change conflicted");
+            case StoreRefusal.Conflict _, StoreRefusal.StaleEpoch _ -> unavailable("a concurrent change conflicted");
             case StoreRefusal.TooLarge _, StoreRefusal.TooMany _ ->
-                    new ProblemException(
-                            new Problem.LimitReached("too_many_changes", refusal.message()));
-            case StoreRefusal.NoSpace _ ->
-                    new ProblemException(new Problem.LimitReached("quota", refusal.message()));
+                new ProblemException(new Problem.LimitReached("too_many_changes", refusal.message()));
+            case StoreRefusal.NoSpace _ -> new ProblemException(new Problem.LimitReached("quota", refusal.message()));
             case StoreRefusal.RequestIdReused _ ->
-                    new ProblemException(
-                            new Problem.Conflict("request_id_reused", refusal.message()));
+                new ProblemException(new Problem.Conflict("request_id_reused", refusal.message()));
             case StoreRefusal.Malformed _ -> new IllegalStateException(refusal.message());
         };
     }

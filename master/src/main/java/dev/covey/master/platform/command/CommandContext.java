@@ -12,8 +12,7 @@ import java.time.Instant;
  * @param resources at one revision
  * @param now cluster time
  */
-public record CommandContext(
-        Resources resources, Instant now, IdGenerator ids, CommandActor actor) {
+public record CommandContext(Resources resources, Instant now, IdGenerator ids, CommandActor actor) {
 
     /** Returns a new transaction builder on this context's view. */
     public TransactionBuilder newTransaction() {

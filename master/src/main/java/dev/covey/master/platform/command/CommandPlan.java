@@ -11,15 +11,10 @@ import java.util.Optional;
  * @param subject the affected resource
  * @param detail one line for the audit log, without secrets
  * @param secret shown to the caller once, such as a new token
- * @param last false if the changes exceed one transaction, so the command must be planned again
- *     after this part
+ * @param last false if the changes exceed one transaction, so the command must be planned again after this part
  */
 public record CommandPlan(
-        TransactionBuilder builder,
-        Key subject,
-        String detail,
-        Optional<String> secret,
-        boolean last) {
+        TransactionBuilder builder, Key subject, String detail, Optional<String> secret, boolean last) {
 
     /** Creates a complete plan without a secret. */
     public static CommandPlan of(TransactionBuilder builder, Key subject, String detail) {

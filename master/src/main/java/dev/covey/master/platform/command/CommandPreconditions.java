@@ -19,8 +19,7 @@ public final class CommandPreconditions {
     public static void revision(Resource<?, ?> resource, OptionalLong expected) {
         if (expected.isPresent() && expected.getAsLong() != resource.revision()) {
             throw new ProblemException(
-                    new Problem.RevisionMismatch(
-                            resource.key(), expected.getAsLong(), resource.revision()));
+                    new Problem.RevisionMismatch(resource.key(), expected.getAsLong(), resource.revision()));
         }
     }
 
@@ -35,18 +34,14 @@ public final class CommandPreconditions {
      * @param self id of the calling operation; empty for none
      */
     public static void unlocked(Resources resources, String self) {
-        holder(resources)
-                .filter(operation -> !operation.id().equals(self))
-                .ifPresent(
-                        operation -> {
-                            throw new ProblemException(
-                                    new Problem.Locked(
-                                            operation.id(),
-                                            "Expected to change the topology, but operation '"
-                                                    + operation.name()
-                                                    + "' has locked it. Wait for it to finish, or"
-                                                    + " cancel it."));
-                        });
+        holder(resources).filter(operation -> !operation.id().equals(self)).ifPresent(operation -> {
+            throw new ProblemException(new Problem.Locked(
+                    operation.id(),
+                    "Expected to change the topology, but operation '"
+                            + operation.name()
+                            + "' has locked it. Wait for it to finish, or"
+                            + " cancel it."));
+        });
     }
 
     /** Returns the operation that holds the topology lock, if any. */

@@ -19,8 +19,7 @@ import java.util.stream.Stream;
  * @param resources those whose specifications it writes or deletes
  * @param effects its audit line, for changes to other rows; empty if it changes nothing
  */
-public record CommandPreview(
-        Resources before, Resources after, List<Key> resources, List<String> effects) {
+public record CommandPreview(Resources before, Resources after, List<Key> resources, List<String> effects) {
 
     /** Plans a command and applies it to a copy. Throws the refusals that a real run would. */
     public static CommandPreview of(Command command, CommandContext context) {
@@ -29,10 +28,8 @@ public record CommandPreview(
         CommandTransactionFactory.checkNames(view, plan.builder());
         List<RowMutation> changes = plan.builder().changes();
         // The shared cache must not learn rows of a revision that never exists.
-        Resources after =
-                new Resources(
-                        new KeySpaceView(view.keys().apply(PreparedTransaction.writes(changes))),
-                        new ResourceCache());
+        Resources after = new Resources(
+                new KeySpaceView(view.keys().apply(PreparedTransaction.writes(changes))), new ResourceCache());
         List<String> effects = new ArrayList<>();
         if (!changes.isEmpty()) {
             effects.add(command.action() + (plan.detail().isEmpty() ? "" : ": " + plan.detail()));
@@ -50,6 +47,7 @@ public record CommandPreview(
     private static Stream<Key> resource(RowMutation change) {
         return Stream.of(Kind.values())
                 .filter(kind -> change.key().startsWith(Key.specPrefix(kind)))
-                .map(kind -> new Key(kind, change.key().substring(Key.specPrefix(kind).length())));
+                .map(kind -> new Key(
+                        kind, change.key().substring(Key.specPrefix(kind).length())));
     }
 }

@@ -11,8 +11,7 @@ import java.util.Optional;
  * @param secret shown only once; absent when repeated
  * @param repeated whether it had already been applied
  */
-public record CommandResult(
-        Optional<Key> subject, long revision, Optional<String> secret, boolean repeated) {
+public record CommandResult(Optional<Key> subject, long revision, Optional<String> secret, boolean repeated) {
 
     /** Returns the key of the created or changed resource. */
     public Key key() {

@@ -9,8 +9,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * Runs commands against the store on the active master. Thread-safe and non-blocking. Stages fail
- * with a {@link ProblemException}.
+ * Runs commands against the store on the active master. Thread-safe and non-blocking. Stages fail with a
+ * {@link ProblemException}.
  */
 public final class CommandRunner {
 
@@ -36,23 +36,15 @@ public final class CommandRunner {
     /** Evaluates a function against the latest confirmed state without changing anything. */
     public <T> CompletionStage<T> dryRun(CommandActor actor, Function<CommandContext, T> question) {
         CommandTransactionFactory factory = new CommandTransactionFactory(time, ids, cache);
-        return store.confirmedView()
-                .thenApply(view -> question.apply(factory.newContext(view, actor)));
+        return store.confirmedView().thenApply(view -> question.apply(factory.newContext(view, actor)));
     }
 
     /**
-     * Applies a command at most once. It is planned again after a conflict, but never once it may
-     * have been applied.
+     * Applies a command at most once. It is planned again after a conflict, but never once it may have been applied.
      */
-    public CompletionStage<CommandResult> run(
-            CommandActor actor, IdempotencyKey key, Command command) {
+    public CompletionStage<CommandResult> run(CommandActor actor, IdempotencyKey key, Command command) {
         CommandAttempt attempt =
-                new CommandAttempt(
-                        store,
-                        new CommandTransactionFactory(time, ids, cache),
-                        actor,
-                        key,
-                        command);
+                new CommandAttempt(store, new CommandTransactionFactory(time, ids, cache), actor, key, command);
         return command.serializationKey()
                 .map(lane -> executor.submit(lane, attempt::begin))
                 .orElseGet(attempt::begin);

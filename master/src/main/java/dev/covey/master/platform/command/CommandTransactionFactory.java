@@ -32,9 +32,7 @@ record CommandTransactionFactory(InstantSource time, IdGenerator ids, ResourceCa
     /** Rejects names that are taken. The store detects all other conflicts. */
     static void checkNames(StoreView view, TransactionBuilder builder) {
         for (CommitCondition condition : builder.conditions()) {
-            if (condition instanceof CommitCondition.RowAt(String key, long at)
-                    && at == 0
-                    && key.startsWith(NAMES)) {
+            if (condition instanceof CommitCondition.RowAt(String key, long at) && at == 0 && key.startsWith(NAMES)) {
                 String[] parts = key.substring(NAMES.length()).split("/", 2);
                 checkName(view, kind(parts[0]), parts[1]);
             }
@@ -49,8 +47,7 @@ record CommandTransactionFactory(InstantSource time, IdGenerator ids, ResourceCa
         if (view.get(new Key(kind, name).specRow()).isPresent()) {
             throw CommandPreconditions.conflict(
                     "name_is_an_id",
-                    "'%s' is the id of an existing %s. Choose another name."
-                            .formatted(name, kind.word()));
+                    "'%s' is the id of an existing %s. Choose another name.".formatted(name, kind.word()));
         }
     }
 
@@ -69,8 +66,7 @@ record CommandTransactionFactory(InstantSource time, IdGenerator ids, ResourceCa
             builder.audit(
                     TimeOrderedIds.id(context.now(), ids),
                     context.now(),
-                    new AuditSpec(
-                            actor, command.action(), plan.subject().toString(), plan.detail()));
+                    new AuditSpec(actor, command.action(), plan.subject().toString(), plan.detail()));
         }
         List<RowMutation> changes = new ArrayList<>(builder.changes());
         changes.add(ClusterTime.row(context.now()));

@@ -9,10 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/**
- * Runs asynchronous tasks with the same key one at a time, so that commands do not conflict.
- * Thread-safe.
- */
+/** Runs asynchronous tasks with the same key one at a time, so that commands do not conflict. Thread-safe. */
 final class KeyedSerialExecutor {
 
     private static final int MAX_WAITING = 2000;
@@ -27,21 +24,15 @@ final class KeyedSerialExecutor {
     <T> CompletionStage<T> submit(String name, Supplier<CompletionStage<T>> work) {
         CompletableFuture<T> result = new CompletableFuture<>();
         CompletionStage<?> before = enter(name, result);
-        before.whenComplete(
-                (ok, failure) ->
-                        work.get()
-                                .whenComplete(
-                                        (value, problem) -> {
-                                            leave(name);
-                                            settle(result, value, problem);
-                                        }));
+        before.whenComplete((ok, failure) -> work.get().whenComplete((value, problem) -> {
+            leave(name);
+            settle(result, value, problem);
+        }));
         return result;
     }
 
     private static <T> void settle(
-            CompletableFuture<T> result,
-            T value,
-            @org.jspecify.annotations.Nullable Throwable problem) {
+            CompletableFuture<T> result, T value, @org.jspecify.annotations.Nullable Throwable problem) {
         if (problem == null) {
             result.complete(value);
         } else {
@@ -52,12 +43,9 @@ final class KeyedSerialExecutor {
     private synchronized CompletionStage<?> enter(String name, CompletionStage<?> next) {
         Lane lane = lanes.computeIfAbsent(name, _ -> new Lane());
         if (lane.waiting >= MAX_WAITING) {
-            throw new ProblemException(
-                    new Problem.Unavailable(
-                            "Expected to queue this change, but "
-                                    + MAX_WAITING
-                                    + " are already waiting. Try again.",
-                            Duration.ofSeconds(1)));
+            throw new ProblemException(new Problem.Unavailable(
+                    "Expected to queue this change, but " + MAX_WAITING + " are already waiting. Try again.",
+                    Duration.ofSeconds(1)));
         }
         lane.waiting++;
         CompletionStage<?> before = lane.tail;

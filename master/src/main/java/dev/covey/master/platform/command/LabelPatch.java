@@ -22,9 +22,7 @@ public record LabelPatch(Map<String, Optional<String>> changes) {
     /** The meta with the changed labels. */
     public ResourceMeta of(ResourceMeta meta) {
         Map<String, String> labels = new HashMap<>(meta.labels());
-        changes.forEach(
-                (key, value) ->
-                        value.ifPresentOrElse(v -> labels.put(key, v), () -> labels.remove(key)));
+        changes.forEach((key, value) -> value.ifPresentOrElse(v -> labels.put(key, v), () -> labels.remove(key)));
         return meta.labelled(labels);
     }
 }

@@ -20,23 +20,21 @@ final class RepeatedRequestLookup {
     static CommandResult done(StoreView view, Kind kind, long revision) {
         KeySpace keys = view.keys();
         KeyRange specs = KeyRange.prefix(Bytes.of(Key.specPrefix(kind)));
-        Optional<Key> subject =
-                keys.list(specs).stream()
-                        .filter(kv -> kv.createRevision() == revision)
-                        .findFirst()
-                        .or(() -> written(keys, specs, revision))
-                        .map(kv -> new Key(kind, StoreRow.of(kv).id()));
+        Optional<Key> subject = keys.list(specs).stream()
+                .filter(kv -> kv.createRevision() == revision)
+                .findFirst()
+                .or(() -> written(keys, specs, revision))
+                .map(kv -> new Key(kind, StoreRow.of(kv).id()));
         return new CommandResult(subject, revision, Optional.empty(), true);
     }
 
     private static Optional<KeyValue> written(KeySpace keys, KeyRange specs, long revision) {
-        Stream<KeyValue> versions =
-                revision <= keys.floor()
-                        ? keys.list(specs).stream()
-                        : keys.commitsAfter(revision - 1, specs, 1).stream()
-                                .flatMap(commit -> commit.events().stream())
-                                .filter(event -> event.kind() == KeyEvent.Kind.PUT)
-                                .map(KeyEvent::current);
+        Stream<KeyValue> versions = revision <= keys.floor()
+                ? keys.list(specs).stream()
+                : keys.commitsAfter(revision - 1, specs, 1).stream()
+                        .flatMap(commit -> commit.events().stream())
+                        .filter(event -> event.kind() == KeyEvent.Kind.PUT)
+                        .map(KeyEvent::current);
         return versions.filter(kv -> kv.modRevision() == revision).findFirst();
     }
 }

@@ -1,6 +1,4 @@
-/**
- * Runs commands: each plans one transaction with its audit entry, and is planned again on conflict.
- */
+/** Runs commands: each plans one transaction with its audit entry, and is planned again on conflict. */
 @NullMarked
 package dev.covey.master.platform.command;
 

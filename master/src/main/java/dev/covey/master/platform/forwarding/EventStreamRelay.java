@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Relays a linked cluster's event stream to a client. Closes the stream if an event is too large or
- * if keep-alives, which masters send every few seconds, stop. Thread-safe.
+ * Relays a linked cluster's event stream to a client. Closes the stream if an event is too large or if keep-alives,
+ * which masters send every few seconds, stop. Thread-safe.
  */
 public final class EventStreamRelay {
 
@@ -36,14 +36,11 @@ public final class EventStreamRelay {
 
     public void copy(InputStream events, OutputStream out) throws IOException {
         AtomicLong heard = new AtomicLong(clock.nanos());
-        TaskRunner.Cancel watch =
-                tasks.every(
-                        silence.dividedBy(4),
-                        () -> {
-                            if (clock.since(heard.get()).compareTo(silence) > 0) {
-                                close(events);
-                            }
-                        });
+        TaskRunner.Cancel watch = tasks.every(silence.dividedBy(4), () -> {
+            if (clock.since(heard.get()).compareTo(silence) > 0) {
+                close(events);
+            }
+        });
         try (events) {
             pass(events, out, heard);
         } finally {

@@ -39,8 +39,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Forwards a standby's API requests to the active master over HTTPS, with this master's client
- * certificate. Thread-safe.
+ * Forwards a standby's API requests to the active master over HTTPS, with this master's client certificate.
+ * Thread-safe.
  */
 public final class HttpsMasterForwarder implements ActiveMasterForwarder {
 
@@ -57,28 +57,26 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
 
     private static final int CHUNK = 16 * 1024;
 
-    private static final List<String> PASSED_ON =
-            List.of(
-                    "Accept",
-                    "Content-Type",
-                    "Cookie",
-                    "If-Match",
-                    "Last-Event-ID",
-                    "Covey-Least-Revision",
-                    "Covey-Allow-Stale");
+    private static final List<String> PASSED_ON = List.of(
+            "Accept",
+            "Content-Type",
+            "Cookie",
+            "If-Match",
+            "Last-Event-ID",
+            "Covey-Least-Revision",
+            "Covey-Allow-Stale");
 
-    private static final List<String> HANDED_BACK =
-            List.of(
-                    "Content-Type",
-                    "Connection",
-                    "ETag",
-                    "Location",
-                    "Retry-After",
-                    "Set-Cookie",
-                    "WWW-Authenticate",
-                    "Request-Id",
-                    "Covey-Revision",
-                    "Covey-Stale-Seconds");
+    private static final List<String> HANDED_BACK = List.of(
+            "Content-Type",
+            "Connection",
+            "ETag",
+            "Location",
+            "Retry-After",
+            "Set-Cookie",
+            "WWW-Authenticate",
+            "Request-Id",
+            "Covey-Revision",
+            "Covey-Stale-Seconds");
 
     private final StoreReader reader;
     private final StoreLeadership leadership;
@@ -113,15 +111,13 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
         this.leadership = leadership;
         this.self = self;
         this.selector = selector;
-        this.newClient =
-                () ->
-                        HttpClient.newBuilder()
-                                .sslContext(tls)
-                                .sslParameters(TlsContexts.clusterClient())
-                                .version(HttpClient.Version.HTTP_1_1)
-                                .connectTimeout(CONNECT)
-                                .executor(executor)
-                                .build();
+        this.newClient = () -> HttpClient.newBuilder()
+                .sslContext(tls)
+                .sslParameters(TlsContexts.clusterClient())
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(CONNECT)
+                .executor(executor)
+                .build();
         this.client = newClient.get();
     }
 
@@ -141,10 +137,7 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
                 response = send(request);
             }
             return Optional.of(response);
-        } catch (ConnectException
-                | HttpConnectTimeoutException
-                | SSLHandshakeException
-                | UnknownHostException e) {
+        } catch (ConnectException | HttpConnectTimeoutException | SSLHandshakeException | UnknownHostException e) {
             LOG.debug("the active master at {} is unreachable: {}", active.get(), e.toString());
             return Optional.empty(); // nothing was sent
         } catch (IOException e) {
@@ -181,10 +174,7 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
     private static boolean refusesOurCertificate(ApiResponse response) {
         return response.status() == 403
                 && response.content() instanceof ApiResponse.Content.Bytes(byte[] problem)
-                && Json.readTree(problem)
-                        .path("code")
-                        .asString("")
-                        .equals(ForwardedHeaders.NOT_A_MASTER);
+                && Json.readTree(problem).path("code").asString("").equals(ForwardedHeaders.NOT_A_MASTER);
     }
 
     /** A read that was lost is as if it had not been sent; a write may have been done. */
@@ -209,12 +199,11 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
     }
 
     private static HttpRequest request(ApiCall call, HostPort to) throws UnknownHostException {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(uri(call, to))
-                        .timeout(FIRST_BYTE)
-                        .method(
-                                call.request().method().name(),
-                                HttpRequest.BodyPublishers.ofByteArray(call.request().body()));
+        HttpRequest.Builder request = HttpRequest.newBuilder(uri(call, to))
+                .timeout(FIRST_BYTE)
+                .method(
+                        call.request().method().name(),
+                        HttpRequest.BodyPublishers.ofByteArray(call.request().body()));
         for (String name : PASSED_ON) {
             call.request().header(name).ifPresent(value -> request.header(name, value));
         }
@@ -224,11 +213,7 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
                 ForwardedHeaders.CONNECTION_AGE,
                 Long.toString(call.request().peer().connectionAge().get().toMillis()));
         call.authenticatedCaller()
-                .ifPresent(
-                        caller ->
-                                request.header(
-                                        ForwardedHeaders.ACTOR,
-                                        ForwardedHeaders.header(caller.actor())));
+                .ifPresent(caller -> request.header(ForwardedHeaders.ACTOR, ForwardedHeaders.header(caller.actor())));
         return request.build();
     }
 
@@ -237,20 +222,14 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
         InetAddress address = InetAddress.getByName(to.host());
         String host = new HostPort(address.getHostAddress(), to.port()).toString();
         String query = call.request().target().rawQuery();
-        return URI.create(
-                "https://"
-                        + host
-                        + call.request().target().path()
-                        + (query.isEmpty() ? "" : "?" + query));
+        return URI.create("https://" + host + call.request().target().path() + (query.isEmpty() ? "" : "?" + query));
     }
 
     private static ApiResponse answer(HttpResponse<InputStream> answer) throws IOException {
         Optional<String> type = answer.headers().firstValue("Content-Type");
-        ApiResponse response =
-                type.filter(t -> t.startsWith(SseWriter.TYPE)).isPresent()
-                        ? ApiResponse.stream(SseWriter.TYPE, out -> copy(answer.body(), out))
-                        : ApiResponse.of(
-                                answer.statusCode(), type.orElse(""), whole(answer.body()));
+        ApiResponse response = type.filter(t -> t.startsWith(SseWriter.TYPE)).isPresent()
+                ? ApiResponse.stream(SseWriter.TYPE, out -> copy(answer.body(), out))
+                : ApiResponse.of(answer.statusCode(), type.orElse(""), whole(answer.body()));
         for (String name : HANDED_BACK) {
             Optional<String> value = answer.headers().firstValue(name);
             response = value.isPresent() ? response.with(name, value.get()) : response;

@@ -30,8 +30,8 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Copies the active master's live metrics to a standby every second, for its watch streams and
- * load-aware subscriptions. Runs on one thread at a time.
+ * Copies the active master's live metrics to a standby every second, for its watch streams and load-aware
+ * subscriptions. Runs on one thread at a time.
  */
 public final class MetricsMirror {
 
@@ -46,10 +46,7 @@ public final class MetricsMirror {
 
     /** Creates a mirror that polls through the given forwarder. */
     public MetricsMirror(
-            ActiveMasterForwarder forwarder,
-            StoreLeadership leadership,
-            ClusterMetrics metrics,
-            IdGenerator ids) {
+            ActiveMasterForwarder forwarder, StoreLeadership leadership, ClusterMetrics metrics, IdGenerator ids) {
         this.forwarder = forwarder;
         this.leadership = leadership;
         this.metrics = metrics;
@@ -78,26 +75,20 @@ public final class MetricsMirror {
 
     private Optional<List<NodeMetrics>> ask() {
         try {
-            return forwarder
-                    .forward(call())
-                    .filter(a -> a.status() == 200)
-                    .map(MetricsMirror::figures);
+            return forwarder.forward(call()).filter(a -> a.status() == 200).map(MetricsMirror::figures);
         } catch (ProblemException e) {
             return Optional.empty(); // the peer is not a master of this version
         }
     }
 
     private ApiCall call() {
-        ApiRequest request =
-                new ApiRequest(
-                        RequestMethod.GET,
-                        RequestTarget.parse(ApiEndpoint.SELF + "/metrics", ""),
-                        name -> Optional.empty(),
-                        InputStream::nullInputStream,
-                        new RequestPeer(InetAddress.getLoopbackAddress(), List.of()));
-        ApiCaller caller =
-                new ApiCaller(
-                        new CommandActor("master", AccessRole.VIEWER), Optional.empty(), false);
+        ApiRequest request = new ApiRequest(
+                RequestMethod.GET,
+                RequestTarget.parse(ApiEndpoint.SELF + "/metrics", ""),
+                name -> Optional.empty(),
+                InputStream::nullInputStream,
+                new RequestPeer(InetAddress.getLoopbackAddress(), List.of()));
+        ApiCaller caller = new ApiCaller(new CommandActor("master", AccessRole.VIEWER), Optional.empty(), false);
         return new ApiCall(request, Map.of(), Optional.of(caller), ids.id());
     }
 

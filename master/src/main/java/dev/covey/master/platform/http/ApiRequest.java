@@ -8,10 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * An incoming HTTP request, independent of the server library. Confined to the thread that handles
- * it.
- */
+/** An incoming HTTP request, independent of the server library. Confined to the thread that handles it. */
 public final class ApiRequest {
 
     /** The largest body that is read, in bytes. */
@@ -91,8 +88,7 @@ public final class ApiRequest {
             return OptionalLong.empty();
         }
         if (!value.get().matches("[0-9]{1,18}")) {
-            throw HttpErrors.malformed(
-                    "malformed_header", "Expected header " + header + " to be a number.");
+            throw HttpErrors.malformed("malformed_header", "Expected header " + header + " to be a number.");
         }
         return OptionalLong.of(Long.parseLong(value.get()));
     }

@@ -76,8 +76,8 @@ public record ApiResponse(int status, Map<String, String> headers, Content conte
     public ApiResponse withoutBody() {
         return switch (content) {
             case Content.Bytes(byte[] bytes) ->
-                    new ApiResponse(status, headers, new Content.Bytes(NOTHING))
-                            .with("Content-Length", String.valueOf(bytes.length));
+                new ApiResponse(status, headers, new Content.Bytes(NOTHING))
+                        .with("Content-Length", String.valueOf(bytes.length));
             case Content.Stream _ -> new ApiResponse(status, headers, new Content.Bytes(NOTHING));
         };
     }

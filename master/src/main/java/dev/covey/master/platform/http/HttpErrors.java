@@ -5,10 +5,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import java.util.Collection;
 
-/**
- * Creates exceptions for HTTP-level errors, such as an unknown path. Their codes determine the
- * response status.
- */
+/** Creates exceptions for HTTP-level errors, such as an unknown path. Their codes determine the response status. */
 public final class HttpErrors {
 
     static final String NO_SUCH_PATH = "no_such_path";
@@ -35,14 +32,12 @@ public final class HttpErrors {
 
     /** The path exists, but not with this method. */
     public static ProblemException methodNotAllowed(String allowed) {
-        return malformed(
-                METHOD_NOT_ALLOWED, "Expected one of " + allowed + " here. See /v1/openapi.json.");
+        return malformed(METHOD_NOT_ALLOWED, "Expected one of " + allowed + " here. See /v1/openapi.json.");
     }
 
     /** The body is larger than a bound. */
     public static ProblemException tooLarge(int most) {
-        return malformed(
-                TOO_LARGE, "Expected a body of at most " + most + " bytes, but it is larger.");
+        return malformed(TOO_LARGE, "Expected a body of at most " + most + " bytes, but it is larger.");
     }
 
     /** The body is not of the right type. */
@@ -61,9 +56,7 @@ public final class HttpErrors {
         // A long name may be a secret that was pasted into the wrong place.
         String shown = name.length() > 64 ? "of this name" : "'" + name + "'";
         String hint =
-                NearestName.of(name, known)
-                        .map("Did you mean '%s'?"::formatted)
-                        .orElse("See /v1/openapi.json.");
+                NearestName.of(name, known).map("Did you mean '%s'?"::formatted).orElse("See /v1/openapi.json.");
         return malformed("unknown_" + what, "There is no %s %s. %s".formatted(what, shown, hint));
     }
 }

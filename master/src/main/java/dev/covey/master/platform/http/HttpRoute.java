@@ -3,8 +3,8 @@ package dev.covey.master.platform.http;
 import java.util.List;
 
 /**
- * A method and a path template such as {@code /v1/clusters/self/nodes/{node}:drain}: segments are
- * literal or one variable in braces, which may be followed by a literal verb after a colon.
+ * A method and a path template such as {@code /v1/clusters/self/nodes/{node}:drain}: segments are literal or one
+ * variable in braces, which may be followed by a literal verb after a colon.
  */
 public record HttpRoute(RequestMethod method, String template) {
 
@@ -16,7 +16,9 @@ public record HttpRoute(RequestMethod method, String template) {
     List<Part> parts() {
         return template.equals("/")
                 ? List.of()
-                : List.of(template.substring(1).split("/")).stream().map(HttpRoute::part).toList();
+                : List.of(template.substring(1).split("/")).stream()
+                        .map(HttpRoute::part)
+                        .toList();
     }
 
     private static Part part(String segment) {

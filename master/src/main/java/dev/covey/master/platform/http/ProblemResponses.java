@@ -5,10 +5,7 @@ import dev.covey.model.json.Json;
 import java.time.Duration;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Converts problems to HTTP error responses (RFC 9457). This is the only place that maps them to
- * status codes.
- */
+/** Converts problems to HTTP error responses (RFC 9457). This is the only place that maps them to status codes. */
 public final class ProblemResponses {
 
     private static final String TYPE = "application/problem+json";
@@ -20,10 +17,9 @@ public final class ProblemResponses {
         ApiResponse response = ApiResponse.of(status(problem), TYPE, Json.bytes(details(problem)));
         return switch (problem) {
             case Problem.Unavailable(String _, Duration retryAfter) ->
-                    response.with("Retry-After", seconds(retryAfter));
+                response.with("Retry-After", seconds(retryAfter));
             case Problem.LimitReached _ -> response.with("Retry-After", "60");
-            case Problem.Unauthenticated _ ->
-                    response.with("WWW-Authenticate", "Bearer realm=\"covey\"");
+            case Problem.Unauthenticated _ -> response.with("WWW-Authenticate", "Bearer realm=\"covey\"");
             case Problem.Invalid _,
                     Problem.Malformed _,
                     Problem.NotFound _,
@@ -33,8 +29,7 @@ public final class ProblemResponses {
                     Problem.Forbidden _,
                     Problem.Locked _,
                     Problem.Unknown _,
-                    Problem.Failed _ ->
-                    response;
+                    Problem.Failed _ -> response;
         };
     }
 
@@ -70,29 +65,23 @@ public final class ProblemResponses {
     /** Returns the response body for a problem. */
     public static ObjectNode details(Problem problem) {
         int status = status(problem);
-        ObjectNode details =
-                Json.tree(
-                        new ProblemView(
-                                "urn:covey:problem:" + problem.code(),
-                                title(status),
-                                status,
-                                problem.code(),
-                                problem.message()));
+        ObjectNode details = Json.tree(new ProblemView(
+                "urn:covey:problem:" + problem.code(), title(status), status, problem.code(), problem.message()));
         switch (problem) {
             case Problem.Invalid(String field, String expected, String found) ->
-                    details.put("field", field).put("expected", expected).put("found", found);
+                details.put("field", field).put("expected", expected).put("found", found);
             case Problem.NotFound(var kind, String name) ->
-                    details.put("kind", kind.word()).put("name", name);
+                details.put("kind", kind.word()).put("name", name);
             case Problem.AlreadyExists(var kind, String name) ->
-                    details.put("kind", kind.word()).put("name", name);
+                details.put("kind", kind.word()).put("name", name);
             case Problem.RevisionMismatch(var key, long expected, long found) ->
-                    details.put("resource", key.toString())
-                            .put("expectedRevision", expected)
-                            .put("revision", found);
+                details.put("resource", key.toString())
+                        .put("expectedRevision", expected)
+                        .put("revision", found);
             case Problem.Locked(String operation, String _) -> details.put("operation", operation);
             case Problem.Unknown(String requestId) -> details.put("requestId", requestId);
             case Problem.Unavailable(String _, Duration retryAfter) ->
-                    details.put("retryAfterSeconds", Math.max(1, retryAfter.toSeconds()));
+                details.put("retryAfterSeconds", Math.max(1, retryAfter.toSeconds()));
             case Problem.Malformed _,
                     Problem.Conflict _,
                     Problem.Unauthenticated _,

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads an untrusted JSON object into a request record. Unlike Jackson's binding, it coerces
- * nothing, never quotes a string that may be secret, and names the field in each refusal. A
- * component is required unless it is an {@code Optional} or a {@code Map}. Thread-safe.
+ * Reads an untrusted JSON object into a request record. Unlike Jackson's binding, it coerces nothing, never quotes a
+ * string that may be secret, and names the field in each refusal. A component is required unless it is an
+ * {@code Optional} or a {@code Map}. Thread-safe.
  */
 public final class RequestBinder {
     private RequestBinder() {}
@@ -40,18 +40,13 @@ public final class RequestBinder {
     private static <R> R bind(RequestFields fields, Class<R> type) {
         RecordComponent[] components = type.getRecordComponents();
         try {
-            Constructor<R> constructor =
-                    type.getDeclaredConstructor(
-                            Stream.of(components)
-                                    .map(RecordComponent::getType)
-                                    .toArray(Class<?>[]::new));
+            Constructor<R> constructor = type.getDeclaredConstructor(
+                    Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
             constructor.setAccessible(true);
             return constructor.newInstance(
                     Stream.of(components).map(each -> argument(fields, each)).toArray());
         } catch (ReflectiveOperationException e) {
-            throw e.getCause() instanceof ProblemException refusal
-                    ? refusal
-                    : new IllegalStateException(e);
+            throw e.getCause() instanceof ProblemException refusal ? refusal : new IllegalStateException(e);
         }
     }
 
@@ -66,15 +61,9 @@ public final class RequestBinder {
             return fields.changes(name);
         }
         boolean optional = component.getType() == Optional.class;
-        Optional<?> value =
-                range != null
-                        ? fields.number(name, range.min(), range.max())
-                        : value(
-                                fields,
-                                name,
-                                optional
-                                        ? element(component.getGenericType())
-                                        : component.getGenericType());
+        Optional<?> value = range != null
+                ? fields.number(name, range.min(), range.max())
+                : value(fields, name, optional ? element(component.getGenericType()) : component.getGenericType());
         return optional ? value : value.orElseThrow(() -> fields.missing(name));
     }
 
@@ -85,7 +74,9 @@ public final class RequestBinder {
             return item == String.class
                     ? fields.texts(name)
                     : fields.list(name)
-                            .map(all -> all.stream().map(each -> bindAll(each, item)).toList());
+                            .map(all -> all.stream()
+                                    .map(each -> bindAll(each, item))
+                                    .toList());
         }
         if (raw.isEnum()) {
             return fields.optionalText(name)

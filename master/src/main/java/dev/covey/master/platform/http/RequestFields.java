@@ -16,8 +16,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads typed fields from an untrusted JSON request body. A wrong type is rejected with the field's
- * name; {@link #rejectUnknown()} rejects unknown fields. Not thread-safe.
+ * Reads typed fields from an untrusted JSON request body. A wrong type is rejected with the field's name;
+ * {@link #rejectUnknown()} rejects unknown fields. Not thread-safe.
  */
 final class RequestFields {
 
@@ -44,12 +44,10 @@ final class RequestFields {
 
     /** Returns an optional integer. */
     Optional<Long> number(String name) {
-        return value(name)
-                .map(
-                        v -> {
-                            boolean whole = v.isIntegralNumber() && v.canConvertToLong();
-                            return checked(v, whole, name, "a whole number").longValue();
-                        });
+        return value(name).map(v -> {
+            boolean whole = v.isIntegralNumber() && v.canConvertToLong();
+            return checked(v, whole, name, "a whole number").longValue();
+        });
     }
 
     /** Returns an optional decimal number. */
@@ -59,12 +57,10 @@ final class RequestFields {
 
     /** Returns an optional integer within the bounds. */
     Optional<Integer> number(String name, int least, int most) {
-        return number(name)
-                .map(
-                        v -> {
-                            FieldChecks.range(prefix + name, v, least, most);
-                            return v.intValue();
-                        });
+        return number(name).map(v -> {
+            FieldChecks.range(prefix + name, v, least, most);
+            return v.intValue();
+        });
     }
 
     /** Returns an optional boolean. */
@@ -90,8 +86,7 @@ final class RequestFields {
                 value(name).map(v -> object(name, v).properties()).orElse(Set.of())) {
             JsonNode v = entry.getValue();
             checked(v, v.isString() || v.isNull(), name, "an object of strings");
-            changes.put(
-                    entry.getKey(), v.isNull() ? Optional.empty() : Optional.of(v.stringValue()));
+            changes.put(entry.getKey(), v.isNull() ? Optional.empty() : Optional.of(v.stringValue()));
         }
         return changes;
     }
@@ -118,7 +113,9 @@ final class RequestFields {
         for (String name : object.propertyNames()) {
             if (!asked.contains(name)) {
                 throw HttpErrors.unknownName(
-                        "field", prefix + name, asked.stream().map(prefix::concat).toList());
+                        "field",
+                        prefix + name,
+                        asked.stream().map(prefix::concat).toList());
             }
         }
     }

@@ -13,8 +13,7 @@ import java.util.function.Supplier;
  * @param chain the client certificate that the handshake verified, leaf first; empty for none
  * @param connectionAge returns how long the TCP connection has been open
  */
-public record RequestPeer(
-        InetAddress address, List<X509Certificate> chain, Supplier<Duration> connectionAge) {
+public record RequestPeer(InetAddress address, List<X509Certificate> chain, Supplier<Duration> connectionAge) {
     /** Creates a peer without a TCP connection. */
     public RequestPeer(InetAddress address, List<X509Certificate> chain) {
         this(address, chain, () -> Duration.ZERO);

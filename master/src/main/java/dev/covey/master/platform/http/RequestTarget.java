@@ -10,17 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The target of an HTTP request: decoded path segments and query parameters (RFC 3986). Ambiguous
- * input is rejected: dot segments, empty segments, encoded control characters, duplicate
- * parameters.
+ * The target of an HTTP request: decoded path segments and query parameters (RFC 3986). Ambiguous input is rejected:
+ * dot segments, empty segments, encoded control characters, duplicate parameters.
  *
  * @param path the raw path, without the query
  * @param rawQuery the raw query, without the question mark; empty for none
  * @param segments the decoded path segments; empty for the root
  * @param query the decoded parameters
  */
-public record RequestTarget(
-        String path, String rawQuery, List<String> segments, Map<String, String> query) {
+public record RequestTarget(String path, String rawQuery, List<String> segments, Map<String, String> query) {
 
     private static final int MAX_LENGTH = 8192;
     private static final int MAX_PARAMETERS = 32;
@@ -42,9 +40,7 @@ public record RequestTarget(
         return new RequestTarget(path, query, segments(path), parameters(query));
     }
 
-    /**
-     * Returns the path segments as they were sent, where {@code %3A} still differs from a colon.
-     */
+    /** Returns the path segments as they were sent, where {@code %3A} still differs from a colon. */
     public List<String> rawSegments() {
         return segments.isEmpty() ? List.of() : List.of(path.substring(1).split("/"));
     }
@@ -59,9 +55,7 @@ public record RequestTarget(
         return Optional.ofNullable(query.get(name));
     }
 
-    /**
-     * Returns whether a query parameter is {@code true}. Rejects values other than true and false.
-     */
+    /** Returns whether a query parameter is {@code true}. Rejects values other than true and false. */
     public boolean flag(String name) {
         String value = query.getOrDefault(name, "false");
         if (!value.equals("true") && !value.equals("false")) {

@@ -12,9 +12,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Matches HTTP requests to routes, using a tree of path segments in which literals win over
- * variables. Segments are given percent-encoded: only a plain colon starts a verb, so a name may
- * contain one. Thread-safe once built.
+ * Matches HTTP requests to routes, using a tree of path segments in which literals win over variables. Segments are
+ * given percent-encoded: only a plain colon starts a verb, so a name may contain one. Thread-safe once built.
  *
  * @param <T> the value attached to a route
  */
@@ -39,10 +38,9 @@ public final class RouteTable<T> {
         }
         Tree tree = root;
         for (HttpRoute.Part part : route.parts()) {
-            tree =
-                    part.literal().isEmpty()
-                            ? tree.variables.computeIfAbsent(part.verb(), _ -> new Tree())
-                            : tree.literals.computeIfAbsent(part.literal(), _ -> new Tree());
+            tree = part.literal().isEmpty()
+                    ? tree.variables.computeIfAbsent(part.verb(), _ -> new Tree())
+                    : tree.literals.computeIfAbsent(part.literal(), _ -> new Tree());
         }
         tree.leaves.put(route.method(), new Leaf<>(route, value));
     }
@@ -98,10 +96,8 @@ public final class RouteTable<T> {
                 String segment = segments.get(i);
                 variables.put(
                         part.variable(),
-                        DisplayNames.normalized(
-                                RequestTarget.decodeSegment(
-                                        segment.substring(
-                                                0, segment.length() - part.verb().length()))));
+                        DisplayNames.normalized(RequestTarget.decodeSegment(segment.substring(
+                                0, segment.length() - part.verb().length()))));
             }
         }
         return Map.copyOf(variables);

@@ -11,8 +11,7 @@ import java.util.Set;
  * @param cpu share of all cores, 0-1
  * @param online users seen within the last minute
  * @param at cluster time
- * @param clockAheadMillis how far its wall clock was ahead of cluster time; absent while that is
- *     not settled
+ * @param clockAheadMillis how far its wall clock was ahead of cluster time; absent while that is not settled
  */
 public record NodeMetrics(
         String node,
@@ -54,8 +53,7 @@ public record NodeMetrics(
      *
      * @param cpu share of its flavor's processors, 0-1
      */
-    public record InstanceMetrics(
-            String id, double cpu, long memoryUsedBytes, ContentionFigures contention) {
+    public record InstanceMetrics(String id, double cpu, long memoryUsedBytes, ContentionFigures contention) {
         /** A master of the previous version reports no contention. */
         public InstanceMetrics {
             contention = contention == null ? new ContentionFigures(cpu, 0, 0) : contention;
@@ -65,8 +63,8 @@ public record NodeMetrics(
     /**
      * How much an instance's work has to wait.
      *
-     * @param cpuDemand the share of its flavor's processors that it would use without throttling,
-     *     pressure and steal time, 0-1
+     * @param cpuDemand the share of its flavor's processors that it would use without throttling, pressure and steal
+     *     time, 0-1
      * @param cpuStalled share of the time in which it waited for a CPU, 0-1
      * @param queuedRequests connections that it has not accepted yet
      */
@@ -96,12 +94,7 @@ public record NodeMetrics(
      * @param late fraction of probes that were late or lost, 0-1
      */
     public record LinkMetrics(
-            String master,
-            String address,
-            boolean answers,
-            boolean carries,
-            long roundTripMicros,
-            double late) {}
+            String master, String address, boolean answers, boolean carries, long roundTripMicros, double late) {}
 
     /** The metrics and online users in one heartbeat. */
     public record Beat(NodeMetrics figures, Set<Long> users) {

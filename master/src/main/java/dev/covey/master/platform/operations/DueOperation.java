@@ -22,8 +22,8 @@ public record DueOperation(String type, String subject, Map<String, String> para
     }
 
     /**
-     * Plans the operation's creation. Its id is deterministic, so it starts only once without
-     * conditions on other operations.
+     * Plans the operation's creation. Its id is deterministic, so it starts only once without conditions on other
+     * operations.
      *
      * @param cause determines the id
      */

@@ -26,24 +26,21 @@ public record JobCommandRunner(CommandRunner commands) {
     }
 
     /**
-     * Runs a step and stores its result, or returns the result that an earlier run of this attempt
-     * has stored. A resumed job thereby chooses the same worker and skips finished work. Blocks.
+     * Runs a step and stores its result, or returns the result that an earlier run of this attempt has stored. A
+     * resumed job thereby chooses the same worker and skips finished work. Blocks.
      *
      * @param name unique within the attempt
      */
     public String once(JobContext context, String name, Step step) throws InterruptedException {
         String key = context.spec().attempt() + " " + name;
-        String stored =
-                RecordStepResult.stored(context.resources().view(), context.operation()).get(key);
+        String stored = RecordStepResult.stored(context.resources().view(), context.operation())
+                .get(key);
         if (stored != null) {
             return stored;
         }
         String result = step.run();
         context.step();
-        run(
-                context,
-                Sha256Digests.hex(name).substring(0, 16),
-                new RecordStepResult(context.operation(), key, result));
+        run(context, Sha256Digests.hex(name).substring(0, 16), new RecordStepResult(context.operation(), key, result));
         return result;
     }
 
@@ -57,14 +54,9 @@ public record JobCommandRunner(CommandRunner commands) {
         CommandActor actor = new CommandActor(context.spec().actor(), AccessRole.ADMIN);
         IdempotencyKey key = new IdempotencyKey(id, id.getBytes(StandardCharsets.UTF_8));
         try {
-            Object _ =
-                    commands.run(actor, key, command)
-                            .toCompletableFuture()
-                            .get(ANSWERED_SECONDS, TimeUnit.SECONDS);
+            Object _ = commands.run(actor, key, command).toCompletableFuture().get(ANSWERED_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof ProblemException problem
-                    ? problem
-                    : new IllegalStateException(e.getCause());
+            throw e.getCause() instanceof ProblemException problem ? problem : new IllegalStateException(e.getCause());
         } catch (TimeoutException e) {
             throw new ProblemException(new Problem.Unknown("a step of the operation"));
         }

@@ -25,11 +25,10 @@ public final class JobContext {
         this.spec = effect.spec();
         this.scope = scope;
         this.store = store;
-        this.resumed =
-                new Resources(store.view())
-                        .get(Type.OPERATION, operation).flatMap(Resource::status).stream()
-                                .flatMap(status -> status.stages().stream())
-                                .anyMatch(each -> each.startedAt().isPresent());
+        this.resumed = new Resources(store.view())
+                .get(Type.OPERATION, operation).flatMap(Resource::status).stream()
+                        .flatMap(status -> status.stages().stream())
+                        .anyMatch(each -> each.startedAt().isPresent());
     }
 
     /** Returns whether this or another master has begun this attempt before. */
@@ -38,8 +37,8 @@ public final class JobContext {
     }
 
     /**
-     * Returns whether this run must end only because its master may no longer be active. The job
-     * will then be resumed, so it must not undo its work. Blocks for up to five seconds.
+     * Returns whether this run must end only because its master may no longer be active. The job will then be resumed,
+     * so it must not undo its work. Blocks for up to five seconds.
      */
     public boolean isSuspended() {
         try {
@@ -91,18 +90,16 @@ public final class JobContext {
     }
 
     /**
-     * Throws if the job was cancelled or this master lost leadership. Call before each externally
-     * visible step. Safe from any thread.
+     * Throws if the job was cancelled or this master lost leadership. Call before each externally visible step. Safe
+     * from any thread.
      */
     public void step() throws InterruptedException {
-        boolean cancelled =
-                resources()
-                        .get(Type.OPERATION, operation)
-                        .map(o -> o.spec().cancelled() || o.spec().attempt() != spec.attempt())
-                        .orElse(true);
+        boolean cancelled = resources()
+                .get(Type.OPERATION, operation)
+                .map(o -> o.spec().cancelled() || o.spec().attempt() != spec.attempt())
+                .orElse(true);
         if (cancelled) {
-            throw new ProblemException(
-                    new Problem.Conflict("cancelled", "The operation was cancelled."));
+            throw new ProblemException(new Problem.Conflict("cancelled", "The operation was cancelled."));
         }
         ProblemException earlier = unconfirmed;
         if (earlier != null) {

@@ -17,8 +17,7 @@ public final class JobRegistry {
 
     /** Creates a registry of jobs with distinct types. */
     public JobRegistry(List<OperationJob> jobs) {
-        this.byType =
-                jobs.stream().collect(Collectors.toMap(OperationJob::type, Function.identity()));
+        this.byType = jobs.stream().collect(Collectors.toMap(OperationJob::type, Function.identity()));
     }
 
     /** The job for a type of operation. */
@@ -28,21 +27,16 @@ public final class JobRegistry {
 
     /** Returns an executor that runs each operation on its own thread. */
     public EffectExecutor effector(Executor threads, Store store) {
-        return EffectExecutor.blocking(
-                threads,
-                (effect, scope) -> {
-                    OperationEffect operation = (OperationEffect) effect;
-                    OperationJob job =
-                            of(operation.spec().type())
-                                    .orElseThrow(() -> unknown(operation.spec().type()));
-                    return job.run(new JobContext(operation, scope, store));
-                });
+        return EffectExecutor.blocking(threads, (effect, scope) -> {
+            OperationEffect operation = (OperationEffect) effect;
+            OperationJob job = of(operation.spec().type())
+                    .orElseThrow(() -> unknown(operation.spec().type()));
+            return job.run(new JobContext(operation, scope, store));
+        });
     }
 
     private static ProblemException unknown(String type) {
         return new ProblemException(
-                new Problem.Conflict(
-                        "unknown_type",
-                        "This version does not support the operation '" + type + "'."));
+                new Problem.Conflict("unknown_type", "This version does not support the operation '" + type + "'."));
     }
 }

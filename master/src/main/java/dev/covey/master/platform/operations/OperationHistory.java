@@ -20,18 +20,16 @@ import java.util.function.Predicate;
 public record OperationHistory(Optional<Resource<OperationSpec, OperationStatus>> newest) {
 
     /** Returns the history of the matching operations. */
-    public static OperationHistory of(
-            Resources resources, Predicate<Resource<OperationSpec, OperationStatus>> of) {
+    public static OperationHistory of(Resources resources, Predicate<Resource<OperationSpec, OperationStatus>> of) {
         return new OperationHistory(
-                resources.list(Type.OPERATION).stream()
-                        .filter(of)
-                        .max(Comparator.comparing(OperationHistory::begun)));
+                resources.list(Type.OPERATION).stream().filter(of).max(Comparator.comparing(OperationHistory::begun)));
     }
 
     /** Returns an operation of this type that is pending, waiting for its code, or running. */
-    public static Optional<Resource<OperationSpec, OperationStatus>> unfinished(
-            Resources resources, String type) {
-        return of(resources, each -> each.spec().type().equals(type) && !state(each).ended())
+    public static Optional<Resource<OperationSpec, OperationStatus>> unfinished(Resources resources, String type) {
+        return of(
+                        resources,
+                        each -> each.spec().type().equals(type) && !state(each).ended())
                 .newest();
     }
 

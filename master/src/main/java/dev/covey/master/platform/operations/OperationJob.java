@@ -11,8 +11,8 @@ public interface OperationJob {
     List<String> stages();
 
     /**
-     * Returns whether the next active master may restart the job after a failover. If not, for
-     * example because its credentials were only in memory, the operation fails with an explanation.
+     * Returns whether the next active master may restart the job after a failover. If not, for example because its
+     * credentials were only in memory, the operation fails with an explanation.
      */
     boolean resumable();
 

@@ -15,21 +15,11 @@ public record OperationProgress(OperationStatus status, Instant now) {
     private static final int MAX_LINE = 500;
 
     /** Returns the initial state of an attempt. */
-    public static OperationProgress begun(
-            int attempt, List<String> stages, List<String> log, Instant now) {
-        List<Stage> all =
-                stages.stream()
-                        .map(
-                                s ->
-                                        new Stage(
-                                                s,
-                                                State.PENDING,
-                                                "",
-                                                Optional.empty(),
-                                                Optional.empty()))
-                        .toList();
-        return new OperationProgress(
-                new OperationStatus(State.RUNNING, attempt, all, log, ""), now);
+    public static OperationProgress begun(int attempt, List<String> stages, List<String> log, Instant now) {
+        List<Stage> all = stages.stream()
+                .map(s -> new Stage(s, State.PENDING, "", Optional.empty(), Optional.empty()))
+                .toList();
+        return new OperationProgress(new OperationStatus(State.RUNNING, attempt, all, log, ""), now);
     }
 
     /** Marks the operation as waiting for its confirmation code. */
@@ -62,10 +52,10 @@ public record OperationProgress(OperationStatus status, Instant now) {
     public OperationProgress apply(EffectUpdate update, boolean cancelled) {
         return switch (update) {
             case EffectUpdate.Progress(var effect, String stage, String line) ->
-                    at(stage).line(line);
+                at(stage).line(line);
             case EffectUpdate.Done(var effect, String result) -> done(result);
             case EffectUpdate.Failed(var effect, var problem) ->
-                    ended(cancelled ? State.CANCELLED : State.FAILED, problem.message());
+                ended(cancelled ? State.CANCELLED : State.FAILED, problem.message());
         };
     }
 
@@ -78,25 +68,24 @@ public record OperationProgress(OperationStatus status, Instant now) {
         List<Stage> stages = new ArrayList<>();
         for (int i = 0; i < status.stages().size(); i++) {
             Stage stage = status.stages().get(i);
-            State state =
-                    i < reached ? State.SUCCEEDED : i == reached ? State.RUNNING : stage.state();
+            State state = i < reached ? State.SUCCEEDED : i == reached ? State.RUNNING : stage.state();
             stages.add(to(stage, state, ""));
         }
         return with(status.state(), stages, status.log(), status.result());
     }
 
     private OperationProgress done(String result) {
-        List<Stage> stages =
-                status.stages().stream().map(s -> to(s, State.SUCCEEDED, s.message())).toList();
+        List<Stage> stages = status.stages().stream()
+                .map(s -> to(s, State.SUCCEEDED, s.message()))
+                .toList();
         return with(State.SUCCEEDED, stages, status.log(), result);
     }
 
     /** Stops the operation early and records the reason on the running stage. */
     public OperationProgress ended(State state, String why) {
-        List<Stage> stages =
-                status.stages().stream()
-                        .map(s -> s.state() == State.RUNNING ? to(s, state, why) : s)
-                        .toList();
+        List<Stage> stages = status.stages().stream()
+                .map(s -> s.state() == State.RUNNING ? to(s, state, why) : s)
+                .toList();
         return with(state, stages, status.log(), brief(why)).line(why);
     }
 
@@ -109,9 +98,7 @@ public record OperationProgress(OperationStatus status, Instant now) {
         return new Stage(stage.name(), state, message, started, ended);
     }
 
-    private OperationProgress with(
-            State state, List<Stage> stages, List<String> log, String result) {
-        return new OperationProgress(
-                new OperationStatus(state, status.attempt(), stages, log, result), now);
+    private OperationProgress with(State state, List<Stage> stages, List<String> log, String result) {
+        return new OperationProgress(new OperationStatus(state, status.attempt(), stages, log, result), now);
     }
 }

@@ -32,17 +32,11 @@ public record OperationView(
                 spec.attempt(),
                 spec.cancelled(),
                 spec.parameters(),
-                spec.confirmation()
-                        .map(code -> new CodeState(code.until(), code.triesLeft(), code.given())),
+                spec.confirmation().map(code -> new CodeState(code.until(), code.triesLeft(), code.given())),
                 resource.status()
                         .map(OperationStatus.class::cast)
-                        .orElse(
-                                new OperationStatus(
-                                        OperationStatus.State.PENDING,
-                                        spec.attempt(),
-                                        List.of(),
-                                        List.of(),
-                                        "")));
+                        .orElse(new OperationStatus(
+                                OperationStatus.State.PENDING, spec.attempt(), List.of(), List.of(), "")));
     }
 
     /** The state of the confirmation code. */

@@ -44,14 +44,8 @@ record RecordStepResult(String operation, String step, String result) implements
         TransactionBuilder builder = context.newTransaction();
         // The controller deletes both rows when the operation ends.
         view.get(OperationEffect.row(operation))
-                .ifPresent(
-                        running ->
-                                builder.expect(
-                                                OperationEffect.row(operation),
-                                                running.modRevision())
-                                        .put(
-                                                OperationEffect.stepsRow(operation),
-                                                Json.bytes(new StepResults(all))));
+                .ifPresent(running -> builder.expect(OperationEffect.row(operation), running.modRevision())
+                        .put(OperationEffect.stepsRow(operation), Json.bytes(new StepResults(all))));
         return CommandPlan.of(builder, new Key(Kind.OPERATION, operation), step);
     }
 }

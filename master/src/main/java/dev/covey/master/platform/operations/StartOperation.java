@@ -56,28 +56,21 @@ public record StartOperation(String id, String type, String subject, Map<String,
     }
 
     /**
-     * Plans an operation that waits for a confirmation code, and a warning event that announces it.
-     * The plan conflicts with any concurrent change to operations.
+     * Plans an operation that waits for a confirmation code, and a warning event that announces it. The plan conflicts
+     * with any concurrent change to operations.
      *
      * @param reason the event's reason
      * @param announcement the event's first sentence
      */
-    public CommandPlan planWithCode(
-            CommandContext context, StoreSealer seals, String reason, String announcement) {
+    public CommandPlan planWithCode(CommandContext context, StoreSealer seals, String reason, String announcement) {
         Key key = new Key(Kind.OPERATION, id);
         ResourceMeta meta = meta(context);
-        SealedSecret code =
-                seals.seal(
-                        key.specRow(),
-                        RandomText.of(context.ids()::secret, "0123456789", CODE_LENGTH));
-        OperationSpec spec =
-                OperationSpec.of(type, subject, context.actor().name(), parameters)
-                        .with(ConfirmationCode.of(code, context.now().plus(CODE_LIFETIME)));
+        SealedSecret code = seals.seal(key.specRow(), RandomText.of(context.ids()::secret, "0123456789", CODE_LENGTH));
+        OperationSpec spec = OperationSpec.of(type, subject, context.actor().name(), parameters)
+                .with(ConfirmationCode.of(code, context.now().plus(CODE_LIFETIME)));
         String text = "%s Operation '%s' waits for its code.".formatted(announcement, meta.name());
         TransactionBuilder builder =
-                context.newTransaction()
-                        .create(meta, spec)
-                        .expectUnchanged(Key.specPrefix(Kind.OPERATION));
+                context.newTransaction().create(meta, spec).expectUnchanged(Key.specPrefix(Kind.OPERATION));
         builder.event(
                 TimeOrderedIds.id(context.now(), context.ids()),
                 context.now(),

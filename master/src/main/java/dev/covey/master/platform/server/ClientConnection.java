@@ -16,8 +16,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies a listener's limits and deadlines to one TCP connection. Thread-safe without locks,
- * because a limiter closes one connection on the thread of another.
+ * Applies a listener's limits and deadlines to one TCP connection. Thread-safe without locks, because a limiter closes
+ * one connection on the thread of another.
  */
 final class ClientConnection {
 
@@ -32,8 +32,7 @@ final class ClientConnection {
     private final long acceptedAt;
     private final AtomicBoolean spoken = new AtomicBoolean();
     private final AtomicBoolean authenticated = new AtomicBoolean();
-    private final AtomicReference<ConnectionLimiter.@Nullable Permit> permit =
-            new AtomicReference<>();
+    private final AtomicReference<ConnectionLimiter.@Nullable Permit> permit = new AtomicReference<>();
     private final Set<ActiveRequest> requests = ConcurrentHashMap.newKeySet();
     private final Map<ConnectionLimiter.Permit, BooleanSupplier> frames = new ConcurrentHashMap<>();
     private volatile long nextRequestDeadline;
@@ -86,9 +85,7 @@ final class ClientConnection {
     Optional<RequestPermit> beginRequest(int cost) {
         ConnectionLimiter.Permit counted = null;
         if (!authenticated.get()) {
-            if (!channel.isOpen()
-                    || !withinRate(limits.requestRate, cost)
-                    || !limits.handlers.tryAcquire()) {
+            if (!channel.isOpen() || !withinRate(limits.requestRate, cost) || !limits.handlers.tryAcquire()) {
                 return Optional.empty();
             }
             counted = limits.requests.admit(address, this::evictIfAnonymous);
@@ -111,13 +108,12 @@ final class ClientConnection {
 
     /** Stops counting frames that no anonymous stream holds any longer. */
     void releaseFrames() {
-        frames.forEach(
-                (frame, streamEnded) -> {
-                    if (!isOpenAndAnonymous() || streamEnded.getAsBoolean()) {
-                        frame.release();
-                        frames.remove(frame);
-                    }
-                });
+        frames.forEach((frame, streamEnded) -> {
+            if (!isOpenAndAnonymous() || streamEnded.getAsBoolean()) {
+                frame.release();
+                frames.remove(frame);
+            }
+        });
     }
 
     private boolean isOpenAndAnonymous() {

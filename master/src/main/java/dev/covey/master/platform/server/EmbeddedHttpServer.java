@@ -23,8 +23,8 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
 
 /**
- * The embedded HTTP server: listens on one address and passes each request, on a virtual thread, to
- * a handler that must not throw. Thread-safe.
+ * The embedded HTTP server: listens on one address and passes each request, on a virtual thread, to a handler that must
+ * not throw. Thread-safe.
  */
 public final class EmbeddedHttpServer implements AutoCloseable {
 
@@ -45,8 +45,8 @@ public final class EmbeddedHttpServer implements AutoCloseable {
      * Where and how to listen.
      *
      * @param port 0 for any free one
-     * @param tls absent for plain HTTP/1.1; a context whose key manager reads the present
-     *     certificate at each handshake renews it without a restart
+     * @param tls absent for plain HTTP/1.1; a context whose key manager reads the present certificate at each handshake
+     *     renews it without a restart
      */
     public record Listen(String host, int port, Optional<SSLContext> tls, HttpLimits bounds) {}
 
@@ -59,10 +59,7 @@ public final class EmbeddedHttpServer implements AutoCloseable {
             LifeCycle.stop(server);
             throw new IOException(e.getMessage(), e);
         }
-        tcp =
-                connector instanceof LimitedConnector limited
-                        ? Optional.of(limited)
-                        : Optional.empty();
+        tcp = connector instanceof LimitedConnector limited ? Optional.of(limited) : Optional.empty();
         deadlineCheck = tcp.map(listener -> tasks.every(DEADLINE_CHECK, listener::closeOverdue));
     }
 
@@ -72,18 +69,11 @@ public final class EmbeddedHttpServer implements AutoCloseable {
      * @throws UncheckedIOException if the address is taken
      */
     public static EmbeddedHttpServer start(
-            Listen listen,
-            Function<ApiRequest, ApiResponse> handler,
-            Clock clock,
-            TaskRunner tasks) {
+            Listen listen, Function<ApiRequest, ApiResponse> handler, Clock clock, TaskRunner tasks) {
         HttpLimits limits = listen.bounds();
         ConnectionFactory[] protocols =
-                listen.tls()
-                        .map(tls -> HttpProtocols.secure(tls, limits))
-                        .orElseGet(() -> HttpProtocols.plain(limits));
-        var connector =
-                new LimitedConnector(
-                        server(handler, tasks), new ClientLimits(limits, clock), protocols);
+                listen.tls().map(tls -> HttpProtocols.secure(tls, limits)).orElseGet(() -> HttpProtocols.plain(limits));
+        var connector = new LimitedConnector(server(handler, tasks), new ClientLimits(limits, clock), protocols);
         connector.setHost(listen.host());
         connector.setPort(listen.port());
         connector.setAcceptQueueSize(BACKLOG);
@@ -96,19 +86,17 @@ public final class EmbeddedHttpServer implements AutoCloseable {
     }
 
     /**
-     * Serves HTTP/1.1 without TLS on a Unix socket, and replaces a socket file that a killed
-     * process left behind. Requests appear to come from loopback.
+     * Serves HTTP/1.1 without TLS on a Unix socket, and replaces a socket file that a killed process left behind.
+     * Requests appear to come from loopback.
      *
      * @param socket in a directory that only its owner can enter
      * @throws IOException if the path is too long for a socket or its file system has no sockets
      */
-    public static EmbeddedHttpServer start(
-            Path socket, Function<ApiRequest, ApiResponse> handler, TaskRunner tasks)
+    public static EmbeddedHttpServer start(Path socket, Function<ApiRequest, ApiResponse> handler, TaskRunner tasks)
             throws IOException {
         Files.deleteIfExists(socket);
         var connector =
-                new UnixDomainServerConnector(
-                        server(handler, tasks), 1, 1, HttpProtocols.plain(HttpLimits.PUBLIC));
+                new UnixDomainServerConnector(server(handler, tasks), 1, 1, HttpProtocols.plain(HttpLimits.PUBLIC));
         connector.setUnixDomainPath(socket);
         connector.setAcceptQueueSize(BACKLOG);
         connector.setIdleTimeout(HttpLimits.PUBLIC.idle().toMillis());
@@ -122,12 +110,10 @@ public final class EmbeddedHttpServer implements AutoCloseable {
         threads.setReservedThreads(0);
         threads.setVirtualThreadsExecutor(tasks);
         var buffers = new ArrayByteBufferPool(0, -1, -1, -1, MAX_POOLED_BYTES, MAX_POOLED_BYTES);
-        Server server =
-                new Server(threads, new ScheduledExecutorScheduler("http-timer", true), buffers);
+        Server server = new Server(threads, new ScheduledExecutorScheduler("http-timer", true), buffers);
         server.setHandler(new JettyHandler(handler, tasks));
         server.setErrorHandler(
-                (request, response, callback) ->
-                        new JettyExchange(request, response, callback).sendError());
+                (request, response, callback) -> new JettyExchange(request, response, callback).sendError());
         return server;
     }
 
@@ -137,8 +123,8 @@ public final class EmbeddedHttpServer implements AutoCloseable {
     }
 
     /**
-     * Closes the connections of removed nodes. Call it periodically: a connection is closed by the
-     * second call that finds its node removed, so the node can learn why first.
+     * Closes the connections of removed nodes. Call it periodically: a connection is closed by the second call that
+     * finds its node removed, so the node can learn why first.
      */
     public void disconnectNodes(Predicate<String> gone) {
         tcp.ifPresent(connector -> connector.disconnectNodes(gone));

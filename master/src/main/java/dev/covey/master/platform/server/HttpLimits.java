@@ -5,22 +5,16 @@ import java.time.Duration;
 /**
  * The limits of one HTTP listener.
  *
- * @param connections open at a time, for each of three groups: those that have sent nothing, the
- *     anonymous and the authenticated
+ * @param connections open at a time, for each of three groups: those that have sent nothing, the anonymous and the
+ *     authenticated
  * @param headerBytes of one request
  * @param streams of one HTTP/2 connection at a time
  * @param idle how long a connection may be silent between two requests
- * @param readTimeout how long the first request of a connection may take, handshake included, and
- *     the body of any
+ * @param readTimeout how long the first request of a connection may take, handshake included, and the body of any
  * @param writeTimeout how long a client may refuse to read its response
  */
 public record HttpLimits(
-        int connections,
-        int headerBytes,
-        int streams,
-        Duration idle,
-        Duration readTimeout,
-        Duration writeTimeout) {
+        int connections, int headerBytes, int streams, Duration idle, Duration readTimeout, Duration writeTimeout) {
 
     /** A request may have this many header fields, on every listener. */
     static final int MAX_HEADER_FIELDS = 100;
@@ -32,14 +26,13 @@ public record HttpLimits(
     private static final int MIN_CONNECTIONS = 256;
 
     /** For the port that everyone can reach. */
-    public static final HttpLimits PUBLIC =
-            new HttpLimits(
-                    connections(Runtime.getRuntime().maxMemory()),
-                    16 * 1024,
-                    64,
-                    Duration.ofSeconds(75),
-                    Duration.ofSeconds(15),
-                    Duration.ofSeconds(30));
+    public static final HttpLimits PUBLIC = new HttpLimits(
+            connections(Runtime.getRuntime().maxMemory()),
+            16 * 1024,
+            64,
+            Duration.ofSeconds(75),
+            Duration.ofSeconds(15),
+            Duration.ofSeconds(30));
 
     /** One network may have this many anonymous connections, and as many requests in progress. */
     int perNetwork() {

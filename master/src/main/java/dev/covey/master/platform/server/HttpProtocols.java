@@ -26,9 +26,7 @@ final class HttpProtocols {
         var tls = new SslConnectionFactory(tls(context), alpn.getProtocol());
         // The customizer would refuse every Host header that the certificate does not name.
         tls.setEnsureSecureRequestCustomizer(false);
-        return new ConnectionFactory[] {
-            tls, alpn, new LimitedHttp2(http, limits.streams()), new LimitedHttp1(http)
-        };
+        return new ConnectionFactory[] {tls, alpn, new LimitedHttp2(http, limits.streams()), new LimitedHttp1(http)};
     }
 
     private static SslContextFactory.Server tls(SSLContext context) {

@@ -29,17 +29,13 @@ import org.eclipse.jetty.util.Callback;
 
 /** Translates one request from Jetty's types to ours, and its response back. */
 record JettyExchange(
-        org.eclipse.jetty.server.Request request,
-        org.eclipse.jetty.server.Response response,
-        Callback callback) {
+        org.eclipse.jetty.server.Request request, org.eclipse.jetty.server.Response response, Callback callback) {
 
     /** A login or a join costs more than a read, so it takes this many tokens of the rate. */
     private static final int WRITE_COST = 5;
 
-    private static final Problem TOO_MANY =
-            new Problem.LimitReached(
-                    "too_many_requests",
-                    "Expected fewer requests without a login. Try again in a minute.");
+    private static final Problem TOO_MANY = new Problem.LimitReached(
+            "too_many_requests", "Expected fewer requests without a login. Try again in a minute.");
     private static final Problem MALFORMED =
             new Problem.Malformed("malformed_http", "Expected an HTTP request (RFC 9110).");
 
@@ -62,21 +58,20 @@ record JettyExchange(
     /** Answers in place of Jetty's error page, and repeats nothing that the client has sent. */
     boolean sendError() {
         boolean ours = response.getStatus() == 500;
-        ApiResponse error =
-                ours ? ProblemResponses.internal() : ProblemResponses.response(MALFORMED);
+        ApiResponse error = ours ? ProblemResponses.internal() : ProblemResponses.response(MALFORMED);
         admit().ifPresent(permit -> refuse(error, Callback.from(permit::release, callback)));
         return true;
     }
 
     /** Counts the request against the limits, or refuses it and closes its connection. */
     private Optional<RequestPermit> admit() {
-        boolean reads =
-                RequestMethod.of(request.getMethod()).filter(RequestMethod::safe).isPresent();
+        boolean reads = RequestMethod.of(request.getMethod())
+                .filter(RequestMethod::safe)
+                .isPresent();
         EndPoint endPoint = endPoint();
-        Optional<RequestPermit> permit =
-                LimitedConnector.clientOf(endPoint)
-                        .map(client -> client.beginRequest(reads ? 1 : WRITE_COST))
-                        .orElse(Optional.of(RequestPermit.UNLIMITED));
+        Optional<RequestPermit> permit = LimitedConnector.clientOf(endPoint)
+                .map(client -> client.beginRequest(reads ? 1 : WRITE_COST))
+                .orElse(Optional.of(RequestPermit.UNLIMITED));
         if (permit.isEmpty()) {
             refuse(ProblemResponses.response(TOO_MANY), callback);
             // Waiting for the write would let a client that does not read hold uncounted requests.
@@ -91,14 +86,12 @@ record JettyExchange(
         response.write(true, ByteBuffer.wrap(problem), sent);
     }
 
-    private void serve(Function<ApiRequest, ApiResponse> handler, RequestPermit permit)
-            throws IOException {
+    private void serve(Function<ApiRequest, ApiResponse> handler, RequestPermit permit) throws IOException {
         try {
             RequestBody body = new RequestBody(Content.Source.asInputStream(request), permit);
             ApiResponse answer = answer(handler, body, permit);
             if ("close".equals(answer.headers().get("Connection"))
-                    && request.getConnectionMetaData().getConnection()
-                            instanceof HTTP2Connection http2) {
+                    && request.getConnectionMetaData().getConnection() instanceof HTTP2Connection http2) {
                 // HTTP/2 has GOAWAY instead of this header. Open streams continue.
                 var _ = http2.getSession().shutdown();
             }
@@ -109,17 +102,10 @@ record JettyExchange(
         }
     }
 
-    private ApiResponse answer(
-            Function<ApiRequest, ApiResponse> handler, RequestBody body, RequestPermit permit) {
+    private ApiResponse answer(Function<ApiRequest, ApiResponse> handler, RequestBody body, RequestPermit permit) {
         try {
             return handler.apply(
-                    new ApiRequest(
-                            method(),
-                            target(),
-                            this::header,
-                            () -> body,
-                            peer(),
-                            permit::authenticated));
+                    new ApiRequest(method(), target(), this::header, () -> body, peer(), permit::authenticated));
         } catch (ProblemException e) {
             return ProblemResponses.response(e.problem());
         }
@@ -127,15 +113,13 @@ record JettyExchange(
 
     private RequestMethod method() {
         return RequestMethod.of(request.getMethod())
-                .orElseThrow(
-                        () -> HttpErrors.methodNotAllowed("GET, HEAD, POST, PUT, PATCH, DELETE"));
+                .orElseThrow(() -> HttpErrors.methodNotAllowed("GET, HEAD, POST, PUT, PATCH, DELETE"));
     }
 
     private RequestTarget target() {
         HttpURI uri = request.getHttpURI();
         return RequestTarget.parse(
-                Objects.requireNonNullElse(uri.getPath(), ""),
-                Objects.requireNonNullElse(uri.getQuery(), ""));
+                Objects.requireNonNullElse(uri.getPath(), ""), Objects.requireNonNullElse(uri.getQuery(), ""));
     }
 
     /** HTTP/2 splits cookies over several fields and renames Host (RFC 9113, 8.2.3 and 8.3.1). */
@@ -146,15 +130,12 @@ record JettyExchange(
         }
         String value = request.getHeaders().get(name);
         return Optional.ofNullable(
-                value == null && HttpHeader.HOST.is(name)
-                        ? request.getHttpURI().getAuthority()
-                        : value);
+                value == null && HttpHeader.HOST.is(name) ? request.getHttpURI().getAuthority() : value);
     }
 
     private RequestPeer peer() {
         InetAddress address =
-                request.getConnectionMetaData().getRemoteSocketAddress()
-                                instanceof InetSocketAddress remote
+                request.getConnectionMetaData().getRemoteSocketAddress() instanceof InetSocketAddress remote
                         ? remote.getAddress()
                         : unixSocketAddress();
         EndPoint.SslSessionData tls = endPoint().getSslSessionData();
@@ -185,8 +166,7 @@ record JettyExchange(
 
     private void writeContent(ApiResponse.Content content) throws IOException {
         switch (content) {
-            case ApiResponse.Content.Bytes(byte[] bytes) ->
-                    Content.Sink.write(response, true, ByteBuffer.wrap(bytes));
+            case ApiResponse.Content.Bytes(byte[] bytes) -> Content.Sink.write(response, true, ByteBuffer.wrap(bytes));
             case ApiResponse.Content.Stream(ApiResponse.Writer writer) -> {
                 OutputStream out = new BufferedOutputStream(Content.Sink.asOutputStream(response));
                 writer.write(out);

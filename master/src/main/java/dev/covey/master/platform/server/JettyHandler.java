@@ -20,9 +20,7 @@ final class JettyHandler extends Handler.Abstract {
 
     @Override
     public boolean handle(
-            org.eclipse.jetty.server.Request request,
-            org.eclipse.jetty.server.Response response,
-            Callback callback) {
+            org.eclipse.jetty.server.Request request, org.eclipse.jetty.server.Response response, Callback callback) {
         JettyExchange exchange = new JettyExchange(request, response, callback);
         if (Thread.currentThread().isVirtual()) {
             exchange.run(handler);

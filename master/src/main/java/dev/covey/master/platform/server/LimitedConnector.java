@@ -40,9 +40,7 @@ final class LimitedConnector extends ServerConnector {
 
     /** Returns the connection of an end point; empty if it belongs to the Unix socket. */
     static Optional<ClientConnection> clientOf(EndPoint endPoint) {
-        return belowTls(endPoint) instanceof LimitedEndPoint limited
-                ? Optional.of(limited.client)
-                : Optional.empty();
+        return belowTls(endPoint) instanceof LimitedEndPoint limited ? Optional.of(limited.client) : Optional.empty();
     }
 
     private static EndPoint belowTls(EndPoint endPoint) {
@@ -51,13 +49,12 @@ final class LimitedConnector extends ServerConnector {
 
     /** Closes connections that have missed a deadline. Jetty only measures time without a byte. */
     void closeOverdue() {
-        clients.forEach(
-                (channel, client) -> {
-                    client.releaseFrames();
-                    if (client.isOverdue()) {
-                        disconnect(channel);
-                    }
-                });
+        clients.forEach((channel, client) -> {
+            client.releaseFrames();
+            if (client.isOverdue()) {
+                disconnect(channel);
+            }
+        });
     }
 
     /** See {@link EmbeddedHttpServer#disconnectNodes}. */
@@ -86,8 +83,8 @@ final class LimitedConnector extends ServerConnector {
     }
 
     @Override
-    protected SocketChannelEndPoint newEndPoint(
-            SocketChannel channel, ManagedSelector selector, SelectionKey key) throws IOException {
+    protected SocketChannelEndPoint newEndPoint(SocketChannel channel, ManagedSelector selector, SelectionKey key)
+            throws IOException {
         ClientConnection client = clients.get(channel);
         if (client == null) {
             throw new ClosedChannelException();
@@ -112,11 +109,10 @@ final class LimitedConnector extends ServerConnector {
         @Override
         public void handshakeSucceeded(Event event) {
             if (belowTls(event.getEndPoint()) instanceof LimitedEndPoint endPoint) {
-                endPoint.node =
-                        PeerIdentity.of(event.getSSLEngine().getSession())
-                                .map(PeerIdentity::name)
-                                .filter(name -> name.kind() == PeerName.Kind.NODE)
-                                .map(PeerName::id);
+                endPoint.node = PeerIdentity.of(event.getSSLEngine().getSession())
+                        .map(PeerIdentity::name)
+                        .filter(name -> name.kind() == PeerName.Kind.NODE)
+                        .map(PeerName::id);
                 endPoint.node.ifPresent(_ -> endPoint.client.authenticated());
             }
         }
@@ -127,11 +123,7 @@ final class LimitedConnector extends ServerConnector {
         private volatile Optional<String> node = Optional.empty();
         private volatile boolean foundGone;
 
-        LimitedEndPoint(
-                SocketChannel channel,
-                ManagedSelector selector,
-                SelectionKey key,
-                ClientConnection client) {
+        LimitedEndPoint(SocketChannel channel, ManagedSelector selector, SelectionKey key, ClientConnection client) {
             super(channel, selector, key, LimitedConnector.this.getScheduler());
             this.client = client;
         }

@@ -12,8 +12,8 @@ import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.internal.HttpConnection;
 
 /**
- * HTTP/1.1 with a limit on the number of header fields. Jetty limits only their bytes, and a field
- * of four bytes takes about a hundred on the heap.
+ * HTTP/1.1 with a limit on the number of header fields. Jetty limits only their bytes, and a field of four bytes takes
+ * about a hundred on the heap.
  */
 final class LimitedHttp1 extends HttpConnectionFactory {
 
@@ -51,8 +51,7 @@ final class LimitedHttp1 extends HttpConnectionFactory {
             @Override
             public void parsedHeader(HttpField field) {
                 if (++fields > HttpLimits.MAX_HEADER_FIELDS) {
-                    throw new HttpException.RuntimeException(
-                            HttpStatus.REQUEST_HEADER_FIELDS_TOO_LARGE_431);
+                    throw new HttpException.RuntimeException(HttpStatus.REQUEST_HEADER_FIELDS_TOO_LARGE_431);
                 }
                 super.parsedHeader(field);
             }

@@ -13,9 +13,9 @@ import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.HttpConfiguration;
 
 /**
- * HTTP/2 with a limit on the frames that Jetty keeps for open streams. Flow control counts only
- * their payload, but a frame of one byte can hold a whole network buffer. Jetty itself limits the
- * other frames: it allows 128 resets, pings, settings and empty frames a second, in all.
+ * HTTP/2 with a limit on the frames that Jetty keeps for open streams. Flow control counts only their payload, but a
+ * frame of one byte can hold a whole network buffer. Jetty itself limits the other frames: it allows 128 resets, pings,
+ * settings and empty frames a second, in all.
  */
 final class LimitedHttp2 extends HTTP2ServerConnectionFactory {
 

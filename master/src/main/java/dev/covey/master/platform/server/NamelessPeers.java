@@ -7,9 +7,8 @@ import java.net.spi.InetAddressResolverProvider;
 import java.util.stream.Stream;
 
 /**
- * Turns off reverse DNS lookups in the whole process. Libraries ask for the names of their peers,
- * which blocks a platform thread for seconds if the peer's name server wants that. The Java runtime
- * finds this class as a service.
+ * Turns off reverse DNS lookups in the whole process. Libraries ask for the names of their peers, which blocks a
+ * platform thread for seconds if the peer's name server wants that. The Java runtime finds this class as a service.
  */
 public final class NamelessPeers extends InetAddressResolverProvider {
 
@@ -29,8 +28,7 @@ public final class NamelessPeers extends InetAddressResolverProvider {
     private record ForwardOnly(InetAddressResolver builtin) implements InetAddressResolver {
 
         @Override
-        public Stream<InetAddress> lookupByName(String host, LookupPolicy policy)
-                throws UnknownHostException {
+        public Stream<InetAddress> lookupByName(String host, LookupPolicy policy) throws UnknownHostException {
             return builtin.lookupByName(host, policy);
         }
 

@@ -40,14 +40,13 @@ final class RequestBody extends InputStream {
             return bytes;
         } catch (IOException | RuntimeException e) {
             broken = true;
-            throw HttpErrors.malformed(
-                    "malformed_http", "Expected the body of an HTTP request (RFC 9112).");
+            throw HttpErrors.malformed("malformed_http", "Expected the body of an HTTP request (RFC 9112).");
         }
     }
 
     /**
-     * Reads what the handler has left, and returns whether it reached the end. A client loses the
-     * response if its connection is closed while it still sends (RFC 9112, 9.6).
+     * Reads what the handler has left, and returns whether it reached the end. A client loses the response if its
+     * connection is closed while it still sends (RFC 9112, 9.6).
      */
     boolean discardRest() throws IOException {
         try {

@@ -1,9 +1,6 @@
 package dev.covey.master.platform.server;
 
-/**
- * Reports a request's progress to the listener's limits and deadlines. Confined to the handler's
- * thread.
- */
+/** Reports a request's progress to the listener's limits and deadlines. Confined to the handler's thread. */
 interface RequestPermit {
 
     /** For the Unix socket, which only its owner can reach. */

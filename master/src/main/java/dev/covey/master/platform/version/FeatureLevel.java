@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The set of features that a cluster may use. A feature whose data an older release cannot handle
- * waits until an administrator raises the level. The level never falls.
+ * The set of features that a cluster may use. A feature whose data an older release cannot handle waits until an
+ * administrator raises the level. The level never falls.
  *
  * @param minVersion the oldest release that supports this level
  * @param features what this level adds, for messages
@@ -27,10 +27,7 @@ public record FeatureLevel(int number, ReleaseVersion minVersion, String feature
 
     /** The features of Covey 1.1. */
     public static final FeatureLevel LEVEL_2 =
-            new FeatureLevel(
-                    2,
-                    new ReleaseVersion(1, 1, 0),
-                    "configuration files, firewall, cluster deletion, guests");
+            new FeatureLevel(2, new ReleaseVersion(1, 1, 0), "configuration files, firewall, cluster deletion, guests");
 
     /** Returns the highest level of this release, at which new clusters start. */
     public static FeatureLevel latest() {
@@ -39,7 +36,9 @@ public record FeatureLevel(int number, ReleaseVersion minVersion, String feature
 
     /** Returns the cluster's level. */
     public static FeatureLevel of(StoreView view) {
-        return view.get(ROW).map(row -> Json.read(row.value(), FeatureLevel.class)).orElse(LEVEL_1);
+        return view.get(ROW)
+                .map(row -> Json.read(row.value(), FeatureLevel.class))
+                .orElse(LEVEL_1);
     }
 
     /** Returns the change that makes this the cluster's level. */
@@ -51,12 +50,10 @@ public record FeatureLevel(int number, ReleaseVersion minVersion, String feature
     public Optional<Problem> refusal(String version) {
         return ReleaseVersion.parse(version)
                 .filter(release -> release.isBefore(minVersion))
-                .map(
-                        release ->
-                                new Problem.Conflict(
-                                        "version_too_old",
-                                        "Expected Covey %s or later, because the cluster is at feature level %d, but found %s."
-                                                .formatted(minVersion, number, release)));
+                .map(release -> new Problem.Conflict(
+                        "version_too_old",
+                        "Expected Covey %s or later, because the cluster is at feature level %d, but found %s."
+                                .formatted(minVersion, number, release)));
     }
 
     /** Throws a conflict unless the cluster has reached this level. */
@@ -78,17 +75,13 @@ public record FeatureLevel(int number, ReleaseVersion minVersion, String feature
     }
 
     private ApiEndpoint gate(StoreReader reader, ApiEndpoint endpoint) {
-        if (endpoint.reach() != ForwardingPolicy.ACTIVE || endpoint.route().method().safe()) {
+        if (endpoint.reach() != ForwardingPolicy.ACTIVE
+                || endpoint.route().method().safe()) {
             return endpoint;
         }
-        return new ApiEndpoint(
-                endpoint.route(),
-                endpoint.access(),
-                endpoint.reach(),
-                endpoint.doc(),
-                call -> {
-                    require(reader.local().view());
-                    return endpoint.handler().handle(call);
-                });
+        return new ApiEndpoint(endpoint.route(), endpoint.access(), endpoint.reach(), endpoint.doc(), call -> {
+            require(reader.local().view());
+            return endpoint.handler().handle(call);
+        });
     }
 }

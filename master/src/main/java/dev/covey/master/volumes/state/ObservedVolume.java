@@ -14,13 +14,7 @@ import java.util.Optional;
  * @param dataFrom of a replica: when its data was current
  */
 public record ObservedVolume(
-        String node,
-        String copy,
-        long generation,
-        String state,
-        String why,
-        boolean open,
-        Optional<Instant> dataFrom) {
+        String node, String copy, long generation, String state, String why, boolean open, Optional<Instant> dataFrom) {
 
     /** The prefix of the reports on volumes. */
     public static final String PREFIX = "o/volume/";

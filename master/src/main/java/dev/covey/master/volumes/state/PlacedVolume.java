@@ -14,9 +14,7 @@ import java.util.Optional;
 
 /** A volume with its pool and its location, which is the initial one until it has a status. */
 public record PlacedVolume(
-        Resource<VolumeSpec, VolumeStatus> resource,
-        Optional<PoolSpec> pool,
-        VolumeStatus.Location location) {
+        Resource<VolumeSpec, VolumeStatus> resource, Optional<PoolSpec> pool, VolumeStatus.Location location) {
 
     /** Reads the pool and the location of a volume. */
     public static PlacedVolume of(Resources resources, Resource<VolumeSpec, VolumeStatus> volume) {
@@ -30,9 +28,7 @@ public record PlacedVolume(
                         : resources.get(Type.POOL, volume.spec().pool()).map(Resource::spec),
                 volume.status()
                         .map(VolumeStatus::location)
-                        .orElse(
-                                new VolumeStatus.Location(
-                                        origin.node(), copy, exists, false, "", 0)));
+                        .orElse(new VolumeStatus.Location(origin.node(), copy, exists, false, "", 0)));
     }
 
     /** Finds a volume by id or name, or throws a not-found problem. */
@@ -88,13 +84,14 @@ public record PlacedVolume(
             return hasPoolOn(node);
         }
         return replica(view)
-                .filter(replica -> replica.node().equals(node) && replica.dataFrom().isPresent())
+                .filter(replica ->
+                        replica.node().equals(node) && replica.dataFrom().isPresent())
                 .isPresent();
     }
 
     /**
-     * Returns the id of the worker that keeps the replica. Replication reverses when the volume
-     * itself moves to the configured worker.
+     * Returns the id of the worker that keeps the replica. Replication reverses when the volume itself moves to the
+     * configured worker.
      */
     public Optional<String> replicaNode() {
         return spec().replication()
@@ -111,16 +108,10 @@ public record PlacedVolume(
     /** Returns the replica as its worker last reported it. */
     public Optional<VolumeStatus.Replica> replica(StoreView view) {
         return replicaNode()
-                .map(
-                        node ->
-                                new VolumeStatus.Replica(
-                                        node,
-                                        ObservedVolume.of(
-                                                        view,
-                                                        ObservedVolume.REPLICA_PREFIX + id(),
-                                                        node,
-                                                        replicaCopy())
-                                                .flatMap(ObservedVolume::dataFrom)));
+                .map(node -> new VolumeStatus.Replica(
+                        node,
+                        ObservedVolume.of(view, ObservedVolume.REPLICA_PREFIX + id(), node, replicaCopy())
+                                .flatMap(ObservedVolume::dataFrom)));
     }
 
     /** Returns the snapshots of the current data, oldest first. */

@@ -22,8 +22,8 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Plans the status of volumes during one pass of the instances controller, so that an instance and
- * its volumes change workers in the same transaction. For one thread.
+ * Plans the status of volumes during one pass of the instances controller, so that an instance and its volumes change
+ * workers in the same transaction. For one thread.
  */
 public final class VolumeStatusPlanner {
 
@@ -33,8 +33,7 @@ public final class VolumeStatusPlanner {
     private final Set<String> planned = new HashSet<>();
 
     /** Creates a planner that adds its changes to {@code builder}. */
-    public VolumeStatusPlanner(
-            Resources resources, ReconcileContext context, TransactionBuilder builder) {
+    public VolumeStatusPlanner(Resources resources, ReconcileContext context, TransactionBuilder builder) {
         this.resources = resources;
         this.context = context;
         this.builder = builder;
@@ -83,73 +82,49 @@ public final class VolumeStatusPlanner {
                 && !volume.deleting()
                 && resources
                         .get(Type.OPERATION, volume.filling())
-                        .map(
-                                operation ->
-                                        operation
-                                                .status()
-                                                .filter(status -> status.state().ended())
-                                                .isPresent())
+                        .map(operation -> operation
+                                .status()
+                                .filter(status -> status.state().ended())
+                                .isPresent())
                         .orElse(true);
     }
 
     private boolean isErased(PlacedVolume volume) {
         return resources.get(Type.NODE, volume.location().node()).isEmpty()
-                || report(volume).filter(report -> report.state().equals("deleted")).isPresent();
+                || report(volume)
+                        .filter(report -> report.state().equals("deleted"))
+                        .isPresent();
     }
 
     /**
-     * Promotes the replica. The lost worker's copy has the newest writes and the snapshots, so it
-     * becomes a volume of its own instead of being overwritten.
+     * Promotes the replica. The lost worker's copy has the newest writes and the snapshots, so it becomes a volume of
+     * its own instead of being overwritten.
      */
     private void failOver(PlacedVolume volume, String node) {
-        Optional<Instant> dataFrom =
-                volume.replica(resources.view())
-                        .filter(replica -> replica.node().equals(node))
-                        .flatMap(VolumeStatus.Replica::dataFrom);
+        Optional<Instant> dataFrom = volume.replica(resources.view())
+                .filter(replica -> replica.node().equals(node))
+                .flatMap(VolumeStatus.Replica::dataFrom);
         if (dataFrom.isEmpty()) {
             write(volume); // the worker then waits for the volume instead of starting without it
             return;
         }
         VolumeStatus.Location old = volume.location();
         String id = context.id("before failover " + volume.id());
-        String name =
-                "%s-before-failover-%s"
-                        .formatted(
-                                DisplayNames.prefix(volume.name(), 36),
-                                id.substring(id.length() - 8));
-        VolumeSpec kept =
-                VolumeSpec.of(
-                                volume.spec().bytes(),
-                                volume.spec().pool(),
-                                new VolumeSpec.Origin(old.node(), "", old.copy()))
-                        .withSnapshots(
-                                volume.snapshots().stream()
-                                        .map(
-                                                each ->
-                                                        new VolumeSpec.VolumeSnapshot(
-                                                                each.id(),
-                                                                each.name(),
-                                                                each.at(),
-                                                                each.bytes(),
-                                                                0))
-                                        .toList());
+        String name = "%s-before-failover-%s"
+                .formatted(DisplayNames.prefix(volume.name(), 36), id.substring(id.length() - 8));
+        VolumeSpec kept = VolumeSpec.of(
+                        volume.spec().bytes(), volume.spec().pool(), new VolumeSpec.Origin(old.node(), "", old.copy()))
+                .withSnapshots(volume.snapshots().stream()
+                        .map(each -> new VolumeSpec.VolumeSnapshot(each.id(), each.name(), each.at(), each.bytes(), 0))
+                        .toList());
         builder.create(ResourceMeta.first(id, name, context.time()), kept);
         write(
-                volume.at(
-                        new VolumeStatus.Location(
-                                node,
-                                volume.replicaCopy(),
-                                true,
-                                false,
-                                old.node(),
-                                old.failovers() + 1)),
+                volume.at(new VolumeStatus.Location(
+                        node, volume.replicaCopy(), true, false, old.node(), old.failovers() + 1)),
                 Optional.of(new VolumeStatus.Failover(context.time(), dataFrom.get())));
         String text =
                 "Volume '%s' continues from its replica of %s. Later writes are in volume '%s', on the lost worker."
-                        .formatted(
-                                volume.name(),
-                                dataFrom.get().truncatedTo(ChronoUnit.SECONDS),
-                                name);
+                        .formatted(volume.name(), dataFrom.get().truncatedTo(ChronoUnit.SECONDS), name);
         context.event(
                 builder,
                 new EventSpec(
@@ -167,47 +142,33 @@ public final class VolumeStatusPlanner {
         planned.add(before.id());
         Optional<ObservedVolume> report = report(before);
         VolumeStatus.Location old = before.location();
-        boolean provisioned =
-                old.provisioned()
-                        || report.filter(each -> each.state().equals("active")).isPresent();
-        PlacedVolume volume =
-                before.at(
-                        new VolumeStatus.Location(
-                                old.node(),
-                                old.copy(),
-                                provisioned,
-                                isReleased(before),
-                                old.previousNode(),
-                                old.failovers()));
+        boolean provisioned = old.provisioned()
+                || report.filter(each -> each.state().equals("active")).isPresent();
+        PlacedVolume volume = before.at(new VolumeStatus.Location(
+                old.node(), old.copy(), provisioned, isReleased(before), old.previousNode(), old.failovers()));
         VolumeStatus.State state = state(volume, report);
-        VolumeStatus status =
-                new VolumeStatus(
-                        state,
-                        why(volume, state, report),
-                        report.map(ObservedVolume::generation).orElse(0L),
-                        volume.location(),
-                        volume.replica(resources.view()),
-                        failover);
+        VolumeStatus status = new VolumeStatus(
+                state,
+                why(volume, state, report),
+                report.map(ObservedVolume::generation).orElse(0L),
+                volume.location(),
+                volume.replica(resources.view()),
+                failover);
         if (!volume.resource().status().equals(Optional.of(status))) {
             builder.status(volume.resource().key(), status);
             warnOfNewProblem(volume, status, report);
         }
     }
 
-    private void warnOfNewProblem(
-            PlacedVolume volume, VolumeStatus now, Optional<ObservedVolume> report) {
-        boolean troubled =
-                report.filter(
-                                each ->
-                                        !each.state().equals("preparing")
-                                                && !each.why().isEmpty()
-                                                && each.why().equals(now.why()))
-                        .isPresent();
-        boolean known =
-                volume.resource()
-                        .status()
-                        .filter(old -> old.state() == now.state() && !old.why().isEmpty())
-                        .isPresent();
+    private void warnOfNewProblem(PlacedVolume volume, VolumeStatus now, Optional<ObservedVolume> report) {
+        boolean troubled = report.filter(each -> !each.state().equals("preparing")
+                        && !each.why().isEmpty()
+                        && each.why().equals(now.why()))
+                .isPresent();
+        boolean known = volume.resource()
+                .status()
+                .filter(old -> old.state() == now.state() && !old.why().isEmpty())
+                .isPresent();
         if (troubled && !known) {
             context.event(
                     builder,
@@ -234,12 +195,9 @@ public final class VolumeStatusPlanner {
         }
         return resources.get(Type.NODE, volume.location().node()).isEmpty()
                 || report(volume)
-                        .filter(
-                                each ->
-                                        each.state().equals("active")
-                                                && !each.open()
-                                                && each.generation()
-                                                        == volume.resource().meta().generation())
+                        .filter(each -> each.state().equals("active")
+                                && !each.open()
+                                && each.generation() == volume.resource().meta().generation())
                         .isPresent();
     }
 
@@ -273,8 +231,7 @@ public final class VolumeStatusPlanner {
         };
     }
 
-    private String why(
-            PlacedVolume volume, VolumeStatus.State state, Optional<ObservedVolume> report) {
+    private String why(PlacedVolume volume, VolumeStatus.State state, Optional<ObservedVolume> report) {
         if (volume.location().node().isEmpty()) {
             return "It is created on the worker of the first instance that uses it.";
         }
@@ -282,12 +239,10 @@ public final class VolumeStatusPlanner {
                 ? "Its worker is not responding."
                 : report.map(ObservedVolume::why)
                         .filter(why -> !why.isEmpty())
-                        .orElseGet(
-                                () ->
-                                        blocksFailover(volume)
-                                                ? "Its instance cannot fail over, because this"
-                                                      + " volume has no replica beside the others."
-                                                : "");
+                        .orElseGet(() -> blocksFailover(volume)
+                                ? "Its instance cannot fail over, because this"
+                                        + " volume has no replica beside the others."
+                                : "");
     }
 
     /** An instance needs all its volumes on one worker. */
@@ -295,14 +250,8 @@ public final class VolumeStatusPlanner {
         return !volume.isShared()
                 && resources.get(Type.WORKER_INSTANCE, volume.spec().instance()).stream()
                         .filter(instance -> instance.spec().kind() == InstanceClass.SINGLETON)
-                        .flatMap(
-                                instance ->
-                                        PlacedVolume.attachedTo(resources, instance.spec())
-                                                .stream())
-                        .anyMatch(
-                                other ->
-                                        other.replicaNode().isPresent()
-                                                && !other.replicaNode()
-                                                        .equals(volume.replicaNode()));
+                        .flatMap(instance -> PlacedVolume.attachedTo(resources, instance.spec()).stream())
+                        .anyMatch(other -> other.replicaNode().isPresent()
+                                && !other.replicaNode().equals(volume.replicaNode()));
     }
 }

@@ -7,8 +7,8 @@ import dev.covey.runtime.store.StoreView;
 import java.util.Optional;
 
 /**
- * A user's lifetime traffic, in the row {@code c/NUMBER}. Resets and top-ups do not touch it: they
- * are an offset in the user's specification.
+ * A user's lifetime traffic, in the row {@code c/NUMBER}. Resets and top-ups do not touch it: they are an offset in the
+ * user's specification.
  *
  * @param weighted bytes times the coefficient of the node that carried them
  */
@@ -51,8 +51,6 @@ public record UsageCounter(long up, long down, long weighted) {
 
     /** The user number of a row's key, if it is one of these. */
     public static Optional<Long> number(String key) {
-        return key.startsWith(PREFIX)
-                ? Optional.of(Long.parseLong(key.substring(PREFIX.length())))
-                : Optional.empty();
+        return key.startsWith(PREFIX) ? Optional.of(Long.parseLong(key.substring(PREFIX.length()))) : Optional.empty();
     }
 }

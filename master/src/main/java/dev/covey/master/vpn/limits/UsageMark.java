@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The last traffic batch counted for a node, in the row {@code u/NODE}. It is written in the same
- * transaction as the counters, so each batch counts exactly once.
+ * The last traffic batch counted for a node, in the row {@code u/NODE}. It is written in the same transaction as the
+ * counters, so each batch counts exactly once.
  *
  * @param coreEpoch the VPN core run that produced the batch; empty before the first
  * @param seq the batch's sequence number

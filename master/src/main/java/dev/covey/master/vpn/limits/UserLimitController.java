@@ -76,10 +76,9 @@ public final class UserLimitController implements Controller {
             limited.remove(spec.number());
         }
         State now = judge(spec, context);
-        ReconcilePlan plan =
-                user.status().filter(s -> s.state() == now).isPresent()
-                        ? ReconcilePlan.NOTHING
-                        : write(user, now, context);
+        ReconcilePlan plan = user.status().filter(s -> s.state() == now).isPresent()
+                ? ReconcilePlan.NOTHING
+                : write(user, now, context);
         return spec.expiresAt()
                 .filter(at -> context.time().isBefore(at))
                 .map(at -> plan.withRequeueAfter(Duration.between(context.time(), at)))
@@ -93,37 +92,32 @@ public final class UserLimitController implements Controller {
         if (spec.expiresAt().filter(at -> !context.time().isBefore(at)).isPresent()) {
             return State.EXPIRED;
         }
-        boolean over =
-                spec.dataLimitBytes() > 0
-                        && UsageCounter.of(context.view(), spec.number())
-                                        .used(spec.usedOffsetBytes())
-                                >= spec.dataLimitBytes();
+        boolean over = spec.dataLimitBytes() > 0
+                && UsageCounter.of(context.view(), spec.number()).used(spec.usedOffsetBytes()) >= spec.dataLimitBytes();
         return over ? State.LIMITED : State.ACTIVE;
     }
 
-    private static ReconcilePlan write(
-            Resource<UserSpec, UserStatus> user, State now, ReconcileContext context) {
+    private static ReconcilePlan write(Resource<UserSpec, UserStatus> user, State now, ReconcileContext context) {
         TransactionBuilder builder = context.newTransaction();
         builder.status(user.key(), new UserStatus(now, context.time()));
         String subject = user.key().toString();
         switch (now) {
             case LIMITED ->
-                    context.event(
-                            builder,
-                            new EventSpec(
-                                    Severity.NOTICE,
-                                    "user_limited",
-                                    subject,
-                                    "User '%s' has used up the data limit."
-                                            .formatted(user.name())));
+                context.event(
+                        builder,
+                        new EventSpec(
+                                Severity.NOTICE,
+                                "user_limited",
+                                subject,
+                                "User '%s' has used up the data limit.".formatted(user.name())));
             case EXPIRED ->
-                    context.event(
-                            builder,
-                            new EventSpec(
-                                    Severity.NOTICE,
-                                    "user_expired",
-                                    subject,
-                                    "User '%s' has expired.".formatted(user.name())));
+                context.event(
+                        builder,
+                        new EventSpec(
+                                Severity.NOTICE,
+                                "user_expired",
+                                subject,
+                                "User '%s' has expired.".formatted(user.name())));
             case ACTIVE, DISABLED -> {}
         }
         return ReconcilePlan.of(builder, user.name() + " is " + EnumNames.of(now));

@@ -13,7 +13,8 @@ import java.util.function.Function;
 /** Serves {@code GET /sub/{token}} to VPN client apps. The token is the only credential. */
 public final class SubscriptionEndpoint {
 
-    private static final QueryParameter FORMAT = QueryParameter.text("format", "The format to answer in. Default: by the User-Agent.");
+    private static final QueryParameter FORMAT =
+            QueryParameter.text("format", "The format to answer in. Default: by the User-Agent.");
 
     private final SubscriptionService subscriptions;
 
@@ -24,15 +25,15 @@ public final class SubscriptionEndpoint {
 
     /** Returns the endpoint. */
     public List<ApiEndpoint> endpoints() {
-        return List.of(
-                ApiEndpoint.reads(
-                        "/sub/{token}",
-                        AccessLevel.PUBLIC,
-                        EndpointDoc.reads(
+        return List.of(ApiEndpoint.reads(
+                "/sub/{token}",
+                AccessLevel.PUBLIC,
+                EndpointDoc.reads(
                                 "subscription",
                                 "Returns a user's subscription in the client app's format.",
-                                "text/plain").with(FORMAT),
-                        this::answer));
+                                "text/plain")
+                        .with(FORMAT),
+                this::answer));
     }
 
     private ApiResponse answer(ApiCall call) {
@@ -41,20 +42,13 @@ public final class SubscriptionEndpoint {
 
     /** Translates an HTTP request for a token, and its answer back. Workers use this too. */
     public static ApiResponse serve(
-            ApiRequest request,
-            String token,
-            Function<SubscriptionRequest, SubscriptionResponse> source) {
-        SubscriptionResponse response =
-                source.apply(
-                        new SubscriptionRequest(
-                                token,
-                                request.target().parameter(FORMAT.name()),
-                                request.header("Accept"),
-                                request.header("User-Agent"),
-                                request.header("Host")));
-        return new ApiResponse(
-                response.status(),
-                response.headers(),
-                new ApiResponse.Content.Bytes(response.body()));
+            ApiRequest request, String token, Function<SubscriptionRequest, SubscriptionResponse> source) {
+        SubscriptionResponse response = source.apply(new SubscriptionRequest(
+                token,
+                request.target().parameter(FORMAT.name()),
+                request.header("Accept"),
+                request.header("User-Agent"),
+                request.header("Host")));
+        return new ApiResponse(response.status(), response.headers(), new ApiResponse.Content.Bytes(response.body()));
     }
 }

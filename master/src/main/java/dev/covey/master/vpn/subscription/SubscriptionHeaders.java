@@ -12,9 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Builds subscription responses with the conventional headers that VPN apps read. {@code
- * subscription-userinfo} always has all four keys, because some apps show nothing if one is
- * missing.
+ * Builds subscription responses with the conventional headers that VPN apps read. {@code subscription-userinfo} always
+ * has all four keys, because some apps show nothing if one is missing.
  */
 final class SubscriptionHeaders {
 
@@ -33,9 +32,7 @@ final class SubscriptionHeaders {
         headers.put("Profile-Update-Interval", UPDATE_HOURS);
         headers.put("Profile-Web-Page-Url", profile.url());
         String query = request.format().map(_ -> "?format=" + format.word()).orElse("");
-        request.host()
-                .flatMap(profile.urls()::fallbackFor)
-                .ifPresent(url -> headers.put("Fallback-Url", url + query));
+        request.host().flatMap(profile.urls()::fallbackFor).ifPresent(url -> headers.put("Fallback-Url", url + query));
         if (!profile.supportUrl().isEmpty()) {
             headers.put("Support-Url", inHeader(profile.supportUrl()));
         }
@@ -80,15 +77,13 @@ final class SubscriptionHeaders {
     /** Field values are ASCII (RFC 9110, 5.5); whatever else a URL has is percent-encoded. */
     private static String inHeader(String url) {
         StringBuilder ascii = new StringBuilder();
-        url.codePoints()
-                .forEach(
-                        c -> {
-                            if (c > ' ' && c < 0x7f) {
-                                ascii.appendCodePoint(c);
-                            } else {
-                                ascii.append(ShareLinks.encoded(Character.toString(c)));
-                            }
-                        });
+        url.codePoints().forEach(c -> {
+            if (c > ' ' && c < 0x7f) {
+                ascii.appendCodePoint(c);
+            } else {
+                ascii.append(ShareLinks.encoded(Character.toString(c)));
+            }
+        });
         return ascii.toString();
     }
 

@@ -19,9 +19,7 @@ final class SubscriptionNotices {
         return switch (account.state()) {
             case ACTIVE -> Optional.empty();
             case DISABLED -> Optional.of(new Notice("Access is switched off"));
-            case LIMITED ->
-                    Optional.of(
-                            new Notice("Data used up: " + AmountFormatter.bytes(account.limit())));
+            case LIMITED -> Optional.of(new Notice("Data used up: " + AmountFormatter.bytes(account.limit())));
             case EXPIRED -> account.expiresAt().map(end -> new Notice(expired(end)));
         };
     }

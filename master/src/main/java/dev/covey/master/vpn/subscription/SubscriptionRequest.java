@@ -19,10 +19,7 @@ public record SubscriptionRequest(
 
     /** A request without a Host header. */
     public SubscriptionRequest(
-            String token,
-            Optional<String> format,
-            Optional<String> accept,
-            Optional<String> userAgent) {
+            String token, Optional<String> format, Optional<String> accept, Optional<String> userAgent) {
         this(token, format, accept, userAgent, Optional.empty());
     }
 

@@ -48,10 +48,7 @@ public final class SubscriptionService {
      * @param time cluster time
      */
     public SubscriptionService(
-            Supplier<StoreView> views,
-            SecretUnsealer unsealer,
-            InstantSource time,
-            RoutingSnapshotCache cache) {
+            Supplier<StoreView> views, SecretUnsealer unsealer, InstantSource time, RoutingSnapshotCache cache) {
         this.views = views;
         this.unsealer = unsealer;
         this.time = time;
@@ -65,8 +62,7 @@ public final class SubscriptionService {
                     .map(profile -> render(request, profile))
                     .orElseGet(SubscriptionResponse::notFound);
         } catch (ProblemException e) {
-            return SubscriptionResponse.refusal(
-                    503, "This subscription is temporarily unavailable. Contact support.");
+            return SubscriptionResponse.refusal(503, "This subscription is temporarily unavailable. Contact support.");
         }
     }
 
@@ -81,7 +77,9 @@ public final class SubscriptionService {
             return user.map(found -> profile(view, found, token));
         } catch (ProblemException e) {
             LOG.error(
-                    "subscription of user {}: {}", user.orElseThrow().id(), e.problem().message());
+                    "subscription of user {}: {}",
+                    user.orElseThrow().id(),
+                    e.problem().message());
             throw e;
         }
     }
@@ -95,37 +93,26 @@ public final class SubscriptionService {
         RoutingSnapshot snapshot = cache.at(views.get());
         String row = user.key().specRow();
         String token = unsealer.open(row, user.spec().subscription());
-        List<UserLinks.Link> links =
-                lines(snapshot, user).stream()
-                        .map(
-                                line ->
-                                        new UserLinks.Link(
-                                                line.route(),
-                                                line.server().name(),
-                                                ShareLinks.link(line.server())))
-                        .toList();
+        List<UserLinks.Link> links = lines(snapshot, user).stream()
+                .map(line -> new UserLinks.Link(line.route(), line.server().name(), ShareLinks.link(line.server())))
+                .toList();
         return new UserLinks(url(snapshot.topology().origins().primary(), token), links);
     }
 
     /** Writes a profile in the format that a request asks for. */
-    public static SubscriptionResponse render(
-            SubscriptionRequest request, SubscriptionProfile profile) {
-        Optional<RequestedFormat> wish =
-                RequestedFormat.of(request.format(), request.accept(), request.userAgent());
+    public static SubscriptionResponse render(SubscriptionRequest request, SubscriptionProfile profile) {
+        Optional<RequestedFormat> wish = RequestedFormat.of(request.format(), request.accept(), request.userAgent());
         if (wish.isEmpty()) {
             String words = SubscriptionFormat.words() + ", " + RequestedFormat.PAGE;
             return SubscriptionResponse.refusal(400, "Expected format to be one of " + words + ".");
         }
         return switch (wish.get()) {
-            case RequestedFormat.Page _ ->
-                    SubscriptionHeaders.page(profile, SubscriptionPage.html(profile));
-            case RequestedFormat.File(SubscriptionFormat format) ->
-                    SubscriptionHeaders.file(profile, format, request);
+            case RequestedFormat.Page _ -> SubscriptionHeaders.page(profile, SubscriptionPage.html(profile));
+            case RequestedFormat.File(SubscriptionFormat format) -> SubscriptionHeaders.file(profile, format, request);
         };
     }
 
-    private SubscriptionProfile profile(
-            StoreView view, Resource<UserSpec, UserStatus> user, String token) {
+    private SubscriptionProfile profile(StoreView view, Resource<UserSpec, UserStatus> user, String token) {
         RoutingSnapshot snapshot = cache.at(view);
         UsageCounter counter = UsageCounter.of(view, user.spec().number());
         AccountSummary account = AccountSummary.of(user.spec(), counter, time.instant());
@@ -149,7 +136,9 @@ public final class SubscriptionService {
         return new ProfileUrls(
                 url(origins.primary(), token),
                 origins.stable(),
-                origins.alternatives(hosts).stream().map(origin -> url(origin, token)).toList());
+                origins.alternatives(hosts).stream()
+                        .map(origin -> url(origin, token))
+                        .toList());
     }
 
     private static String url(String origin, String token) {
@@ -189,16 +178,10 @@ public final class SubscriptionService {
     private static List<ProfileEntry.Server> servers(
             InboundCandidate chosen, UniqueEntryNames names, String credential) {
         List<ProfileEntry.Server> servers = new ArrayList<>();
-        servers.add(
-                new ProfileEntry.Server(names.unique(chosen.name()), chosen.target(), credential));
+        servers.add(new ProfileEntry.Server(names.unique(chosen.name()), chosen.target(), credential));
         chosen.ipv6()
-                .ifPresent(
-                        host ->
-                                servers.add(
-                                        new ProfileEntry.Server(
-                                                names.unique(chosen.name() + " (IPv6)"),
-                                                chosen.target().at(host),
-                                                credential)));
+                .ifPresent(host -> servers.add(new ProfileEntry.Server(
+                        names.unique(chosen.name() + " (IPv6)"), chosen.target().at(host), credential)));
         return servers;
     }
 }

@@ -17,8 +17,8 @@ final class TokenLookup {
     private TokenLookup() {}
 
     /**
-     * Returns the token's user. The lookup uses a hash, so its timing reveals nothing about other
-     * tokens. The user's own hash must match too, so a stale index row grants no access.
+     * Returns the token's user. The lookup uses a hash, so its timing reveals nothing about other tokens. The user's
+     * own hash must match too, so a stale index row grants no access.
      */
     static Optional<Resource<UserSpec, UserStatus>> find(StoreView view, String token) {
         if (!BearerTokens.isSubscription(token)) {
@@ -28,9 +28,6 @@ final class TokenLookup {
         return SecretIndex.SUBSCRIPTION
                 .id(view, hash)
                 .flatMap(id -> new Resources(view).get(Type.USER, id))
-                .filter(
-                        user ->
-                                Sha256Digests.constantTimeEquals(
-                                        user.spec().subscriptionHash(), hash));
+                .filter(user -> Sha256Digests.constantTimeEquals(user.spec().subscriptionHash(), hash));
     }
 }

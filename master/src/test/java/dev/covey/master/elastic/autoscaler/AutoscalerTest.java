@@ -37,8 +37,7 @@ final class AutoscalerTest {
         double grow = 0.05 + random.nextDouble() * 0.95;
         int least = 1 + random.nextInt(10);
         ScalingPolicy policy =
-                new ScalingPolicy(
-                        least, least + random.nextInt(50), grow, random.nextDouble() * grow * 0.99);
+                new ScalingPolicy(least, least + random.nextInt(50), grow, random.nextDouble() * grow * 0.99);
         double work = random.nextDouble() * policy.most();
         int size = policy.clamp(1 + random.nextInt(60));
         int turned = 0;
@@ -96,8 +95,9 @@ final class AutoscalerTest {
 
     @Test
     void whoIsSilentMakesNothingSmaller() {
-        List<LoadSample> history =
-                steady(0.1, 4).stream().map(l -> new LoadSample(l.ago(), l.work(), 2, 2)).toList();
+        List<LoadSample> history = steady(0.1, 4).stream()
+                .map(l -> new LoadSample(l.ago(), l.work(), 2, 2))
+                .toList();
         assertThat(decide(new ScalingPolicy(2, 10, 0.7, 0.2), 3, history)).isEqualTo(3);
         assertThat(decide(USUAL, 4, List.of())).isEqualTo(4);
     }

@@ -24,9 +24,11 @@ final class ScalingSimulationTest {
     @Test
     void itGrowsWithTheLoadAndShrinksBehindIt() {
         List<ScalingSimulation.Change> changes = play("cpu", 0.3, 3, 0.3);
-        assertThat(changes.getFirst().at())
-                .isBetween(Duration.ofMinutes(10), Duration.ofMinutes(11));
-        assertThat(changes).extracting(ScalingSimulation.Change::size).contains(6).endsWith(1);
+        assertThat(changes.getFirst().at()).isBetween(Duration.ofMinutes(10), Duration.ofMinutes(11));
+        assertThat(changes)
+                .extracting(ScalingSimulation.Change::size)
+                .contains(6)
+                .endsWith(1);
         assertThat(changes.getLast().at()).isGreaterThan(Duration.ofMinutes(25));
     }
 

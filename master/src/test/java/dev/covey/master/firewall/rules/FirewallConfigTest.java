@@ -11,9 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class FirewallConfigTest {
     @Test
     void aClusterFileOfProxmoxIsRead() {
-        FirewallConfig config =
-                FirewallConfig.parse(
-                        """
+        FirewallConfig config = FirewallConfig.parse("""
                         [OPTIONS]
                         enable: 1
                         log_ratelimit: enable=1,burst=9,rate=2/minute
@@ -31,20 +29,16 @@ final class FirewallConfigTest {
                         """);
 
         assertThat(config.logsPerHour()).isEqualTo(120);
-        assertThat(config.addresses().get("+staff"))
-                .containsExactly("192.0.2.0/24", "2001:db8::/32");
+        assertThat(config.addresses().get("+staff")).containsExactly("192.0.2.0/24", "2001:db8::/32");
         assertThat(config.shared().rules())
-                .map(
-                        rule ->
-                                "%d %s %d/%s %s"
-                                        .formatted(
-                                                rule.getLine(),
-                                                rule.getAction(),
-                                                rule.getProtocol(),
-                                                PortRanges.format(rule.getPortsList()),
-                                                rule.getSource()))
-                .containsExactly(
-                        "9 REJECT 17/53 office", "9 REJECT 6/53 office", "7 ACCEPT 6/80:90 +staff");
+                .map(rule -> "%d %s %d/%s %s"
+                        .formatted(
+                                rule.getLine(),
+                                rule.getAction(),
+                                rule.getProtocol(),
+                                PortRanges.format(rule.getPortsList()),
+                                rule.getSource()))
+                .containsExactly("9 REJECT 17/53 office", "9 REJECT 6/53 office", "7 ACCEPT 6/80:90 +staff");
     }
 
     @ParameterizedTest
@@ -86,17 +80,14 @@ final class FirewallConfigTest {
 
     @Test
     void groupsCannotMultiplyRulesWithoutBound() {
-        String text =
-                "[GROUP g]\n" + "IN DROP\n".repeat(100) + "[RULES]\n" + "GROUP g\n".repeat(100);
+        String text = "[GROUP g]\n" + "IN DROP\n".repeat(100) + "[RULES]\n" + "GROUP g\n".repeat(100);
         assertThatThrownBy(() -> FirewallConfig.parse(text)).hasMessageContaining("2000");
     }
 
     @Test
     void everyMacroExpandsToItsServices() {
         FirewallMacros.all()
-                .forEach(
-                        (name, services) ->
-                                assertThat(FirewallRuleParser.parse("IN " + name + "(ACCEPT)"))
-                                        .hasSameSizeAs(services));
+                .forEach((name, services) -> assertThat(FirewallRuleParser.parse("IN " + name + "(ACCEPT)"))
+                        .hasSameSizeAs(services));
     }
 }

@@ -21,10 +21,8 @@ final class SchedulerTest {
         return new CandidateNode(id, zone, Optional.empty(), ROOM);
     }
 
-    private static ResourceRequirements need(
-            long gibibytes, Placement placement, Integer... ports) {
-        return new ResourceRequirements(
-                500, gibibytes * GIBIBYTE, 0, Set.of(ports), false, false, placement, Set.of());
+    private static ResourceRequirements need(long gibibytes, Placement placement, Integer... ports) {
+        return new ResourceRequirements(500, gibibytes * GIBIBYTE, 0, Set.of(ports), false, false, placement, Set.of());
     }
 
     private static Optional<String> placed(Scheduler scheduler, ResourceRequirements requirements) {
@@ -42,9 +40,7 @@ final class SchedulerTest {
         }
         assertThat(count).isEqualTo(Map.of("a", 7, "b", 7, "c", 7));
         assertThat(scheduler.why(requirements))
-                .isEqualTo(
-                        "No worker can take it: 3 without 1024 MiB of free memory (the most is"
-                                + " 768).");
+                .isEqualTo("No worker can take it: 3 without 1024 MiB of free memory (the most is" + " 768).");
     }
 
     @Test

@@ -32,8 +32,7 @@ final class DialBackProberTest {
 
     private final TaskRunner tasks = new TaskRunner("dial");
     private final DialProof proof = DialProof.generate(IdGenerator.secure()::secret);
-    private final DialBackProber dialBack =
-            new DialBackProber(tasks, IdGenerator.secure(), Clock.system());
+    private final DialBackProber dialBack = new DialBackProber(tasks, IdGenerator.secure(), Clock.system());
     private final List<ServerSocket> doors = new ArrayList<>();
     private final AtomicInteger visits = new AtomicInteger();
 
@@ -53,24 +52,22 @@ final class DialBackProberTest {
     private int door(Manners manners) throws IOException {
         ServerSocket door = new ServerSocket(0, 10, HERE);
         doors.add(door);
-        tasks.execute(
-                () -> {
-                    try (Socket visitor = door.accept()) {
-                        visits.incrementAndGet();
-                        manners.meet(visitor);
-                    } catch (IOException e) {
-                        // The dialler hung up, or the test is over.
-                    }
-                });
+        tasks.execute(() -> {
+            try (Socket visitor = door.accept()) {
+                visits.incrementAndGet();
+                manners.meet(visitor);
+            } catch (IOException e) {
+                // The dialler hung up, or the test is over.
+            }
+        });
         return door.getLocalPort();
     }
 
     private int own(DialProof with) throws IOException {
-        return door(
-                visitor -> {
-                    with.answer(visitor.getInputStream(), visitor.getOutputStream());
-                    assertThat(visitor.getInputStream().read()).isEqualTo(-1);
-                });
+        return door(visitor -> {
+            with.answer(visitor.getInputStream(), visitor.getOutputStream());
+            assertThat(visitor.getInputStream().read()).isEqualTo(-1);
+        });
     }
 
     private static int closed() throws IOException {
@@ -93,7 +90,8 @@ final class DialBackProberTest {
     void theMachineThatAskedIsKnownAndNoOtherIs() throws IOException {
         int mine = own(proof);
         int another = own(DialProof.generate(IdGenerator.secure()::secret));
-        int mute = door(visitor -> assertThat(visitor.getInputStream().readNBytes(33)).hasSize(32));
+        int mute = door(
+                visitor -> assertThat(visitor.getInputStream().readNBytes(33)).hasSize(32));
         int chatty = door(visitor -> visitor.getOutputStream().write(new byte[5000]));
         assertThat(dial(HERE, "127.0.0.1", mine, another, mute, chatty, closed()))
                 .containsExactly(
@@ -126,40 +124,20 @@ final class DialBackProberTest {
 
     @Test
     void aNameThatNobodyHasIsSilence() {
-        assertThat(dial(ELSEWHERE, "no-such-host.invalid", 1))
-                .containsExactly(DialBackResult.SILENT);
+        assertThat(dial(ELSEWHERE, "no-such-host.invalid", 1)).containsExactly(DialBackResult.SILENT);
     }
 
     @Test
     void aMasterIsDialledOnEachLinkAndPort() {
-        List<NodeLink> links =
-                List.of(new NodeLink(0, "192.0.2.1", 0), new NodeLink(3, "192.0.2.2", 9));
-        assertThat(
-                        DialBackTarget.at(
-                                Set.of(NodeRole.MASTER),
-                                links,
-                                NodePorts.at(NodePorts.DEFAULT_BASE)))
-                .extracting(
-                        target -> target.link().number() + " " + target.use() + " " + target.port())
+        List<NodeLink> links = List.of(new NodeLink(0, "192.0.2.1", 0), new NodeLink(3, "192.0.2.2", 9));
+        assertThat(DialBackTarget.at(Set.of(NodeRole.MASTER), links, NodePorts.at(NodePorts.DEFAULT_BASE)))
+                .extracting(target -> target.link().number() + " " + target.use() + " " + target.port())
                 .containsExactly(
-                        "0 https 8443",
-                        "0 agents 8444",
-                        "0 raft 8445",
-                        "3 https 8443",
-                        "3 agents 8444",
-                        "3 raft 8445");
-        assertThat(
-                        DialBackTarget.at(
-                                Set.of(NodeRole.WITNESS),
-                                links,
-                                NodePorts.at(NodePorts.DEFAULT_BASE)))
+                        "0 https 8443", "0 agents 8444", "0 raft 8445", "3 https 8443", "3 agents 8444", "3 raft 8445");
+        assertThat(DialBackTarget.at(Set.of(NodeRole.WITNESS), links, NodePorts.at(NodePorts.DEFAULT_BASE)))
                 .extracting(DialBackTarget::port)
                 .containsExactly(8445, 8445);
-        assertThat(
-                        DialBackTarget.at(
-                                Set.of(NodeRole.WORKER),
-                                links,
-                                NodePorts.at(NodePorts.DEFAULT_BASE)))
+        assertThat(DialBackTarget.at(Set.of(NodeRole.WORKER), links, NodePorts.at(NodePorts.DEFAULT_BASE)))
                 .isEmpty();
     }
 

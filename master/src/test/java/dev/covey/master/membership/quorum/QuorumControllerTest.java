@@ -44,18 +44,12 @@ class QuorumControllerTest {
             members.put(
                     node,
                     new QuorumMember(
-                            peer,
-                            votingRole,
-                            leads,
-                            OptionalLong.empty(),
-                            Optional.empty(),
-                            MemberHealth.REACHABLE));
+                            peer, votingRole, leads, OptionalLong.empty(), Optional.empty(), MemberHealth.REACHABLE));
         }
 
         @Override
         public QuorumView view() {
-            return new QuorumView(
-                    "m1", Optional.of("m1"), 1, 1, 1, List.copyOf(members.values()), false);
+            return new QuorumView("m1", Optional.of("m1"), 1, 1, 1, List.copyOf(members.values()), false);
         }
 
         @Override
@@ -103,10 +97,7 @@ class QuorumControllerTest {
 
     private void node(String id, NodeRole role) {
         bench.seed.node(id, role);
-        bench.seed.status(
-                Kind.NODE,
-                id,
-                new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", "", List.of()));
+        bench.seed.status(Kind.NODE, id, new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "", "", List.of()));
         bench.settle();
     }
 
@@ -157,8 +148,7 @@ class QuorumControllerTest {
         bench.seed.status(
                 Kind.NODE,
                 "m2",
-                new NodeStatus(
-                        NodeStatus.State.READY, Instant.EPOCH, "It is throttled.", "", List.of()));
+                new NodeStatus(NodeStatus.State.READY, Instant.EPOCH, "It is throttled.", "", List.of()));
         learner("m3");
         var nodes = new Resources(bench.store.view()).list(Type.NODE);
         assertThat(new QuorumPolicy(group.view(), nodes, Set.of(), group::caughtUp).next())
@@ -168,10 +158,7 @@ class QuorumControllerTest {
     @Test
     void an_observer_never_gets_a_vote() {
         learner("an-observer");
-        bench.seed.change(
-                Type.NODE,
-                "an-observer",
-                spec -> spec.withRoles(Set.of(NodeRole.MASTER, NodeRole.OBSERVER)));
+        bench.seed.change(Type.NODE, "an-observer", spec -> spec.withRoles(Set.of(NodeRole.MASTER, NodeRole.OBSERVER)));
         learner("m2");
         bench.pass(Duration.ofMinutes(1));
         assertThat(asked()).noneMatch(change -> change.startsWith("promote"));
@@ -249,14 +236,9 @@ class QuorumControllerTest {
         bench.pass(Duration.ofSeconds(5));
         assertThat(bench.started).hasSize(1);
 
-        bench.seed.create(
-                "o",
-                OperationSpec.of(
-                        OperationSpec.MASTER_SWAP, "", "a", OperationSpec.swap("m2", "m1")));
+        bench.seed.create("o", OperationSpec.of(OperationSpec.MASTER_SWAP, "", "a", OperationSpec.swap("m2", "m1")));
         bench.seed.status(
-                Kind.OPERATION,
-                "o",
-                new OperationStatus(OperationStatus.State.RUNNING, 1, List.of(), List.of(), ""));
+                Kind.OPERATION, "o", new OperationStatus(OperationStatus.State.RUNNING, 1, List.of(), List.of(), ""));
         bench.pass(Duration.ofSeconds(5));
         assertThat(asked()).endsWith("promote m2");
     }
@@ -292,8 +274,7 @@ class QuorumControllerTest {
                     .getLast()
                     .end()
                     .completeExceptionally(
-                            new ProblemException(
-                                    new Problem.Conflict("not_running", "It does not answer.")));
+                            new ProblemException(new Problem.Conflict("not_running", "It does not answer.")));
             bench.pass(Duration.ofSeconds(70));
         }
 

@@ -27,7 +27,8 @@ final class SshConnectorTest {
 
     private static final Duration BOUND = Duration.ofSeconds(20);
 
-    @TempDir Path temp;
+    @TempDir
+    Path temp;
 
     private final SshServer sshd = SshServer.setUpDefaultServer();
     private final SshConnector ssh = new SshConnector();
@@ -68,8 +69,7 @@ final class SshConnectorTest {
     void aLoginRunsCommandsAndSendsFiles() throws IOException {
         Path file = Files.writeString(temp.resolve("file"), "content".repeat(100_000));
         Path target = temp.resolve("target");
-        try (SshSession session =
-                ssh.login(server(), ssh.hostKey(server()), new SshCredentials.Password("right"))) {
+        try (SshSession session = ssh.login(server(), ssh.hostKey(server()), new SshCredentials.Password("right"))) {
             assertThat(session.run("cat", "said", BOUND).output()).isEqualTo("said");
             assertThat(session.run("false", "", BOUND).exit()).isEqualTo(1);
             session.send(file, target.toString(), _ -> {});
@@ -87,8 +87,7 @@ final class SshConnectorTest {
     @Test
     void aWrongPasswordIsRefusedWithoutShowingIt() {
         String key = ssh.hostKey(server());
-        assertThatThrownBy(
-                        () -> ssh.login(server(), key, new SshCredentials.Password("secret-wrong")))
+        assertThatThrownBy(() -> ssh.login(server(), key, new SshCredentials.Password("secret-wrong")))
                 .satisfies(e -> assertThat(code(e)).isEqualTo("ssh_login_refused"))
                 .hasMessageNotContaining("secret-wrong");
     }
@@ -116,8 +115,7 @@ final class SshConnectorTest {
 
     @Test
     void outputWithoutEndIsCutOff() {
-        try (SshSession session =
-                ssh.login(server(), ssh.hostKey(server()), new SshCredentials.Password("right"))) {
+        try (SshSession session = ssh.login(server(), ssh.hostKey(server()), new SshCredentials.Password("right"))) {
             String output = session.run("head -c 5000000 /dev/zero", "", BOUND).output();
             assertThat(output.getBytes(StandardCharsets.UTF_8)).hasSize(64 * 1024);
         }
@@ -128,8 +126,7 @@ final class SshConnectorTest {
         String hostile = "a'b $(id) \"c\" ; rm";
         String command = "sh -c " + RootShell.quote("printf %s " + RootShell.quote(hostile));
         Process process = new ProcessBuilder("sh", "-c", command).start();
-        String printed =
-                new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).isZero();
         assertThat(printed).isEqualTo(hostile);
     }

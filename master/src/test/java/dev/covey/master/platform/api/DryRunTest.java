@@ -36,13 +36,13 @@ final class DryRunTest {
         root.post(SELF + "/flavors", "{\"name\":\"anna\",\"memoryBytes\":67108864}");
         root.post("/v1/tokens", "{\"name\":\"anna\"}");
         root.patch(SELF + "/nodes/m1", "{\"name\":\"anna\"}");
-        List<ApiEndpoint> writes =
-                MasterApi.endpoints(fixture.ports()).stream()
-                        .filter(each -> !each.route().method().safe())
-                        .toList();
+        List<ApiEndpoint> writes = MasterApi.endpoints(fixture.ports()).stream()
+                .filter(each -> !each.route().method().safe())
+                .toList();
         assertThat(writes).filteredOn(ApiEndpoint::offersPlan).hasSizeGreaterThan(80);
         for (ApiEndpoint write : writes) {
-            String path = write.route().template().replace("{id}", ApiFixture.CLUSTER).replaceAll("\\{\\w+}", "anna");
+            String path =
+                    write.route().template().replace("{id}", ApiFixture.CLUSTER).replaceAll("\\{\\w+}", "anna");
             for (String body : List.of("{}", "{\"name\":\"other\"}")) {
                 TestApiClient.Answer answer = rehearse(write.route().method().name(), path, body);
                 assertThat(answer.status()).as("%s: %s", path, answer.text()).isLessThan(500);
@@ -55,7 +55,10 @@ final class DryRunTest {
 
     @Test
     void aPlanNamesWhatIsCreatedAndRemoved() {
-        assertThat(plan("POST", SELF + "/users", "{\"name\":\"bob\"}").at("/creates/0/name").asString()).isEqualTo("bob");
+        assertThat(plan("POST", SELF + "/users", "{\"name\":\"bob\"}")
+                        .at("/creates/0/name")
+                        .asString())
+                .isEqualTo("bob");
         JsonNode removed = plan("DELETE", ANNA, "").at("/removes/0");
         assertThat(removed.path("kind").asString()).isEqualTo("user");
         assertThat(removed.path("name").asString()).isEqualTo("anna");
@@ -64,16 +67,22 @@ final class DryRunTest {
 
     @Test
     void aPlanShowsOnlyTheFieldsThatChange() {
-        assertThat(plan("PATCH", ANNA, "{\"note\":\"paid\",\"enabled\":true}").at("/updates/0/fields").toString())
+        assertThat(plan("PATCH", ANNA, "{\"note\":\"paid\",\"enabled\":true}")
+                        .at("/updates/0/fields")
+                        .toString())
                 .isEqualTo("[{\"field\":\"note\",\"from\":\"\\\"\\\"\",\"to\":\"\\\"paid\\\"\"}]");
         assertThat(root.get(ANNA).json().path("note").asString()).isEmpty();
     }
 
     @Test
     void aDryRunIsRefusedLikeTheRealWrite() {
-        assertThat(rehearse("POST", SELF + "/users", "{\"name\":\"anna\"}").code()).isEqualTo("already_exists");
-        assertThat(rehearse("PATCH", ANNA, "{\"routes\":[\"nowhere\"]}").code()).isEqualTo(root.patch(ANNA, "{\"routes\":[\"nowhere\"]}").code()).isNotEmpty();
-        assertThat(root.with("If-Match", "\"1\"").delete(ANNA + "?plan=true").status()).isEqualTo(412);
+        assertThat(rehearse("POST", SELF + "/users", "{\"name\":\"anna\"}").code())
+                .isEqualTo("already_exists");
+        assertThat(rehearse("PATCH", ANNA, "{\"routes\":[\"nowhere\"]}").code())
+                .isEqualTo(root.patch(ANNA, "{\"routes\":[\"nowhere\"]}").code())
+                .isNotEmpty();
+        assertThat(root.with("If-Match", "\"1\"").delete(ANNA + "?plan=true").status())
+                .isEqualTo(412);
     }
 
     @Test
@@ -86,12 +95,9 @@ final class DryRunTest {
 
     @Test
     void aDryRunNeitherKeepsNorShowsSecrets() {
-        String server =
-                """
-                {"server":{"host":"192.0.2.1","password":"hunter2","hostKey":"SHA256:%s"}}"""
-                        .formatted("a".repeat(43));
-        String pull =
-                """
+        String server = """
+                {"server":{"host":"192.0.2.1","password":"hunter2","hostKey":"SHA256:%s"}}""".formatted("a".repeat(43));
+        String pull = """
                 {"name":"web","reference":"example.org/web:1","user":"me","password":"hunter2"}""";
         assertThat(plan("POST", SELF + "/nodes", server).toString()).doesNotContain("hunter2");
         rehearse("POST", SELF + "/images:pull", pull);
@@ -103,7 +109,9 @@ final class DryRunTest {
     @Test
     void anActionWithoutACommandIsOnlyDescribed() {
         for (String action : List.of("/mail:test", "/webhook:test", "/time:set")) {
-            assertThat(plan("POST", SELF + action, "{}").path("effects")).as(action).hasSize(1);
+            assertThat(plan("POST", SELF + action, "{}").path("effects"))
+                    .as(action)
+                    .hasSize(1);
         }
     }
 

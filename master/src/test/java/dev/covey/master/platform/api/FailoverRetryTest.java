@@ -29,14 +29,11 @@ final class FailoverRetryTest {
 
     /** The first answer is lost, the second attempt finds no master, the third gets a status. */
     private Optional<ApiResponse> run(boolean repeatable, int status) {
-        return standby.run(
-                repeatable,
-                () ->
-                        switch (++attempts) {
-                            case 1 -> throw new ProblemException(new Problem.Unknown("id"));
-                            case 2 -> Optional.empty();
-                            default -> Optional.of(ApiResponse.json(status, Json.object()));
-                        });
+        return standby.run(repeatable, () -> switch (++attempts) {
+            case 1 -> throw new ProblemException(new Problem.Unknown("id"));
+            case 2 -> Optional.empty();
+            default -> Optional.of(ApiResponse.json(status, Json.object()));
+        });
     }
 
     @Test
@@ -57,15 +54,8 @@ final class FailoverRetryTest {
 
     @Test
     void whatRunsInAnInstanceIsNeverRepeated() {
-        assertThat(
-                        Stream.of(
-                                        "/commands",
-                                        "/commands/7",
-                                        "/console",
-                                        ":restart",
-                                        "/snapshots",
-                                        "")
-                                .filter(FailoverRetryTest::isRepeatable))
+        assertThat(Stream.of("/commands", "/commands/7", "/console", ":restart", "/snapshots", "")
+                        .filter(FailoverRetryTest::isRepeatable))
                 .containsExactly("/snapshots", "");
     }
 
@@ -73,12 +63,7 @@ final class FailoverRetryTest {
         RequestTarget target = RequestTarget.parse("/v1/clusters/self/instances/web" + suffix, "");
         RequestPeer peer = new RequestPeer(InetAddress.getLoopbackAddress(), List.of());
         ApiRequest request =
-                new ApiRequest(
-                        RequestMethod.POST,
-                        target,
-                        _ -> Optional.of("id"),
-                        InputStream::nullInputStream,
-                        peer);
+                new ApiRequest(RequestMethod.POST, target, _ -> Optional.of("id"), InputStream::nullInputStream, peer);
         return new ApiCall(request, Map.of(), Optional.empty(), "id").isRepeatable();
     }
 }

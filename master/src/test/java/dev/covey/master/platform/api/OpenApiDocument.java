@@ -16,8 +16,7 @@ public final class OpenApiDocument {
 
     private static final Pattern VARIABLE = Pattern.compile("\\{([A-Za-z]+)}");
     private static final String ANY_CLUSTER = "/v1/clusters/{name}/{id}";
-    private static final String INTRODUCTION =
-            """
+    private static final String INTRODUCTION = """
             Every path under /v1/clusters/self is also available under /v1/clusters/{name}/{id}, \
             where the id selects this cluster or a linked one. Errors are problem details (RFC 9457) \
             with a stable code. Unknown parameters and fields are refused. With ?plan=true a write \
@@ -37,10 +36,7 @@ public final class OpenApiDocument {
     private ObjectNode build(List<ApiEndpoint> endpoints) {
         ObjectNode document = Json.object();
         document.put("openapi", "3.1.0");
-        document.putObject("info")
-                .put("title", "Covey")
-                .put("version", "1")
-                .put("description", INTRODUCTION);
+        document.putObject("info").put("title", "Covey").put("version", "1").put("description", INTRODUCTION);
         ObjectNode paths = document.putObject("paths");
         endpoints.stream()
                 .filter(endpoint -> !endpoint.doc().has(EndpointDoc.Trait.FOR_NODES))
@@ -49,17 +45,13 @@ public final class OpenApiDocument {
         components.set("schemas", schemas.all());
         ObjectNode schemes = components.putObject("securitySchemes");
         schemes.putObject("token").put("type", "http").put("scheme", "bearer");
-        schemes.putObject("session")
-                .put("type", "apiKey")
-                .put("in", "cookie")
-                .put("name", "covey_session");
+        schemes.putObject("session").put("type", "apiKey").put("in", "cookie").put("name", "covey_session");
         return document;
     }
 
     private void operation(ObjectNode paths, ApiEndpoint endpoint) {
-        ObjectNode operation =
-                paths.withObjectProperty(endpoint.route().template())
-                        .putObject(endpoint.route().method().name().toLowerCase(Locale.ROOT));
+        ObjectNode operation = paths.withObjectProperty(endpoint.route().template())
+                .putObject(endpoint.route().method().name().toLowerCase(Locale.ROOT));
         EndpointDoc doc = endpoint.doc();
         operation.putArray("tags").add(doc.tag());
         operation.put("summary", doc.summary());
@@ -84,27 +76,24 @@ public final class OpenApiDocument {
     /** Returns a verb and the nouns of the path, such as listUsers or rollbackVolumeSnapshot. */
     private static String id(ApiEndpoint endpoint) {
         String[] parts = endpoint.route().template().split(":");
-        String path =
-                parts[0].equals(ApiEndpoint.SELF)
-                        ? "own-cluster"
-                        : parts[0].replace(ApiEndpoint.SELF, "")
-                                .replace(ANY_CLUSTER, "/cluster")
-                                .replace("/v1/", "/")
-                                .replaceAll("/\\{\\w+}", "#");
+        String path = parts[0].equals(ApiEndpoint.SELF)
+                ? "own-cluster"
+                : parts[0].replace(ApiEndpoint.SELF, "")
+                        .replace(ANY_CLUSTER, "/cluster")
+                        .replace("/v1/", "/")
+                        .replaceAll("/\\{\\w+}", "#");
         RequestMethod method = endpoint.route().method();
         boolean creates = method == RequestMethod.POST && !path.endsWith("#");
-        String verb =
-                switch (method) {
-                    case GET, HEAD -> endpoint.doc().response().list() ? "list" : "get";
-                    case POST -> parts.length > 1 ? parts[1] : creates ? "create" : "sendTo";
-                    case PUT -> "set";
-                    case PATCH -> "update";
-                    default -> "delete";
-                };
-        String nouns =
-                (creates && parts.length == 1 ? path + "#" : path)
-                        .replace("ies#", "y")
-                        .replaceAll("s?#", "");
+        String verb = switch (method) {
+            case GET, HEAD -> endpoint.doc().response().list() ? "list" : "get";
+            case POST -> parts.length > 1 ? parts[1] : creates ? "create" : "sendTo";
+            case PUT -> "set";
+            case PATCH -> "update";
+            default -> "delete";
+        };
+        String nouns = (creates && parts.length == 1 ? path + "#" : path)
+                .replace("ies#", "y")
+                .replaceAll("s?#", "");
         return verb
                 + Pattern.compile("(?:^/?|[/.-])(\\w)")
                         .matcher(nouns)
@@ -146,24 +135,23 @@ public final class OpenApiDocument {
             headers.add(QueryParameter.text("Request-Id", "Makes the write safe to repeat."));
         }
         if (endpoint.doc().has(EndpointDoc.Trait.CONDITIONAL)) {
-            headers.add(QueryParameter.text("If-Match", "Refuses the write with 412 unless the resource has this ETag."));
+            headers.add(
+                    QueryParameter.text("If-Match", "Refuses the write with 412 unless the resource has this ETag."));
         }
         return headers;
     }
 
     private static ObjectNode add(ArrayNode all, String place, QueryParameter parameter) {
-        ObjectNode added =
-                all.addObject()
-                        .put("name", parameter.name())
-                        .put("in", place)
-                        .put("description", parameter.description());
+        ObjectNode added = all.addObject()
+                .put("name", parameter.name())
+                .put("in", place)
+                .put("description", parameter.description());
         added.putObject("schema").put("type", parameter.type().name().toLowerCase(Locale.ROOT));
         return added;
     }
 
     private void answers(ObjectNode answers, EndpointDoc doc) {
-        ObjectNode good =
-                answers.putObject(String.valueOf(doc.status())).put("description", "Done.");
+        ObjectNode good = answers.putObject(String.valueOf(doc.status())).put("description", "Done.");
         if (!doc.response().mediaType().isEmpty()) {
             content(good, doc.response());
         }

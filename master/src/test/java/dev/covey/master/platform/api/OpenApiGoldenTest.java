@@ -20,8 +20,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 final class OpenApiGoldenTest {
-    private static final Path GOLDEN =
-            Path.of(System.getProperty("covey.root", "."), "docs/openapi.json");
+    private static final Path GOLDEN = Path.of(System.getProperty("covey.root", "."), "docs/openapi.json");
 
     private final ApiFixture fixture = new ApiFixture();
     private final List<ApiEndpoint> endpoints = MasterApi.endpoints(fixture.ports());
@@ -54,11 +53,7 @@ final class OpenApiGoldenTest {
         Set<String> documented = new TreeSet<>();
         document.path("paths")
                 .properties()
-                .forEach(
-                        path ->
-                                path.getValue()
-                                        .propertyNames()
-                                        .forEach(m -> documented.add(m + " " + path.getKey())));
+                .forEach(path -> path.getValue().propertyNames().forEach(m -> documented.add(m + " " + path.getKey())));
         assertThat(documented).isEqualTo(routes);
     }
 
@@ -66,8 +61,7 @@ final class OpenApiGoldenTest {
     void everyReferenceLeadsToASchemaAndEverySchemaIsUsed() {
         JsonNode schemas = document.path("components").path("schemas");
         Set<String> used = new TreeSet<>();
-        Matcher references =
-                Pattern.compile("#/components/schemas/([A-Za-z]+)").matcher(Json.text(document));
+        Matcher references = Pattern.compile("#/components/schemas/([A-Za-z]+)").matcher(Json.text(document));
         while (references.find()) {
             used.add(references.group(1));
         }
@@ -79,7 +73,8 @@ final class OpenApiGoldenTest {
         Set<String> undescribed = new TreeSet<>();
         for (JsonNode body : document.findValues("requestBody")) {
             for (String reference : body.findValuesAsString("$ref")) {
-                collectUndescribed(reference, document.at(reference.substring(1)).path("properties"), undescribed);
+                collectUndescribed(
+                        reference, document.at(reference.substring(1)).path("properties"), undescribed);
             }
         }
         assertThat(undescribed).as("add @param tags to their records").isEmpty();
@@ -99,20 +94,10 @@ final class OpenApiGoldenTest {
     void operationIdsAreUnique() {
         Set<String> ids = new TreeSet<>();
         document.path("paths")
-                .forEach(
-                        path ->
-                                path.forEach(
-                                        operation ->
-                                                assertThat(
-                                                                ids.add(
-                                                                        operation
-                                                                                .path("operationId")
-                                                                                .asString()))
-                                                        .as(
-                                                                operation
-                                                                        .path("operationId")
-                                                                        .asString())
-                                                        .isTrue()));
+                .forEach(path -> path.forEach(operation -> assertThat(
+                                ids.add(operation.path("operationId").asString()))
+                        .as(operation.path("operationId").asString())
+                        .isTrue()));
         assertThat(ids).isNotEmpty();
     }
 }

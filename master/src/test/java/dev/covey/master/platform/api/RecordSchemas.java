@@ -36,8 +36,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Generates the API's JSON schemas from its records. Descriptions come from their Javadoc. A record
- * named {@code FooView} becomes the schema {@code Foo}; records with other names are inlined.
+ * Generates the API's JSON schemas from its records. Descriptions come from their Javadoc. A record named
+ * {@code FooView} becomes the schema {@code Foo}; records with other names are inlined.
  */
 final class RecordSchemas {
     private static final Path ROOT = Path.of(System.getProperty("covey.root", "."));
@@ -57,10 +57,9 @@ final class RecordSchemas {
         }
         String name = name(type) + (list ? "List" : "");
         if (!schemas.containsKey(name)) {
-            ObjectNode schema =
-                    list
-                            ? generator(ResourceList.class).generateSchema(ResourceList.class, type)
-                            : generator(type).generateSchema(type);
+            ObjectNode schema = list
+                    ? generator(ResourceList.class).generateSchema(ResourceList.class, type)
+                    : generator(type).generateSchema(type);
             unwrap(schema);
             if (type.isAnnotationPresent(MergePatch.class)) {
                 schema.remove("required");
@@ -74,37 +73,27 @@ final class RecordSchemas {
     }
 
     private static String name(Class<?> type) {
-        return type == NodeMetrics.class
-                ? "Metrics"
-                : type.getSimpleName().replaceFirst("View$", "");
+        return type == NodeMetrics.class ? "Metrics" : type.getSimpleName().replaceFirst("View$", "");
     }
 
     private SchemaGenerator generator(Class<?> root) {
         boolean request = root.getSimpleName().endsWith("Request");
-        var config =
-                new SchemaGeneratorConfigBuilder(
-                                SchemaVersion.DRAFT_2020_12, OptionPreset.PLAIN_JSON)
-                        .with(Option.INLINE_ALL_SCHEMAS, Option.MAP_VALUES_AS_ADDITIONAL_PROPERTIES)
-                        .without(Option.SCHEMA_VERSION_INDICATOR, Option.FLATTENED_OPTIONALS);
+        var config = new SchemaGeneratorConfigBuilder(SchemaVersion.DRAFT_2020_12, OptionPreset.PLAIN_JSON)
+                .with(Option.INLINE_ALL_SCHEMAS, Option.MAP_VALUES_AS_ADDITIONAL_PROPERTIES)
+                .without(Option.SCHEMA_VERSION_INDICATOR, Option.FLATTENED_OPTIONALS);
         config.forTypesInGeneral()
                 .withPropertySorter((_, _) -> 0)
                 .withCustomDefinitionProvider((type, _) -> special(type, root));
         config.forFields()
-                .withPropertyNameOverrideResolver(
-                        field ->
-                                Optional.ofNullable(field.getAnnotation(JsonProperty.class))
-                                        .map(JsonProperty::value)
-                                        .orElse(null))
-                .withTargetTypeOverridesResolver(
-                        field ->
-                                field.getType().isInstanceOf(Optional.class)
-                                        ? field.getType().getTypeParameters()
-                                        : null)
-                .withNullableCheck(
-                        field ->
-                                !field.isFakeContainerItemScope()
-                                        && isA(field, Optional.class)
-                                        && field.getAnnotation(OmittedIfEmpty.class) == null)
+                .withPropertyNameOverrideResolver(field -> Optional.ofNullable(field.getAnnotation(JsonProperty.class))
+                        .map(JsonProperty::value)
+                        .orElse(null))
+                .withTargetTypeOverridesResolver(field -> field.getType().isInstanceOf(Optional.class)
+                        ? field.getType().getTypeParameters()
+                        : null)
+                .withNullableCheck(field -> !field.isFakeContainerItemScope()
+                        && isA(field, Optional.class)
+                        && field.getAnnotation(OmittedIfEmpty.class) == null)
                 .withRequiredCheck(field -> isRequired(field, request))
                 .withInstanceAttributeOverride((schema, field, _) -> annotate(schema, field));
         return new SchemaGenerator(config.build());
@@ -130,9 +119,7 @@ final class RecordSchemas {
         return request
                 ? !isA(field, Optional.class)
                         && !isA(field, Map.class)
-                        && !field.getRawMember()
-                                .getDeclaringClass()
-                                .isAnnotationPresent(MergePatch.class)
+                        && !field.getRawMember().getDeclaringClass().isAnnotationPresent(MergePatch.class)
                 : field.getAnnotation(OmittedIfEmpty.class) == null;
     }
 
@@ -151,9 +138,8 @@ final class RecordSchemas {
         if (range != null) {
             schema.put("minimum", range.min()).put("maximum", range.max());
         }
-        Matcher tag =
-                Pattern.compile("@param " + field.getDeclaredName() + " (.*?)( @param|$)")
-                        .matcher(javadoc(field.getRawMember().getDeclaringClass()));
+        Matcher tag = Pattern.compile("@param " + field.getDeclaredName() + " (.*?)( @param|$)")
+                .matcher(javadoc(field.getRawMember().getDeclaringClass()));
         if (tag.find()) {
             schema.put("description", tag.group(1).replaceAll("\\{@\\w+ ([^}]*)}", "$1"));
         }
@@ -162,18 +148,11 @@ final class RecordSchemas {
     private static String javadoc(Class<?> type) {
         String host = type.getNestHost().getName();
         try {
-            String source =
-                    Files.readString(
-                            ROOT.resolve(
-                                    host.split("\\.")[2],
-                                    "src/main/java",
-                                    host.replace('.', '/') + ".java"));
-            Matcher comment =
-                    Pattern.compile(
-                                    "/\\*\\*((?:[^*]++|\\*(?!/))*+)\\*/[\\w@\\s]*record "
-                                            + type.getSimpleName()
-                                            + "\\b")
-                            .matcher(source);
+            String source = Files.readString(
+                    ROOT.resolve(host.split("\\.")[2], "src/main/java", host.replace('.', '/') + ".java"));
+            Matcher comment = Pattern.compile(
+                            "/\\*\\*((?:[^*]++|\\*(?!/))*+)\\*/[\\w@\\s]*record " + type.getSimpleName() + "\\b")
+                    .matcher(source);
             return comment.find()
                     ? comment.group(1).replaceAll("\\s*\n\\s*\\*?\\s*", " ").strip()
                     : "";
@@ -193,11 +172,10 @@ final class RecordSchemas {
         for (var property : schema.path("properties").properties()) {
             JsonNode value = property.getValue();
             if (value.has(UNWRAPPED)) {
-                JsonNode inner =
-                        value.has("properties")
-                                ? value
-                                : Objects.requireNonNull(
-                                        schemas.get(value.path(UNWRAPPED).asString()));
+                JsonNode inner = value.has("properties")
+                        ? value
+                        : Objects.requireNonNull(
+                                schemas.get(value.path(UNWRAPPED).asString()));
                 inner.path("properties").forEachEntry(properties::putIfAbsent);
                 required.removeIf(name -> name.asString().equals(property.getKey()));
                 required.addAll(inner.path("required").values());

@@ -16,23 +16,22 @@ class ClusterMetricsTest {
     private final ClusterMetrics metrics = new ClusterMetrics();
 
     private static Beat beat(String node, long second, String inbound, Long... users) {
-        NodeMetrics figures =
-                new NodeMetrics(
-                        node,
-                        0.5,
-                        1,
-                        2,
-                        3,
-                        4,
-                        5,
-                        6,
-                        users.length,
-                        START.plusSeconds(second),
-                        Optional.empty(),
-                        List.of(new InboundMetrics(inbound, users.length, 7)),
-                        List.of(),
-                        List.of(),
-                        List.of());
+        NodeMetrics figures = new NodeMetrics(
+                node,
+                0.5,
+                1,
+                2,
+                3,
+                4,
+                5,
+                6,
+                users.length,
+                START.plusSeconds(second),
+                Optional.empty(),
+                List.of(new InboundMetrics(inbound, users.length, 7)),
+                List.of(),
+                List.of(),
+                List.of());
         return new Beat(figures, Set.of(users));
     }
 

@@ -26,10 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * HTTP/2 frame by frame. A browser cancels (RST_STREAM) what it still asked for with each page that
- * it leaves.
- */
+/** HTTP/2 frame by frame. A browser cancels (RST_STREAM) what it still asked for with each page that it leaves. */
 @Timeout(60)
 final class Http2Test {
 
@@ -47,16 +44,15 @@ final class Http2Test {
     private final TaskRunner tasks = new TaskRunner("cancelled");
     private final CountDownLatch finish = new CountDownLatch(1);
     private final CountDownLatch left = new CountDownLatch(1);
-    private final EmbeddedHttpServer server =
-            EmbeddedHttpServer.start(
-                    new EmbeddedHttpServer.Listen(
-                            "127.0.0.1",
-                            0,
-                            Optional.of(tls.server()),
-                            new HttpLimits(8, 16 << 10, 4, PATIENCE, PATIENCE, PATIENCE)),
-                    this::answer,
-                    Clock.system(),
-                    tasks);
+    private final EmbeddedHttpServer server = EmbeddedHttpServer.start(
+            new EmbeddedHttpServer.Listen(
+                    "127.0.0.1",
+                    0,
+                    Optional.of(tls.server()),
+                    new HttpLimits(8, 16 << 10, 4, PATIENCE, PATIENCE, PATIENCE)),
+            this::answer,
+            Clock.system(),
+            tasks);
     private Socket socket;
     private OutputStream out;
     private DataInputStream in;
@@ -216,19 +212,17 @@ final class Http2Test {
         "priority, 2, 1, 5",
         "unknown, 99, 0, 0"
     })
-    void aFloodOfFramesEndsTheConnection(String name, int type, int stream, int bytes)
-            throws IOException {
+    void aFloodOfFramesEndsTheConnection(String name, int type, int stream, int bytes) throws IOException {
         if (name.endsWith("continuation")) {
             send(HEADERS, END_STREAM, 1, new byte[] {(byte) 0x82});
         } else {
             get(1, "/held");
         }
-        assertThatThrownBy(
-                        () -> {
-                            for (int i = 0; i < 1_000_000; i++) {
-                                send(type, 0, stream, new byte[bytes]);
-                            }
-                        })
+        assertThatThrownBy(() -> {
+                    for (int i = 0; i < 1_000_000; i++) {
+                        send(type, 0, stream, new byte[bytes]);
+                    }
+                })
                 .isInstanceOf(IOException.class);
     }
 
@@ -239,14 +233,13 @@ final class Http2Test {
             awaitEnd(stream);
         }
         send(HEADERS, END_HEADERS, 41, header("/held?anonymous").toByteArray());
-        assertThatThrownBy(
-                        () -> {
-                            for (int i = 0; i < 20; i++) {
-                                send(DATA, 0, 41, new byte[1]);
-                            }
-                            get(43, "/quick?anonymous");
-                            awaitEnd(43);
-                        })
+        assertThatThrownBy(() -> {
+                    for (int i = 0; i < 20; i++) {
+                        send(DATA, 0, 41, new byte[1]);
+                    }
+                    get(43, "/quick?anonymous");
+                    awaitEnd(43);
+                })
                 .isInstanceOf(IOException.class);
     }
 

@@ -34,24 +34,16 @@ final class HttpLimitsTest {
     private static final int ROOM = 32;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final HttpLimits BOUNDS =
-            new HttpLimits(
-                    ROOM,
-                    16 << 10,
-                    8,
-                    PATIENCE.multipliedBy(10),
-                    PATIENCE.multipliedBy(10),
-                    PATIENCE);
+            new HttpLimits(ROOM, 16 << 10, 8, PATIENCE.multipliedBy(10), PATIENCE.multipliedBy(10), PATIENCE);
 
     private final TestTls tls = new TestTls();
     private final FakeClock clock = new FakeClock();
     private final TaskRunner tasks = new TaskRunner("crowd");
-    private final EmbeddedHttpServer server =
-            EmbeddedHttpServer.start(
-                    new EmbeddedHttpServer.Listen(
-                            "127.0.0.1", 0, Optional.of(tls.server()), BOUNDS),
-                    this::answer,
-                    clock,
-                    tasks);
+    private final EmbeddedHttpServer server = EmbeddedHttpServer.start(
+            new EmbeddedHttpServer.Listen("127.0.0.1", 0, Optional.of(tls.server()), BOUNDS),
+            this::answer,
+            clock,
+            tasks);
     private final CountDownLatch finish = new CountDownLatch(1);
     private final List<Socket> opened = new ArrayList<>();
 
@@ -85,14 +77,12 @@ final class HttpLimitsTest {
         if (request.target().path().equals("/")) {
             return ApiResponse.of(200, "text/plain", bytes("well"));
         }
-        return ApiResponse.stream(
-                "text/plain",
-                out -> {
-                    out.write(bytes("begun"));
-                    out.flush();
-                    awaitFinish();
-                    out.write(bytes("done"));
-                });
+        return ApiResponse.stream("text/plain", out -> {
+            out.write(bytes("begun"));
+            out.flush();
+            awaitFinish();
+            out.write(bytes("done"));
+        });
     }
 
     private void awaitFinish() {
@@ -150,9 +140,7 @@ final class HttpLimitsTest {
                 assertThat(ask(visitor(1), "/")).startsWith("HTTP/1.1 200");
             }
         }
-        await("the first that said nothing is sent away")
-                .atMost(PATIENCE)
-                .until(() -> ended(first));
+        await("the first that said nothing is sent away").atMost(PATIENCE).until(() -> ended(first));
         finish.countDown();
         assertThat(read(served)).contains("done");
     }
@@ -208,23 +196,17 @@ final class HttpLimitsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "GET / HTTP/1.1\r\nHo",
-                "POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 9\r\n\r\n1"
-            })
+    @ValueSource(strings = {"GET / HTTP/1.1\r\nHo", "POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 9\r\n\r\n1"})
     void anUnfinishedRequestHasADeadlineButAnEventStreamHasNone(String begun) throws IOException {
         Socket events = visitor(1);
         assertThat(ask(events, "/events?login")).contains("begun");
         Socket handshake = silent(1);
         Socket slow = visitor(1);
         slow.getOutputStream().write(bytes(begun));
-        await().atMost(PATIENCE.dividedBy(2))
-                .until(
-                        () -> {
-                            clock.advance(BOUNDS.readTimeout());
-                            return ended(slow) && ended(handshake);
-                        });
+        await().atMost(PATIENCE.dividedBy(2)).until(() -> {
+            clock.advance(BOUNDS.readTimeout());
+            return ended(slow) && ended(handshake);
+        });
         finish.countDown();
         assertThat(read(events)).contains("done");
     }

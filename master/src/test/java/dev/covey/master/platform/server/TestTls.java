@@ -30,17 +30,11 @@ final class TestTls {
 
     SSLContext server() {
         P256Key key = P256Key.generate();
-        CertificateTemplate order =
-                new CertificateTemplate(
-                        PeerName.server("crowd", "m1"),
-                        key.publicKey(),
-                        Set.of(),
-                        Set.of("127.0.0.1"),
-                        Duration.ofHours(1));
+        CertificateTemplate order = new CertificateTemplate(
+                PeerName.server("crowd", "m1"), key.publicKey(), Set.of(), Set.of("127.0.0.1"), Duration.ofHours(1));
         var leaf = authority.issue(order, Instant.now(), IdGenerator.secure()::secret);
         return TlsContexts.context(
-                new ReloadingKeyManager(
-                        new ReloadableCredentials(new TlsCredentials(key.privateKey(), leaf))),
+                new ReloadingKeyManager(new ReloadableCredentials(new TlsCredentials(key.privateKey(), leaf))),
                 new HttpsTrustManager(
                         () -> trusted,
                         Set.of(PeerName.Kind.NODE),
@@ -50,12 +44,9 @@ final class TestTls {
 
     Socket client(Socket plain, String protocol) throws IOException {
         SSLContext context =
-                TlsContexts.context(
-                        null, HttpsTrustManager.ofServers(() -> trusted, InstantSource.system()));
+                TlsContexts.context(null, HttpsTrustManager.ofServers(() -> trusted, InstantSource.system()));
         SSLSocket socket =
-                (SSLSocket)
-                        context.getSocketFactory()
-                                .createSocket(plain, "127.0.0.1", plain.getPort(), true);
+                (SSLSocket) context.getSocketFactory().createSocket(plain, "127.0.0.1", plain.getPort(), true);
         var parameters = socket.getSSLParameters();
         parameters.setApplicationProtocols(new String[] {protocol});
         socket.setSSLParameters(parameters);

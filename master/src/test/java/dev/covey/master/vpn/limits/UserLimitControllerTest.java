@@ -36,26 +36,23 @@ class UserLimitControllerTest {
         bench.seed.change(
                 Type.USER,
                 "u",
-                s ->
-                        new UserSpec(
-                                s.number(),
-                                enabled,
-                                limit,
-                                offset,
-                                expiresAt,
-                                s.routes(),
-                                s.note(),
-                                s.credential(),
-                                s.subscription(),
-                                s.subscriptionHash()));
+                s -> new UserSpec(
+                        s.number(),
+                        enabled,
+                        limit,
+                        offset,
+                        expiresAt,
+                        s.routes(),
+                        s.note(),
+                        s.credential(),
+                        s.subscription(),
+                        s.subscriptionHash()));
         bench.settle();
     }
 
     private void counted(long bytes) {
         UsageCounter counter = new UsageCounter(0, bytes, bytes);
-        bench.seed.commit(
-                new TransactionBuilder(bench.store.view())
-                        .put(UsageCounter.row(1), Json.bytes(counter)));
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).put(UsageCounter.row(1), Json.bytes(counter)));
         bench.settle();
     }
 

@@ -45,9 +45,7 @@ class BalanceTest {
     }
 
     private Map<Long, String> servers() {
-        return LongStream.rangeClosed(1, USERS)
-                .boxed()
-                .collect(Collectors.toMap(u -> u, this::server));
+        return LongStream.rangeClosed(1, USERS).boxed().collect(Collectors.toMap(u -> u, this::server));
     }
 
     @Test
@@ -72,12 +70,11 @@ class BalanceTest {
         carry(5, 5, 5);
 
         assertThat(relieved.values()).contains("2", "3").doesNotContain("1");
-        before.forEach(
-                (user, server) -> {
-                    if (!server.equals("1")) {
-                        assertThat(relieved).containsEntry(user, server);
-                    }
-                });
+        before.forEach((user, server) -> {
+            if (!server.equals("1")) {
+                assertThat(relieved).containsEntry(user, server);
+            }
+        });
         assertThat(servers()).isEqualTo(before);
     }
 

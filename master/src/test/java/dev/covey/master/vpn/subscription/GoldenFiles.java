@@ -10,10 +10,8 @@ import java.nio.file.Path;
 /** Expected outputs in files; {@code -Drewrite=true} writes them again. */
 public final class GoldenFiles {
 
-    private static final Path FOLDER =
-            Path.of(
-                    System.getProperty("covey.root", ".."),
-                    "master/src/test/resources/dev/covey/master/vpn/subscription");
+    private static final Path FOLDER = Path.of(
+            System.getProperty("covey.root", ".."), "master/src/test/resources/dev/covey/master/vpn/subscription");
 
     private GoldenFiles() {}
 

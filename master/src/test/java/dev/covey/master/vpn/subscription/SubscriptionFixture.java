@@ -51,23 +51,18 @@ public final class SubscriptionFixture {
     public final FakeClock clock = new FakeClock();
 
     /** What is tested. */
-    public final SubscriptionService subscriptions =
-            new SubscriptionService(
-                    store::view,
-                    (row, secret) -> ResourceSeeder.open(secret),
-                    clock,
-                    new RoutingSnapshotCache(telemetry, clock, "m1"));
+    public final SubscriptionService subscriptions = new SubscriptionService(
+            store::view,
+            (row, secret) -> ResourceSeeder.open(secret),
+            clock,
+            new RoutingSnapshotCache(telemetry, clock, "m1"));
 
     /** With a cluster and the master {@code m1}. */
     public SubscriptionFixture() {
         seed.create(
                 "village",
                 OwnClusterSpec.initial("")
-                        .withSettings(
-                                "Village VPN",
-                                "https://example.com/?a=ü",
-                                Optional.empty(),
-                                Optional.empty()));
+                        .withSettings("Village VPN", "https://example.com/?a=ü", Optional.empty(), Optional.empty()));
         seed.node("m1", NodeRole.MASTER);
     }
 
@@ -85,18 +80,17 @@ public final class SubscriptionFixture {
 
     /** An inbound that is active. */
     public SubscriptionFixture inbound(String id, String name, String node, String route) {
-        InboundSpec spec =
-                new InboundSpec(
-                        node,
-                        route,
-                        InboundSpec.Protocol.VLESS_REALITY,
-                        443,
-                        "www.example.com",
-                        false,
-                        ResourceSeeder.sealed("key"),
-                        PUBLIC_KEY,
-                        List.of("0123456789abcdef"),
-                        List.of());
+        InboundSpec spec = new InboundSpec(
+                node,
+                route,
+                InboundSpec.Protocol.VLESS_REALITY,
+                443,
+                "www.example.com",
+                false,
+                ResourceSeeder.sealed("key"),
+                PUBLIC_KEY,
+                List.of("0123456789abcdef"),
+                List.of());
         ResourceMeta meta = ResourceMeta.first(id, name, clock.instant());
         seed.commit(new TransactionBuilder(store.view()).create(meta, spec));
         return inbound(id, InboundStatus.State.ACTIVE);
@@ -124,8 +118,7 @@ public final class SubscriptionFixture {
     }
 
     /** A user. */
-    public SubscriptionFixture user(
-            long number, long limit, Optional<Instant> expiresAt, String... routes) {
+    public SubscriptionFixture user(long number, long limit, Optional<Instant> expiresAt, String... routes) {
         String id = "user-" + number;
         String hash = BearerTokens.hash(token(number));
         TransactionBuilder builder = new TransactionBuilder(store.view());
@@ -166,23 +159,22 @@ public final class SubscriptionFixture {
 
     /** A node tells how much its users' traffic is. */
     public SubscriptionFixture carries(String node, long bytesPerSecond) {
-        NodeMetrics figures =
-                new NodeMetrics(
-                        node,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        clock.instant(),
-                        Optional.empty(),
-                        List.of(new InboundMetrics("any", 0, bytesPerSecond)),
-                        List.of(),
-                        List.of(),
-                        List.of());
+        NodeMetrics figures = new NodeMetrics(
+                node,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                clock.instant(),
+                Optional.empty(),
+                List.of(new InboundMetrics("any", 0, bytesPerSecond)),
+                List.of(),
+                List.of(),
+                List.of());
         telemetry.update(new Beat(figures, Set.of()));
         return this;
     }
@@ -198,8 +190,7 @@ public final class SubscriptionFixture {
     }
 
     private SubscriptionResponse get(long number, Optional<String> format) {
-        return subscriptions.answer(
-                new SubscriptionRequest(token(number), format, Optional.empty(), Optional.empty()));
+        return subscriptions.answer(new SubscriptionRequest(token(number), format, Optional.empty(), Optional.empty()));
     }
 
     /** The share links that a user is given. */

@@ -22,10 +22,9 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Measures how many subscriptions are answered a second, without HTTP: {@code main USERS THREADS
- * SECONDS}. Each request is of a random user, the secrets are really sealed, and every hundredth
- * request follows a commit. Prints one line a format, with the processor time of one request, which
- * other work on the machine does not change; asserts nothing.
+ * Measures how many subscriptions are answered a second, without HTTP: {@code main USERS THREADS SECONDS}. Each request
+ * is of a random user, the secrets are really sealed, and every hundredth request follows a commit. Prints one line a
+ * format, with the processor time of one request, which other work on the machine does not change; asserts nothing.
  */
 public final class SubscriptionRate {
     private static final int BATCH = 30;
@@ -40,12 +39,11 @@ public final class SubscriptionRate {
         this.users = users;
         RandomSource random = RandomSource.of(new SecureRandom());
         this.sealer = new SecretSealer(SealKeys.generate(random), random);
-        this.subscriptions =
-                new SubscriptionService(
-                        fixture.store::view,
-                        sealer::openText,
-                        Instant::now,
-                        new RoutingSnapshotCache(new ClusterMetrics(), Clock.system(), "m1"));
+        this.subscriptions = new SubscriptionService(
+                fixture.store::view,
+                sealer::openText,
+                Instant::now,
+                new RoutingSnapshotCache(new ClusterMetrics(), Clock.system(), "m1"));
     }
 
     /** Runs. */
@@ -84,18 +82,17 @@ public final class SubscriptionRate {
         String id = "user-" + number;
         String row = "r/user/" + id;
         String hash = BearerTokens.hash(SubscriptionFixture.token(number));
-        UserSpec spec =
-                new UserSpec(
-                        number,
-                        true,
-                        100_000_000_000L,
-                        0,
-                        Optional.of(Instant.parse("2100-01-01T00:00:00Z")),
-                        List.of(),
-                        "",
-                        sealer.seal(row, SubscriptionFixture.credential(number)),
-                        sealer.seal(row, SubscriptionFixture.token(number)),
-                        hash);
+        UserSpec spec = new UserSpec(
+                number,
+                true,
+                100_000_000_000L,
+                0,
+                Optional.of(Instant.parse("2100-01-01T00:00:00Z")),
+                List.of(),
+                "",
+                sealer.seal(row, SubscriptionFixture.credential(number)),
+                sealer.seal(row, SubscriptionFixture.token(number)),
+                hash);
         builder.create(ResourceMeta.first(id, id, Instant.EPOCH), spec);
         builder.put("x/sub/" + hash, Json.utf8(id));
     }
@@ -107,13 +104,11 @@ public final class SubscriptionRate {
         CountDownLatch done = new CountDownLatch(threads);
         for (int t = 0; t < threads; t++) {
             int thread = t;
-            Thread.ofPlatform()
-                    .start(
-                            () -> {
-                                times[thread] = ask(format, new Random(thread), end);
-                                worked[thread] = THREADS.getCurrentThreadCpuTime();
-                                done.countDown();
-                            });
+            Thread.ofPlatform().start(() -> {
+                times[thread] = ask(format, new Random(thread), end);
+                worked[thread] = THREADS.getCurrentThreadCpuTime();
+                done.countDown();
+            });
         }
         done.await();
         long[] all = Arrays.stream(times).flatMapToLong(Arrays::stream).sorted().toArray();
@@ -147,20 +142,14 @@ public final class SubscriptionRate {
     }
 
     private void ask(String format, long number) {
-        SubscriptionResponse response =
-                subscriptions.answer(
-                        new SubscriptionRequest(
-                                SubscriptionFixture.token(number),
-                                Optional.of(format),
-                                Optional.empty(),
-                                Optional.empty()));
+        SubscriptionResponse response = subscriptions.answer(new SubscriptionRequest(
+                SubscriptionFixture.token(number), Optional.of(format), Optional.empty(), Optional.empty()));
         if (response.status() != 200) {
             throw new IllegalStateException("status " + response.status());
         }
     }
 
     private void commit() {
-        fixture.seed.commit(
-                new TransactionBuilder(fixture.store.view()).put("c/0", Json.utf8("{}")));
+        fixture.seed.commit(new TransactionBuilder(fixture.store.view()).put("c/0", Json.utf8("{}")));
     }
 }

@@ -32,8 +32,7 @@ class SubscriptionServiceTest {
     private SubscriptionFixture twoRoutes() {
         fixture.worker("w1").worker("w2");
         fixture.seed.route("a").route("b");
-        return fixture.inbound("i1", "🇩🇪 Berlin", "w1", "a")
-                .inbound("i2", "🇫🇮 Oulu", "w2", "b");
+        return fixture.inbound("i1", "🇩🇪 Berlin", "w1", "a").inbound("i2", "🇫🇮 Oulu", "w2", "b");
     }
 
     private static List<String> names(List<String> links) {
@@ -54,16 +53,15 @@ class SubscriptionServiceTest {
         fixture.seed.change(
                 Type.NODE,
                 "w1",
-                was ->
-                        new NodeSpec(
-                                was.roles(),
-                                "",
-                                List.of(link),
-                                link.address(),
-                                was.ports(),
-                                was.keyPin(),
-                                was.availability(),
-                                1000));
+                was -> new NodeSpec(
+                        was.roles(),
+                        "",
+                        List.of(link),
+                        link.address(),
+                        was.ports(),
+                        was.keyPin(),
+                        was.availability(),
+                        1000));
 
         assertThat(names(fixture.links(1))).containsExactly("🇩🇪 Berlin", "🇩🇪 Berlin (IPv6)");
         assertThat(fixture.links(1))
@@ -90,10 +88,7 @@ class SubscriptionServiceTest {
     void aDeadInboundIsLeftOutUntilItLives() {
         twoRoutes().user(1);
         for (InboundStatus.State dead :
-                Set.of(
-                        InboundStatus.State.PENDING,
-                        InboundStatus.State.FAILED,
-                        InboundStatus.State.UNAVAILABLE)) {
+                Set.of(InboundStatus.State.PENDING, InboundStatus.State.FAILED, InboundStatus.State.UNAVAILABLE)) {
             fixture.inbound("i1", dead);
             assertThat(names(fixture.links(1))).as("%s", dead).containsExactly("🇫🇮 Oulu");
         }
@@ -114,8 +109,7 @@ class SubscriptionServiceTest {
     void anInboundOfADrainedNodeIsLeftOut() {
         twoRoutes().user(1);
 
-        fixture.seed.change(
-                Type.NODE, "w2", n -> n.withAvailability(NodeSpec.Availability.DRAINED));
+        fixture.seed.change(Type.NODE, "w2", n -> n.withAvailability(NodeSpec.Availability.DRAINED));
 
         assertThat(names(fixture.links(1))).containsExactly("🇩🇪 Berlin");
     }
@@ -157,10 +151,7 @@ class SubscriptionServiceTest {
     void whoGetsNoServerIsToldWhy(String state, String notice) {
         twoRoutes();
         boolean expires = state.equals("expired");
-        fixture.user(
-                1,
-                1000,
-                Optional.of(fixture.clock.instant().plus(Duration.ofHours(expires ? 1 : 99))));
+        fixture.user(1, 1000, Optional.of(fixture.clock.instant().plus(Duration.ofHours(expires ? 1 : 99))));
         fixture.clock.advance(Duration.ofHours(1));
         if (state.equals("limited")) {
             fixture.counted(1, 400, 600, 1000);
@@ -204,18 +195,13 @@ class SubscriptionServiceTest {
         Map<String, String> headers = fixture.get(1).headers();
 
         assertThat(headers)
-                .containsEntry(
-                        "Subscription-Userinfo",
-                        "upload=200; download=600; total=10000; expire=1893456060")
+                .containsEntry("Subscription-Userinfo", "upload=200; download=600; total=10000; expire=1893456060")
                 .containsEntry("Profile-Title", "base64:VmlsbGFnZSBWUE4=")
                 .containsEntry("Profile-Update-Interval", "1")
                 .containsEntry("Support-Url", "https://example.com/?a=%C3%BC")
+                .containsEntry("Profile-Web-Page-Url", "https://m1.example:8443/sub/" + SubscriptionFixture.token(1))
                 .containsEntry(
-                        "Profile-Web-Page-Url",
-                        "https://m1.example:8443/sub/" + SubscriptionFixture.token(1))
-                .containsEntry(
-                        "Content-Disposition",
-                        "attachment; filename=\"user-1.txt\"; filename*=UTF-8''user-1.txt")
+                        "Content-Disposition", "attachment; filename=\"user-1.txt\"; filename*=UTF-8''user-1.txt")
                 .containsEntry("Cache-Control", "no-store");
     }
 
@@ -245,8 +231,7 @@ class SubscriptionServiceTest {
 
         byte[] plain = Base64.getDecoder().decode(fixture.get(1).body());
 
-        assertThat(new String(plain, StandardCharsets.UTF_8).lines().toList())
-                .isEqualTo(fixture.links(1));
+        assertThat(new String(plain, StandardCharsets.UTF_8).lines().toList()).isEqualTo(fixture.links(1));
     }
 
     static Stream<String> hostile() {
@@ -275,20 +260,12 @@ class SubscriptionServiceTest {
     @Test
     void whoeverHasNoTokenLearnsNothing() {
         twoRoutes().user(1);
-        hostile()
-                .forEach(
-                        token -> {
-                            SubscriptionResponse response =
-                                    fixture.subscriptions.answer(
-                                            new SubscriptionRequest(
-                                                    token,
-                                                    Optional.of("nonsense"),
-                                                    Optional.of("text/html"),
-                                                    Optional.empty()));
-                            assertThat(response.status()).isEqualTo(404);
-                            assertThat(SubscriptionFixture.text(response))
-                                    .isEqualTo("Not found.\n");
-                        });
+        hostile().forEach(token -> {
+            SubscriptionResponse response = fixture.subscriptions.answer(new SubscriptionRequest(
+                    token, Optional.of("nonsense"), Optional.of("text/html"), Optional.empty()));
+            assertThat(response.status()).isEqualTo(404);
+            assertThat(SubscriptionFixture.text(response)).isEqualTo("Not found.\n");
+        });
     }
 
     @Test
@@ -329,9 +306,8 @@ class SubscriptionServiceTest {
 
         assertThat(response.status()).isEqualTo(400);
         assertThat(SubscriptionFixture.text(response))
-                .isEqualTo(
-                        "Expected format to be one of base64, links, sing-box, sing-box-tun, xray,"
-                                + " mihomo, html.\n");
+                .isEqualTo("Expected format to be one of base64, links, sing-box, sing-box-tun, xray,"
+                        + " mihomo, html.\n");
     }
 
     @ParameterizedTest
@@ -339,21 +315,18 @@ class SubscriptionServiceTest {
     void hostileApplicationsGetLinks(String agent) {
         twoRoutes().user(1);
 
-        SubscriptionResponse response =
-                fixture.subscriptions.answer(
-                        new SubscriptionRequest(
-                                SubscriptionFixture.token(1),
-                                Optional.empty(),
-                                Optional.of("*/*\u0000" + agent.replace("text/html", "")),
-                                Optional.of(agent)));
+        SubscriptionResponse response = fixture.subscriptions.answer(new SubscriptionRequest(
+                SubscriptionFixture.token(1),
+                Optional.empty(),
+                Optional.of("*/*\u0000" + agent.replace("text/html", "")),
+                Optional.of(agent)));
 
         assertThat(response.status()).isEqualTo(200);
         assertThat(response.body()).isEqualTo(fixture.get(1).body());
     }
 
     static Stream<String> agents() {
-        return Stream.of(
-                "", "\u0000", "a".repeat(1 << 20), "clas".repeat(1 << 16), "((((((*", "🙂");
+        return Stream.of("", "\u0000", "a".repeat(1 << 20), "clas".repeat(1 << 16), "((((((*", "🙂");
     }
 
     @Test
@@ -363,8 +336,7 @@ class SubscriptionServiceTest {
 
         UserLinks links = fixture.subscriptions.links(fixture.found(1));
 
-        assertThat(links.subscriptionUrl())
-                .isEqualTo("https://m1.example:8443/sub/" + SubscriptionFixture.token(1));
+        assertThat(links.subscriptionUrl()).isEqualTo("https://m1.example:8443/sub/" + SubscriptionFixture.token(1));
         assertThat(links.links())
                 .extracting(UserLinks.Link::route, UserLinks.Link::name)
                 .containsExactly(

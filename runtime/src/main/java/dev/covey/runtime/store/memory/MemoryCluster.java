@@ -23,10 +23,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Simulates a replicated store for tests, which control elections, partitions and commits step by
- * step. There is no leader at first. Proposals are committed and applied immediately on all
- * reachable members, unless {@link #hold} was called. Callbacks run on the calling thread after
- * each step. Thread-safe.
+ * Simulates a replicated store for tests, which control elections, partitions and commits step by step. There is no
+ * leader at first. Proposals are committed and applied immediately on all reachable members, unless {@link #hold} was
+ * called. Callbacks run on the calling thread after each step. Thread-safe.
  */
 public final class MemoryCluster {
 
@@ -69,12 +68,11 @@ public final class MemoryCluster {
 
     /** Adds an empty, non-voting member, which is partitioned until healed. */
     public void add(String name) {
-        step(
-                () -> {
-                    MemoryReplica replica = new MemoryReplica(name, executor);
-                    replica.cut = true;
-                    return replicas.putIfAbsent(name, replica);
-                });
+        step(() -> {
+            MemoryReplica replica = new MemoryReplica(name, executor);
+            replica.cut = true;
+            return replicas.putIfAbsent(name, replica);
+        });
     }
 
     /** Sets the voters; initially all members vote. */
@@ -93,25 +91,24 @@ public final class MemoryCluster {
     }
 
     /**
-     * Makes a member the leader in a new term and proposes its claim. The old leader's pending
-     * proposals survive only if it is reachable.
+     * Makes a member the leader in a new term and proposes its claim. The old leader's pending proposals survive only
+     * if it is reachable.
      *
      * @throws IllegalStateException if the member cannot reach a majority
      */
     public void elect(String name) {
-        act(
-                () -> {
-                    MemoryReplica next = replica(name);
-                    if (next.cut || !hasMajority()) {
-                        throw new IllegalStateException(name + " cannot reach a majority");
-                    }
-                    pending.removeIf(this::strandIfCut);
-                    term++;
-                    leader = Optional.of(name);
-                    reached().forEach(this::bringUpToDate);
-                    pending.add(new LogProposal(name, term, null));
-                    commitUnlessHeld();
-                });
+        act(() -> {
+            MemoryReplica next = replica(name);
+            if (next.cut || !hasMajority()) {
+                throw new IllegalStateException(name + " cannot reach a majority");
+            }
+            pending.removeIf(this::strandIfCut);
+            term++;
+            leader = Optional.of(name);
+            reached().forEach(this::bringUpToDate);
+            pending.add(new LogProposal(name, term, null));
+            commitUnlessHeld();
+        });
     }
 
     private boolean strandIfCut(LogProposal proposal) {
@@ -120,29 +117,27 @@ public final class MemoryCluster {
 
     /** Leaves the members that can be reached without a leader, until the next is elected. */
     public void depose() {
-        act(
-                () -> {
-                    leader = Optional.empty();
-                    term++;
-                    reached().forEach(this::bringUpToDate);
-                });
+        act(() -> {
+            leader = Optional.empty();
+            term++;
+            reached().forEach(this::bringUpToDate);
+        });
     }
 
     /**
-     * Restarts a member, which forgets the leader until it hears from the others. If it was the
-     * leader, there is none until the next election.
+     * Restarts a member, which forgets the leader until it hears from the others. If it was the leader, there is none
+     * until the next election.
      */
     public void restart(String name) {
-        act(
-                () -> {
-                    MemoryReplica replica = replica(name);
-                    if (leader.equals(Optional.of(name))) {
-                        depose();
-                    }
-                    replica.learn(replica.term, Optional.empty());
+        act(() -> {
+            MemoryReplica replica = replica(name);
+            if (leader.equals(Optional.of(name))) {
+                depose();
+            }
+            replica.learn(replica.term, Optional.empty());
 
-                    outbox.add(replica.standings::changed);
-                });
+            outbox.add(replica.standings::changed);
+        });
     }
 
     /** Cuts a member off from the others; if it leads, it does not know that it no longer can. */
@@ -151,49 +146,43 @@ public final class MemoryCluster {
     }
 
     /**
-     * Lets a member reach the others again: it learns who leads and catches up, and what it had
-     * proposed in an outdated term is answered with unknown.
+     * Lets a member reach the others again: it learns who leads and catches up, and what it had proposed in an outdated
+     * term is answered with unknown.
      */
     public void heal(String name) {
-        act(
-                () -> {
-                    MemoryReplica replica = replica(name);
-                    replica.cut = false;
-                    List<LogProposal> own =
-                            stranded.stream().filter(e -> e.proposer.equals(name)).toList();
-                    stranded.removeAll(own);
-                    for (LogProposal proposal : own) {
-                        if (proposal.term == term) {
-                            pending.add(proposal);
-                        } else if (!proposal.told) {
-                            tell(proposal, proposal.unknown());
-                        }
-                    }
-                    bringUpToDate(replica);
-                    commitUnlessHeld();
-                });
+        act(() -> {
+            MemoryReplica replica = replica(name);
+            replica.cut = false;
+            List<LogProposal> own =
+                    stranded.stream().filter(e -> e.proposer.equals(name)).toList();
+            stranded.removeAll(own);
+            for (LogProposal proposal : own) {
+                if (proposal.term == term) {
+                    pending.add(proposal);
+                } else if (!proposal.told) {
+                    tell(proposal, proposal.unknown());
+                }
+            }
+            bringUpToDate(replica);
+            commitUnlessHeld();
+        });
     }
 
     /** Forces a recovery with one member and the given state; members healed later copy it. */
     public void forceRecovery(String name, KeySpace state) {
-        act(
-                () -> {
-                    dropPending();
-                    committed = state;
-                    voters = Set.of(name);
-                    replicas.values().forEach(replica -> replica.cut = !replica.name.equals(name));
-                    bringUpToDate(replica(name));
-                    restart(name);
-                });
+        act(() -> {
+            dropPending();
+            committed = state;
+            voters = Set.of(name);
+            replicas.values().forEach(replica -> replica.cut = !replica.name.equals(name));
+            bringUpToDate(replica(name));
+            restart(name);
+        });
     }
 
     /** Begins the next incarnation on all members, as a restore does. Elect a leader next. */
     public void renew() {
-        step(
-                () ->
-                        committed =
-                                StoreIncarnation.next(
-                                        committed, StoreIncarnation.of(committed) + 1));
+        step(() -> committed = StoreIncarnation.next(committed, StoreIncarnation.of(committed) + 1));
     }
 
     /** Suspends automatic commits. */
@@ -203,11 +192,10 @@ public final class MemoryCluster {
 
     /** Commits all pending proposals and resumes automatic commits. */
     public void release() {
-        act(
-                () -> {
-                    held = false;
-                    commitUnlessHeld();
-                });
+        act(() -> {
+            held = false;
+            commitUnlessHeld();
+        });
     }
 
     /** Commits the next proposal that waits; returns false if there is none or no majority. */
@@ -222,26 +210,17 @@ public final class MemoryCluster {
 
     /** Discards all pending proposals and reports their outcome as unknown. */
     public void dropPending() {
-        act(
-                () -> {
-                    pending.stream()
-                            .filter(proposal -> !proposal.told)
-                            .forEach(proposal -> tell(proposal, proposal.unknown()));
-                    pending.clear();
-                });
+        act(() -> {
+            pending.stream().filter(proposal -> !proposal.told).forEach(proposal -> tell(proposal, proposal.unknown()));
+            pending.clear();
+        });
     }
 
-    /**
-     * Times out a member's pending proposals with an unknown outcome. They may still commit later.
-     */
+    /** Times out a member's pending proposals with an unknown outcome. They may still commit later. */
     public void expire(String name) {
-        act(
-                () ->
-                        Stream.concat(pending.stream(), stranded.stream())
-                                .filter(
-                                        proposal ->
-                                                proposal.proposer.equals(name) && !proposal.told)
-                                .forEach(proposal -> tell(proposal, proposal.unknown())));
+        act(() -> Stream.concat(pending.stream(), stranded.stream())
+                .filter(proposal -> proposal.proposer.equals(name) && !proposal.told)
+                .forEach(proposal -> tell(proposal, proposal.unknown())));
     }
 
     /** Reports the outcome of the next {@code count} committed proposals as unknown. */
@@ -253,8 +232,7 @@ public final class MemoryCluster {
         return step(() -> enqueue(replica, transaction));
     }
 
-    private CompletionStage<CommitOutcome> enqueue(
-            MemoryReplica replica, StoreTransaction transaction) {
+    private CompletionStage<CommitOutcome> enqueue(MemoryReplica replica, StoreTransaction transaction) {
         Optional<LeaderClaim> claim = replica.claim();
         if (claim.isEmpty()) {
             return CompletableFuture.completedStage(new CommitOutcome.NotLeader(replica.leader));
@@ -287,10 +265,9 @@ public final class MemoryCluster {
         committed = next.orElse(committed);
         reached().forEach(this::bringUpToDate);
         if (proposal.write != null && !proposal.told) {
-            CommitOutcome outcome =
-                    next.isPresent()
-                            ? new CommitOutcome.Done(committed.revision(), false)
-                            : proposal.write.explainFailure(committed);
+            CommitOutcome outcome = next.isPresent()
+                    ? new CommitOutcome.Done(committed.revision(), false)
+                    : proposal.write.explainFailure(committed);
             tell(proposal, answersToLose > 0 ? proposal.unknown() : outcome);
             answersToLose = Math.max(0, answersToLose - 1);
         }
@@ -311,24 +288,21 @@ public final class MemoryCluster {
     }
 
     CompletionStage<Void> confirmedLeader(MemoryReplica replica) {
-        return step(
-                () ->
-                        leader.equals(Optional.of(replica.name)) && replica.standing().isActive()
-                                ? confirmed(replica)
-                                : unavailable(replica.name + " does not lead"));
+        return step(() ->
+                leader.equals(Optional.of(replica.name)) && replica.standing().isActive()
+                        ? confirmed(replica)
+                        : unavailable(replica.name + " does not lead"));
     }
 
     CompletionStage<Void> confirmed(MemoryReplica replica) {
-        return step(
-                () -> {
-                    boolean led =
-                            leader.map(this::replica)
-                                    .filter(r -> !r.cut && r.standing().isActive())
-                                    .isPresent();
-                    return led && !replica.cut && hasMajority()
-                            ? CompletableFuture.<Void>completedStage(null)
-                            : unavailable("no leader, or no majority");
-                });
+        return step(() -> {
+            boolean led = leader.map(this::replica)
+                    .filter(r -> !r.cut && r.standing().isActive())
+                    .isPresent();
+            return led && !replica.cut && hasMajority()
+                    ? CompletableFuture.<Void>completedStage(null)
+                    : unavailable("no leader, or no majority");
+        });
     }
 
     private static CompletionStage<Void> unavailable(String why) {
@@ -352,11 +326,10 @@ public final class MemoryCluster {
     }
 
     private void act(Runnable action) {
-        step(
-                () -> {
-                    action.run();
-                    return null;
-                });
+        step(() -> {
+            action.run();
+            return null;
+        });
     }
 
     /** Runs an action under the lock, then runs the callbacks that it queued. */

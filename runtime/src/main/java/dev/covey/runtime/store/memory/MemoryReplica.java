@@ -34,13 +34,9 @@ final class MemoryReplica {
     void learn(long newTerm, Optional<String> newLeader) {
         term = newTerm;
         leader = newLeader;
-        LeadershipState.Role other =
-                leader.isEmpty() ? LeadershipState.Role.NONE : LeadershipState.Role.FOLLOWER;
-        state =
-                new LeadershipState(
-                        leads() ? LeadershipState.Role.LEADER : other,
-                        claim().map(LeaderClaim::epoch),
-                        leader);
+        LeadershipState.Role other = leader.isEmpty() ? LeadershipState.Role.NONE : LeadershipState.Role.FOLLOWER;
+        state = new LeadershipState(
+                leads() ? LeadershipState.Role.LEADER : other, claim().map(LeaderClaim::epoch), leader);
     }
 
     private boolean leads() {

@@ -14,10 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/**
- * The in-memory {@link Store} of one member of a {@link MemoryCluster}, for tests and simulations.
- * Thread-safe.
- */
+/** The in-memory {@link Store} of one member of a {@link MemoryCluster}, for tests and simulations. Thread-safe. */
 public final class MemoryStore implements Store, StoreLeadership {
 
     private final MemoryCluster cluster;

@@ -34,28 +34,21 @@ class MemoryClusterTest {
     private final Store b = cluster.store("b");
     private final Store c = cluster.store("c");
 
-    private static CompletableFuture<CommitOutcome> commit(
-            Store store, StoreTransaction transaction) {
+    private static CompletableFuture<CommitOutcome> commit(Store store, StoreTransaction transaction) {
         return store.commit(transaction).toCompletableFuture();
     }
 
     @Test
     void nobodyLeadsUntilSomebodyIsElected() {
         assertThat(a.leadership().leadershipState()).isEqualTo(LeadershipState.NONE);
-        assertThat(get(a.commit(change(put("k", "1")))))
-                .isEqualTo(new CommitOutcome.NotLeader(Optional.empty()));
+        assertThat(get(a.commit(change(put("k", "1"))))).isEqualTo(new CommitOutcome.NotLeader(Optional.empty()));
         assertThatThrownBy(() -> get(a.confirmedView())).isInstanceOf(UnavailableException.class);
         cluster.elect("a");
         assertThat(a.leadership().leadershipState())
-                .isEqualTo(
-                        new LeadershipState(
-                                LeadershipState.Role.LEADER,
-                                Optional.of(new Epoch(1, 1)),
-                                Optional.of("a")));
+                .isEqualTo(new LeadershipState(
+                        LeadershipState.Role.LEADER, Optional.of(new Epoch(1, 1)), Optional.of("a")));
         assertThat(b.leadership().leadershipState())
-                .isEqualTo(
-                        new LeadershipState(
-                                LeadershipState.Role.FOLLOWER, Optional.empty(), Optional.of("a")));
+                .isEqualTo(new LeadershipState(LeadershipState.Role.FOLLOWER, Optional.empty(), Optional.of("a")));
         done(a, put("k", "1"));
     }
 
@@ -65,8 +58,7 @@ class MemoryClusterTest {
         cluster.elect("a");
         assertThat(a.leadership().leadershipState().role()).isEqualTo(LeadershipState.Role.LEADER);
         assertThat(a.leadership().leadershipState().isActive()).isFalse();
-        assertThatThrownBy(() -> get(a.leadership().confirm()))
-                .isInstanceOf(UnavailableException.class);
+        assertThatThrownBy(() -> get(a.leadership().confirm())).isInstanceOf(UnavailableException.class);
         cluster.commitNext();
         assertThat(a.leadership().leadershipState().epoch()).contains(new Epoch(1, 1));
         get(a.leadership().confirm());
@@ -77,7 +69,8 @@ class MemoryClusterTest {
         cluster.elect("a");
         Epoch old = a.leadership().leadershipState().epoch().orElseThrow();
         cluster.cut("a");
-        CompletableFuture<CommitOutcome> lost = commit(a, change(put("k", "old")).under(old));
+        CompletableFuture<CommitOutcome> lost =
+                commit(a, change(put("k", "old")).under(old));
         assertThat(lost).isNotDone();
         assertThatThrownBy(() -> get(a.confirmedView())).isInstanceOf(UnavailableException.class);
         cluster.elect("b");
@@ -86,8 +79,7 @@ class MemoryClusterTest {
         assertThat(text(a.view(), "k")).isEmpty();
         cluster.heal("a");
         assertThat(lost).isCompletedWithValue(new CommitOutcome.Unknown(Optional.empty()));
-        assertThat(a.leadership().leadershipState().role())
-                .isEqualTo(LeadershipState.Role.FOLLOWER);
+        assertThat(a.leadership().leadershipState().role()).isEqualTo(LeadershipState.Role.FOLLOWER);
         assertThat(text(a.view(), "k")).isEqualTo("new");
         assertThat(refused(b, change(put("k", "late")).under(old)))
                 .isEqualTo(new StoreRefusal.StaleEpoch(Optional.of(new Epoch(1, 2))));
@@ -169,8 +161,7 @@ class MemoryClusterTest {
         cluster.cut("c");
         CompletableFuture<CommitOutcome> waiting = commit(a, change(put("k", "2")));
         assertThat(waiting).isNotDone();
-        assertThatThrownBy(() -> get(a.leadership().confirm()))
-                .isInstanceOf(UnavailableException.class);
+        assertThatThrownBy(() -> get(a.leadership().confirm())).isInstanceOf(UnavailableException.class);
         assertThatThrownBy(() -> cluster.elect("a")).isInstanceOf(IllegalStateException.class);
         assertThat(text(a.view(), "k")).isEqualTo("1");
         cluster.heal("c");
@@ -216,16 +207,13 @@ class MemoryClusterTest {
     void aWatcherMayWriteAndIsNotNested() {
         cluster.elect("a");
         List<Long> seen = new ArrayList<>();
-        a.watch(
-                0,
-                "",
-                batch -> {
-                    long revision = ((WatchBatch.Changes) batch).revision();
-                    if (revision < 10) {
-                        assertThat(commit(a, change(put("k", "" + revision)))).isCompleted();
-                    }
-                    seen.add(revision);
-                });
+        a.watch(0, "", batch -> {
+            long revision = ((WatchBatch.Changes) batch).revision();
+            if (revision < 10) {
+                assertThat(commit(a, change(put("k", "" + revision)))).isCompleted();
+            }
+            seen.add(revision);
+        });
         done(a, put("k", "first"));
         assertThat(seen).containsExactly(3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L);
     }
@@ -234,15 +222,12 @@ class MemoryClusterTest {
     void aWatcherThatFailsIsCutOffAndHarmsNobody() {
         cluster.elect("a");
         RecordingWatcher watcher = new RecordingWatcher();
-        a.watch(
-                0,
-                "",
-                batch -> {
-                    watcher.accept(batch);
-                    if (batch instanceof WatchBatch.Changes) {
-                        throw new IllegalStateException("broken");
-                    }
-                });
+        a.watch(0, "", batch -> {
+            watcher.accept(batch);
+            if (batch instanceof WatchBatch.Changes) {
+                throw new IllegalStateException("broken");
+            }
+        });
         long revision = done(a, put("k", "1"));
         done(a, put("k", "2"));
         assertThat(watcher.batches()).hasSize(2);

@@ -30,17 +30,11 @@ public record InboundCandidate(
 
     /** Creates a candidate that has one address. */
     public InboundCandidate(
-            String inbound,
-            String node,
-            String name,
-            InboundEndpoint target,
-            int coefficientMilli,
-            boolean live) {
+            String inbound, String node, String name, InboundEndpoint target, int coefficientMilli, boolean live) {
         this(inbound, node, name, target, coefficientMilli, live, Optional.empty());
     }
 
-    static InboundCandidate of(
-            Resource<InboundSpec, InboundStatus> inbound, Resource<NodeSpec, NodeStatus> node) {
+    static InboundCandidate of(Resource<InboundSpec, InboundStatus> inbound, Resource<NodeSpec, NodeStatus> node) {
         return new InboundCandidate(
                 inbound.id(),
                 node.id(),
@@ -62,12 +56,16 @@ public record InboundCandidate(
     }
 
     private static boolean serves(Resource<InboundSpec, InboundStatus> inbound) {
-        return inbound.status().filter(s -> s.state() == InboundStatus.State.ACTIVE).isPresent();
+        return inbound.status()
+                .filter(s -> s.state() == InboundStatus.State.ACTIVE)
+                .isPresent();
     }
 
     private static boolean carries(Resource<NodeSpec, NodeStatus> node) {
         return node.spec().worker()
                 && node.spec().availability() == NodeSpec.Availability.ACTIVE
-                && node.status().filter(s -> s.state() == NodeStatus.State.READY).isPresent();
+                && node.status()
+                        .filter(s -> s.state() == NodeStatus.State.READY)
+                        .isPresent();
     }
 }

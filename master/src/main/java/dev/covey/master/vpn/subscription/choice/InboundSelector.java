@@ -27,15 +27,14 @@ public final class InboundSelector {
     }
 
     /**
-     * Picks the first inbound that is not busy in a per-user order (rendezvous hashing, Thaler and
-     * Ravishankar 1998). Displaced users spread evenly, and no one else moves.
+     * Picks the first inbound that is not busy in a per-user order (rendezvous hashing, Thaler and Ravishankar 1998).
+     * Displaced users spread evenly, and no one else moves.
      */
-    private static Optional<InboundCandidate> leastLoaded(
-            List<InboundCandidate> live, long number, Set<String> busy) {
-        Comparator<InboundCandidate> order =
-                Comparator.<InboundCandidate, Boolean>comparing(c -> !busy.contains(c.inbound()))
-                        .thenComparingLong(c -> score(number, c.inbound()))
-                        .thenComparing(InboundCandidate::inbound);
+    private static Optional<InboundCandidate> leastLoaded(List<InboundCandidate> live, long number, Set<String> busy) {
+        Comparator<InboundCandidate> order = Comparator.<InboundCandidate, Boolean>comparing(
+                        c -> !busy.contains(c.inbound()))
+                .thenComparingLong(c -> score(number, c.inbound()))
+                .thenComparing(InboundCandidate::inbound);
         return live.stream().max(order);
     }
 

@@ -23,8 +23,7 @@ import java.util.stream.Stream;
  * @param masters those of the masters that are not lost
  * @param workers those of the workers, by public address
  */
-public record LinkOrigins(
-        String primary, boolean stable, List<String> masters, Map<String, String> workers) {
+public record LinkOrigins(String primary, boolean stable, List<String> masters, Map<String, String> workers) {
 
     private static final int HTTPS = 443;
     private static final int MAX_ALTERNATIVES = 4;
@@ -38,26 +37,23 @@ public record LinkOrigins(
     /** Reads the origins for the master {@code self}, or for another master if that one is gone. */
     static LinkOrigins of(Resources resources, String self) {
         List<Resource<NodeSpec, NodeStatus>> nodes = resources.list(Type.NODE);
-        List<NodeSpec> masters =
-                nodes.stream()
-                        .filter(node -> node.spec().master() && !isLost(node))
-                        .map(Resource::spec)
-                        .toList();
+        List<NodeSpec> masters = nodes.stream()
+                .filter(node -> node.spec().master() && !isLost(node))
+                .map(Resource::spec)
+                .toList();
         Map<String, String> workers = new HashMap<>();
         nodes.stream()
                 .map(Resource::spec)
                 .filter(NodeSpec::worker)
                 .forEach(node -> workers.putIfAbsent(node.publicAddress(), origin(node)));
-        Optional<NodeSpec> own =
-                resources
-                        .get(Type.NODE, self)
-                        .map(Resource::spec)
-                        .or(() -> masters.stream().findFirst());
-        StableAddress address =
-                resources
-                        .ownCluster()
-                        .map(cluster -> cluster.spec().stableAddress())
-                        .orElse(StableAddress.NONE);
+        Optional<NodeSpec> own = resources
+                .get(Type.NODE, self)
+                .map(Resource::spec)
+                .or(() -> masters.stream().findFirst());
+        StableAddress address = resources
+                .ownCluster()
+                .map(cluster -> cluster.spec().stableAddress())
+                .orElse(StableAddress.NONE);
         Optional<String> stable = own.flatMap(master -> stableOrigin(address, master));
         return new LinkOrigins(
                 stable.or(() -> own.map(LinkOrigins::origin)).orElse(""),
@@ -72,8 +68,7 @@ public record LinkOrigins(
      * @param knownHosts the servers in the user's profile; no other worker is revealed
      */
     public List<String> alternatives(List<String> knownHosts) {
-        Stream<String> known =
-                knownHosts.stream().flatMap(host -> Stream.ofNullable(workers.get(host)));
+        Stream<String> known = knownHosts.stream().flatMap(host -> Stream.ofNullable(workers.get(host)));
         return Stream.concat(masters.stream(), known)
                 .filter(origin -> !origin.equals(primary))
                 .distinct()
@@ -81,24 +76,20 @@ public record LinkOrigins(
                 .toList();
     }
 
-    /**
-     * An IP address never replaces a name, because public certificates are valid only for names.
-     */
+    /** An IP address never replaces a name, because public certificates are valid only for names. */
     private static Optional<String> stableOrigin(StableAddress address, NodeSpec master) {
         List<HostPort> all = address.endpoints(master.ports().https());
         return all.stream()
                 .filter(hostPort -> !IpAddress.is(hostPort.host()))
                 .findFirst()
-                .or(
-                        () ->
-                                all.stream()
-                                        .findFirst()
-                                        .filter(_ -> IpAddress.is(master.publicAddress())))
+                .or(() -> all.stream().findFirst().filter(_ -> IpAddress.is(master.publicAddress())))
                 .map(hostPort -> origin(hostPort.host(), hostPort.port()));
     }
 
     private static boolean isLost(Resource<NodeSpec, NodeStatus> node) {
-        return node.status().filter(status -> status.state() == NodeStatus.State.LOST).isPresent();
+        return node.status()
+                .filter(status -> status.state() == NodeStatus.State.LOST)
+                .isPresent();
     }
 
     private static String origin(NodeSpec node) {

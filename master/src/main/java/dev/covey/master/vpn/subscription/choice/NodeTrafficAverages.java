@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Averages each node's VPN traffic over two minutes, so that short bursts do not move users. Load
- * is per node, because its inbounds share one uplink. Single-use; not thread-safe.
+ * Averages each node's VPN traffic over two minutes, so that short bursts do not move users. Load is per node, because
+ * its inbounds share one uplink. Single-use; not thread-safe.
  */
 final class NodeTrafficAverages {
 
@@ -26,9 +26,7 @@ final class NodeTrafficAverages {
 
     /** Returns the node's bytes per second times its coefficient; 0 without metrics. */
     double of(InboundCandidate candidate) {
-        return nodes.computeIfAbsent(candidate.node(), this::mean)
-                * candidate.coefficientMilli()
-                / 1000;
+        return nodes.computeIfAbsent(candidate.node(), this::mean) * candidate.coefficientMilli() / 1000;
     }
 
     private double mean(String node) {
@@ -45,6 +43,8 @@ final class NodeTrafficAverages {
     }
 
     private static long bytesPerSecond(NodeMetrics figures) {
-        return figures.inbounds().stream().mapToLong(InboundMetrics::bytesPerSecond).sum();
+        return figures.inbounds().stream()
+                .mapToLong(InboundMetrics::bytesPerSecond)
+                .sum();
     }
 }

@@ -7,10 +7,9 @@ import java.util.Set;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Detects overloaded inbounds of least-loaded routes, so that subscriptions avoid them (consistent
- * hashing with bounded loads; Mirrokni, Thorup, Zadimoghaddam 2018). To prevent flapping, an
- * inbound becomes busy above {@link #ABOVE} times its route's mean load and recovers below {@link
- * #UNTIL} times.
+ * Detects overloaded inbounds of least-loaded routes, so that subscriptions avoid them (consistent hashing with bounded
+ * loads; Mirrokni, Thorup, Zadimoghaddam 2018). To prevent flapping, an inbound becomes busy above {@link #ABOVE} times
+ * its route's mean load and recovers below {@link #UNTIL} times.
  */
 final class OverloadDetector {
 
@@ -31,11 +30,11 @@ final class OverloadDetector {
      * @param before the previous result
      * @param load an inbound's load in weighted bytes per second
      */
-    static Set<String> of(
-            List<RoutePool> pools, Set<String> before, ToDoubleFunction<InboundCandidate> load) {
+    static Set<String> of(List<RoutePool> pools, Set<String> before, ToDoubleFunction<InboundCandidate> load) {
         Set<String> busy = new HashSet<>();
         for (RoutePool pool : pools) {
-            if (pool.algorithm() == RouteSpec.Algorithm.LEAST_LOADED && pool.live().size() > 1) {
+            if (pool.algorithm() == RouteSpec.Algorithm.LEAST_LOADED
+                    && pool.live().size() > 1) {
                 add(busy, pool.live(), before, load);
             }
         }

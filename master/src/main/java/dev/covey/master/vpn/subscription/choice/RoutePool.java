@@ -24,11 +24,7 @@ public record RoutePool(
         live = List.copyOf(live);
     }
 
-    static RoutePool of(
-            String route,
-            String name,
-            RouteSpec.Algorithm algorithm,
-            List<InboundCandidate> candidates) {
+    static RoutePool of(String route, String name, RouteSpec.Algorithm algorithm, List<InboundCandidate> candidates) {
         return new RoutePool(
                 route,
                 name,

@@ -14,22 +14,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the current routing snapshot. The topology follows every commit, but is built again only
- * when one of its rows has changed; the loads are read once a second. Safe from any thread.
+ * Caches the current routing snapshot. The topology follows every commit, but is built again only when one of its rows
+ * has changed; the loads are read once a second. Safe from any thread.
  */
 public final class RoutingSnapshotCache {
 
     private static final Duration LOADS_LAST = Duration.ofSeconds(1);
 
     /** The key prefixes that the topology depends on. */
-    private static final List<String> SOURCES =
-            List.of(
-                    Key.specPrefix(Kind.CLUSTER),
-                    Key.specPrefix(Kind.NODE),
-                    Key.statusPrefix(Kind.NODE),
-                    Key.specPrefix(Kind.INBOUND),
-                    Key.statusPrefix(Kind.INBOUND),
-                    Key.specPrefix(Kind.ROUTE));
+    private static final List<String> SOURCES = List.of(
+            Key.specPrefix(Kind.CLUSTER),
+            Key.specPrefix(Kind.NODE),
+            Key.statusPrefix(Kind.NODE),
+            Key.specPrefix(Kind.INBOUND),
+            Key.statusPrefix(Kind.INBOUND),
+            Key.specPrefix(Kind.ROUTE));
 
     private final ClusterMetrics metrics;
     private final Clock clock;
@@ -97,19 +96,12 @@ public final class RoutingSnapshotCache {
 
     private Kept weigh(VpnTopology topology, long revision, Set<String> busyBefore) {
         long nanos = clock.nanos();
-        Set<String> busy =
-                OverloadDetector.of(
-                        topology.pools(), busyBefore, new NodeTrafficAverages(metrics)::of);
+        Set<String> busy = OverloadDetector.of(topology.pools(), busyBefore, new NodeTrafficAverages(metrics)::of);
         return new Kept(new RoutingSnapshot(topology, busy), revision, nanos);
     }
 
     private static boolean unchanged(StoreView view, long since) {
         return since <= view.revision()
-                && SOURCES.stream()
-                        .allMatch(
-                                prefix ->
-                                        view.holds(
-                                                new CommitCondition.PrefixUnchanged(
-                                                        prefix, since)));
+                && SOURCES.stream().allMatch(prefix -> view.holds(new CommitCondition.PrefixUnchanged(prefix, since)));
     }
 }

@@ -24,8 +24,7 @@ import java.util.Optional;
  * @param origins where the cluster answers users
  * @param pools all routes, ordered by name
  */
-public record VpnTopology(
-        String title, String supportUrl, LinkOrigins origins, List<RoutePool> pools) {
+public record VpnTopology(String title, String supportUrl, LinkOrigins origins, List<RoutePool> pools) {
 
     /** Copies the list. */
     public VpnTopology {
@@ -48,19 +47,10 @@ public record VpnTopology(
                         .add(InboundCandidate.of(inbound, node));
             }
         }
-        List<RoutePool> pools =
-                resources.list(Type.ROUTE).stream()
-                        .map(
-                                r ->
-                                        RoutePool.of(
-                                                r.id(),
-                                                r.name(),
-                                                r.spec().algorithm(),
-                                                byRoute.getOrDefault(r.id(), List.of())))
-                        .sorted(
-                                Comparator.comparing(RoutePool::name)
-                                        .thenComparing(RoutePool::route))
-                        .toList();
+        List<RoutePool> pools = resources.list(Type.ROUTE).stream()
+                .map(r -> RoutePool.of(r.id(), r.name(), r.spec().algorithm(), byRoute.getOrDefault(r.id(), List.of())))
+                .sorted(Comparator.comparing(RoutePool::name).thenComparing(RoutePool::route))
+                .toList();
         Optional<Resource<OwnClusterSpec, ClusterStatus>> cluster = resources.ownCluster();
         return new VpnTopology(
                 cluster.map(VpnTopology::title).orElse("Covey"),

@@ -11,8 +11,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Renders a subscription as a Mihomo configuration. It is JSON, of which YAML 1.2 is a superset
- * (yaml.org, 1.2), so no second way of quoting names can go wrong.
+ * Renders a subscription as a Mihomo configuration. It is JSON, of which YAML 1.2 is a superset (yaml.org, 1.2), so no
+ * second way of quoting names can go wrong.
  */
 final class MihomoFormatter {
 
@@ -39,9 +39,7 @@ final class MihomoFormatter {
         if (entries.getFirst() instanceof Server) {
             choices.add(UniqueEntryNames.FASTEST);
             ObjectNode fastest =
-                    groups.addObject()
-                            .put("name", UniqueEntryNames.FASTEST)
-                            .put("type", "url-test");
+                    groups.addObject().put("name", UniqueEntryNames.FASTEST).put("type", "url-test");
             fastest.put("url", TEST).put("interval", TEST_SECONDS);
             ArrayNode tested = fastest.putArray("proxies");
             entries.forEach(entry -> tested.add(entry.name()));
@@ -52,7 +50,8 @@ final class MihomoFormatter {
     private static void proxy(ObjectNode proxy, ProfileEntry entry) {
         switch (entry) {
             case Server server -> server(proxy, server);
-            case Notice _ -> proxy.put("type", "socks5").put("server", "127.0.0.1").put("port", 1);
+            case Notice _ ->
+                proxy.put("type", "socks5").put("server", "127.0.0.1").put("port", 1);
         }
     }
 
@@ -68,8 +67,6 @@ final class MihomoFormatter {
                 .put("tls", true)
                 .put("servername", endpoint.serverName())
                 .put("client-fingerprint", InboundEndpoint.FINGERPRINT);
-        proxy.putObject("reality-opts")
-                .put("public-key", endpoint.publicKey())
-                .put("short-id", endpoint.shortId());
+        proxy.putObject("reality-opts").put("public-key", endpoint.publicKey()).put("short-id", endpoint.shortId());
     }
 }

@@ -20,21 +20,18 @@ public sealed interface RequestedFormat {
     record Application(Pattern start, SubscriptionFormat format) {}
 
     /** The first match wins; unlisted apps get share links. */
-    List<Application> APPLICATIONS =
-            List.of(
-                    application("SFA|SFI|SFM|SFT", SubscriptionFormat.SING_BOX_TUN),
-                    application("sing-box|karing|hiddify", SubscriptionFormat.SING_BOX),
-                    application(
-                            "clash-verge|clash[-.]?meta|clashmeta|flclash|mihomo|murge"
-                                    + "|koala-clash|stash|clash",
-                            SubscriptionFormat.MIHOMO));
+    List<Application> APPLICATIONS = List.of(
+            application("SFA|SFI|SFM|SFT", SubscriptionFormat.SING_BOX_TUN),
+            application("sing-box|karing|hiddify", SubscriptionFormat.SING_BOX),
+            application(
+                    "clash-verge|clash[-.]?meta|clashmeta|flclash|mihomo|murge" + "|koala-clash|stash|clash",
+                    SubscriptionFormat.MIHOMO));
 
     /**
-     * Negotiates the format from the {@code format} parameter, then {@code Accept}, then {@code
-     * User-Agent}. Empty if the parameter is unknown.
+     * Negotiates the format from the {@code format} parameter, then {@code Accept}, then {@code User-Agent}. Empty if
+     * the parameter is unknown.
      */
-    static Optional<RequestedFormat> of(
-            Optional<String> format, Optional<String> accept, Optional<String> userAgent) {
+    static Optional<RequestedFormat> of(Optional<String> format, Optional<String> accept, Optional<String> userAgent) {
         if (format.isPresent()) {
             return format.get().equals(PAGE)
                     ? Optional.of(new Page())
@@ -44,13 +41,11 @@ public sealed interface RequestedFormat {
             return Optional.of(new Page());
         }
         String agent = userAgent.orElse("");
-        return Optional.of(
-                new File(
-                        APPLICATIONS.stream()
-                                .filter(a -> a.start().matcher(agent).lookingAt())
-                                .map(Application::format)
-                                .findFirst()
-                                .orElse(SubscriptionFormat.BASE64)));
+        return Optional.of(new File(APPLICATIONS.stream()
+                .filter(a -> a.start().matcher(agent).lookingAt())
+                .map(Application::format)
+                .findFirst()
+                .orElse(SubscriptionFormat.BASE64)));
     }
 
     private static Application application(String start, SubscriptionFormat format) {

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Links of the form {@code vless://UUID@HOST:PORT?PARAMETERS#NAME}, as XTLS describes them in the
- * VMessAEAD / VLESS share link standard.
+ * Links of the form {@code vless://UUID@HOST:PORT?PARAMETERS#NAME}, as XTLS describes them in the VMessAEAD / VLESS
+ * share link standard.
  */
 public final class ShareLinks {
 
@@ -25,10 +25,7 @@ public final class ShareLinks {
         return switch (entry) {
             case Server server -> link(server);
             case Notice notice ->
-                    "vless://"
-                            + NOBODY
-                            + "@127.0.0.1:1?encryption=none&security=none&type=tcp#"
-                            + encoded(notice.name());
+                "vless://" + NOBODY + "@127.0.0.1:1?encryption=none&security=none&type=tcp#" + encoded(notice.name());
         };
     }
 

@@ -11,9 +11,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Renders a subscription as a configuration for sing-box 1.12 or later. Proxy mode listens on
- * 127.0.0.1:2080 for SOCKS and HTTP and needs no privileges. Tunnel mode also captures all device
- * traffic except to private addresses.
+ * Renders a subscription as a configuration for sing-box 1.12 or later. Proxy mode listens on 127.0.0.1:2080 for SOCKS
+ * and HTTP and needs no privileges. Tunnel mode also captures all device traffic except to private addresses.
  */
 final class SingBoxFormatter {
 
@@ -75,17 +74,12 @@ final class SingBoxFormatter {
 
     private static void outbounds(ObjectNode config, List<ProfileEntry> entries) {
         ArrayNode outbounds = config.putArray("outbounds");
-        ObjectNode choice =
-                outbounds.addObject().put("type", "selector").put("tag", UniqueEntryNames.CHOICE);
+        ObjectNode choice = outbounds.addObject().put("type", "selector").put("tag", UniqueEntryNames.CHOICE);
         ArrayNode choices = choice.putArray("outbounds");
         if (entries.getFirst() instanceof Server) {
             choices.add(UniqueEntryNames.FASTEST);
             choice.put("default", UniqueEntryNames.FASTEST);
-            ObjectNode fastest =
-                    outbounds
-                            .addObject()
-                            .put("type", "urltest")
-                            .put("tag", UniqueEntryNames.FASTEST);
+            ObjectNode fastest = outbounds.addObject().put("type", "urltest").put("tag", UniqueEntryNames.FASTEST);
             ArrayNode tested = fastest.putArray("outbounds");
             entries.forEach(entry -> tested.add(entry.name()));
         }
@@ -100,10 +94,10 @@ final class SingBoxFormatter {
         switch (entry) {
             case Server server -> server(outbound, server);
             case Notice notice ->
-                    outbound.put("type", "socks")
-                            .put("tag", notice.name())
-                            .put("server", "127.0.0.1")
-                            .put("server_port", 1);
+                outbound.put("type", "socks")
+                        .put("tag", notice.name())
+                        .put("server", "127.0.0.1")
+                        .put("server_port", 1);
         }
     }
 

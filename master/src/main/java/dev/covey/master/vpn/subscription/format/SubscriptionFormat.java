@@ -63,7 +63,9 @@ public enum SubscriptionFormat {
 
     /** Parses a format name, ignoring case and hyphens. */
     public static Optional<SubscriptionFormat> of(String word) {
-        return Arrays.stream(values()).filter(f -> plain(f.word).equals(plain(word))).findFirst();
+        return Arrays.stream(values())
+                .filter(f -> plain(f.word).equals(plain(word)))
+                .findFirst();
     }
 
     private static String plain(String word) {
@@ -72,8 +74,6 @@ public enum SubscriptionFormat {
 
     /** Returns all format names, for error messages. */
     public static String words() {
-        return Arrays.stream(values())
-                .map(SubscriptionFormat::word)
-                .collect(Collectors.joining(", "));
+        return Arrays.stream(values()).map(SubscriptionFormat::word).collect(Collectors.joining(", "));
     }
 }

@@ -11,8 +11,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Renders a subscription as an array of Xray configurations, one per entry, named in {@code
- * remarks}. Each listens on 127.0.0.1:10808 for SOCKS and HTTP and sends all traffic to its server.
+ * Renders a subscription as an array of Xray configurations, one per entry, named in {@code remarks}. Each listens on
+ * 127.0.0.1:10808 for SOCKS and HTTP and sends all traffic to its server.
  */
 final class XrayFormatter {
 
@@ -48,13 +48,12 @@ final class XrayFormatter {
 
     private static void server(ObjectNode outbound, Server server) {
         InboundEndpoint endpoint = server.target();
-        ObjectNode next =
-                outbound.put("protocol", "vless")
-                        .putObject("settings")
-                        .putArray("vnext")
-                        .addObject()
-                        .put("address", endpoint.host())
-                        .put("port", endpoint.port());
+        ObjectNode next = outbound.put("protocol", "vless")
+                .putObject("settings")
+                .putArray("vnext")
+                .addObject()
+                .put("address", endpoint.host())
+                .put("port", endpoint.port());
         next.putArray("users")
                 .addObject()
                 .put("id", server.credential())

@@ -3,8 +3,7 @@ package dev.covey.master.vpn.subscription.page;
 /** The CSS of the subscription page. */
 final class PageStylesheet {
 
-    static final String SHEET =
-            """
+    static final String SHEET = """
             :root{color-scheme:light dark;--ink:#1b1f24;--soft:#5b6470;--paper:#f6f7f9;\
             --card:#fff;--edge:#d9dee5;--accent:#0b63ce;--warn:#9a3412}
             @media(prefers-color-scheme:dark){:root{--ink:#e8ebef;--soft:#9aa4b1;--paper:#0f1216;\

@@ -18,13 +18,10 @@ import java.util.List;
 public final class SubscriptionPage {
 
     /** The content security policy under which it must be served: its own style, nothing else. */
-    public static final String POLICY =
-            "default-src 'none'; style-src 'sha256-"
-                    + Base64.getEncoder()
-                            .encodeToString(
-                                    Sha256Digests.sha256(
-                                            PageStylesheet.SHEET.getBytes(StandardCharsets.UTF_8)))
-                    + "'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+    public static final String POLICY = "default-src 'none'; style-src 'sha256-"
+            + Base64.getEncoder()
+                    .encodeToString(Sha256Digests.sha256(PageStylesheet.SHEET.getBytes(StandardCharsets.UTF_8)))
+            + "'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
     private SubscriptionPage() {}
 
@@ -34,9 +31,7 @@ public final class SubscriptionPage {
         page.append("<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n");
         page.append("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n");
         page.append("<meta name=\"color-scheme\" content=\"light dark\">\n<title>");
-        page.append(escaped(profile.title()))
-                .append("</title>\n<style>")
-                .append(PageStylesheet.SHEET);
+        page.append(escaped(profile.title())).append("</title>\n<style>").append(PageStylesheet.SHEET);
         page.append("</style>\n</head>\n<body>\n<main>\n");
         head(page, profile);
         if (profile.entries().getFirst() instanceof Notice notice) {

@@ -14,19 +14,14 @@ import java.util.Optional;
  * @param limit in bytes; 0 for none
  * @param expiresAt cluster time; absent for never
  */
-public record AccountSummary(
-        State state, long upload, long download, long limit, Optional<Instant> expiresAt) {
+public record AccountSummary(State state, long upload, long download, long limit, Optional<Instant> expiresAt) {
 
     /** The account at a moment of cluster time. */
     public static AccountSummary of(UserSpec spec, UsageCounter counter, Instant now) {
         long used = counter.used(spec.usedOffsetBytes());
         long upload = share(used, counter);
         return new AccountSummary(
-                state(spec, used, now),
-                upload,
-                used - upload,
-                spec.dataLimitBytes(),
-                spec.expiresAt());
+                state(spec, used, now), upload, used - upload, spec.dataLimitBytes(), spec.expiresAt());
     }
 
     /** Returns the upload part of the weighted usage, using the raw upload ratio. */
@@ -42,9 +37,7 @@ public record AccountSummary(
         if (spec.expiresAt().filter(end -> !now.isBefore(end)).isPresent()) {
             return State.EXPIRED;
         }
-        return spec.dataLimitBytes() > 0 && used >= spec.dataLimitBytes()
-                ? State.LIMITED
-                : State.ACTIVE;
+        return spec.dataLimitBytes() > 0 && used >= spec.dataLimitBytes() ? State.LIMITED : State.ACTIVE;
     }
 
     /** Bytes that count against the limit. */

@@ -11,8 +11,7 @@ import dev.covey.model.NodeSpec;
  * @param publicKey base64url of an X25519 key
  * @param shortId 2-16 hexadecimal digits
  */
-public record InboundEndpoint(
-        String host, int port, String serverName, String publicKey, String shortId) {
+public record InboundEndpoint(String host, int port, String serverName, String publicKey, String shortId) {
 
     /** The TLS fingerprint that clients imitate. */
     public static final String FINGERPRINT = "chrome";

@@ -18,16 +18,7 @@ public final class UniqueEntryNames {
 
     // The first three are ours, the rest have a meaning of their own in Mihomo.
     private static final List<String> RESERVED =
-            List.of(
-                    CHOICE,
-                    FASTEST,
-                    DIRECT,
-                    "DIRECT",
-                    "REJECT",
-                    "REJECT-DROP",
-                    "COMPATIBLE",
-                    "PASS",
-                    "GLOBAL");
+            List.of(CHOICE, FASTEST, DIRECT, "DIRECT", "REJECT", "REJECT-DROP", "COMPATIBLE", "PASS", "GLOBAL");
 
     private final Set<String> taken = new HashSet<>(RESERVED);
 

@@ -13,8 +13,8 @@ public final class QrSvg {
     private QrSvg() {}
 
     /**
-     * A text as an SVG image, dark on light whatever is around it; absent if the text is longer
-     * than a QR code can hold (2,953 bytes).
+     * A text as an SVG image, dark on light whatever is around it; absent if the text is longer than a QR code can hold
+     * (2,953 bytes).
      */
     public static Optional<String> of(String text) {
         try {
@@ -26,8 +26,7 @@ public final class QrSvg {
 
     private static String svg(QrCode code) {
         int side = code.size + 2 * QUIET;
-        return "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\""
-                        .formatted(side, side)
+        return "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\"".formatted(side, side)
                 + " role=\"img\" aria-label=\"QR code\" shape-rendering=\"crispEdges\">"
                 + "<rect width=\"%d\" height=\"%d\" fill=\"#fff\"/>".formatted(side, side)
                 + "<path fill=\"#000\" d=\""

@@ -28,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The last profile that a node relayed for each token, one file each. A file is named after the
- * token's hash and encrypted with a key derived from the token, so the disk reveals neither links
- * nor credentials. Disk failures are logged and cost only the copy. Thread-safe.
+ * The last profile that a node relayed for each token, one file each. A file is named after the token's hash and
+ * encrypted with a key derived from the token, so the disk reveals neither links nor credentials. Disk failures are
+ * logged and cost only the copy. Thread-safe.
  */
 public final class ProfileCache {
 
@@ -74,22 +74,23 @@ public final class ProfileCache {
     /** Returns the copy for a token, unless it is too old or its account has expired since. */
     synchronized Optional<RelayedProfile> get(String token) {
         return read(token, MAX_AGE)
-                .filter(
-                        profile ->
-                                profile.account()
-                                        .expiresAt()
-                                        .map(clock.instant()::isBefore)
-                                        .orElse(true));
+                .filter(profile -> profile.account()
+                        .expiresAt()
+                        .map(clock.instant()::isBefore)
+                        .orElse(true));
     }
 
     synchronized void put(String token, RelayedProfile profile, long revision) {
         String hash = BearerTokens.hash(token);
-        if (read(token, REWRITE_AFTER).filter(old -> givesSameAccess(old, profile)).isPresent()) {
+        if (read(token, REWRITE_AFTER)
+                .filter(old -> givesSameAccess(old, profile))
+                .isPresent()) {
             return;
         }
         try {
             byte[] json = Json.bytes(new SavedProfile(clock.instant(), profile));
-            SecretFile.write(directory.resolve(hash), sealer(token).seal(hash, json).box());
+            SecretFile.write(
+                    directory.resolve(hash), sealer(token).seal(hash, json).box());
             revisions.putLast(hash, revision);
         } catch (ProblemException | IllegalArgumentException e) {
             LOG.warn("Cannot save a subscription: {}", e.getMessage());
@@ -149,10 +150,7 @@ public final class ProfileCache {
 
     /** A token has 142 random bits, so a plain hash is enough to derive a key. */
     private SecretSealer sealer(String token) {
-        var key =
-                new SecretKeySpec(
-                        Sha256Digests.sha256(Json.utf8("covey profile cache " + token)), "AES");
-        return new SecretSealer(
-                new SealKeys(List.of(new SealKeys.SealKey("00000000", key))), random);
+        var key = new SecretKeySpec(Sha256Digests.sha256(Json.utf8("covey profile cache " + token)), "AES");
+        return new SecretSealer(new SealKeys(List.of(new SealKeys.SealKey("00000000", key))), random);
     }
 }

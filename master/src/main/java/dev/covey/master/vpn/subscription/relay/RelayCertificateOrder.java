@@ -16,9 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Decides what the cluster's authority certifies for the HTTPS port of a node that is no master.
- */
+/** Decides what the cluster's authority certifies for the HTTPS port of a node that is no master. */
 public final class RelayCertificateOrder {
 
     private static final Duration LIFE = Duration.ofDays(30);
@@ -26,17 +24,12 @@ public final class RelayCertificateOrder {
     private RelayCertificateOrder() {}
 
     /**
-     * Returns the order for a node's public address. A node chooses that address when it joins, so
-     * one that belongs to a master or an older node is left out: browsers compare nothing but the
-     * host.
+     * Returns the order for a node's public address. A node chooses that address when it joins, so one that belongs to
+     * a master or an older node is left out: browsers compare nothing but the host.
      */
-    public static CertificateTemplate of(
-            Resources resources, String cluster, String node, PublicKey key) {
+    public static CertificateTemplate of(Resources resources, String cluster, String node, PublicKey key) {
         String host = resources.require(Type.NODE, node).spec().publicAddress();
-        Set<String> hosts =
-                reserved(resources, node).anyMatch(other -> isSame(host, other))
-                        ? Set.of()
-                        : Set.of(host);
+        Set<String> hosts = reserved(resources, node).anyMatch(other -> isSame(host, other)) ? Set.of() : Set.of(host);
         boolean address = IpAddress.is(host);
         return new CertificateTemplate(
                 new PeerName(cluster, PeerName.Kind.RELAY, node),
@@ -50,7 +43,8 @@ public final class RelayCertificateOrder {
         List<String> hosts = new ArrayList<>(List.of("localhost", "127.0.0.1", "::1"));
         resources
                 .ownCluster()
-                .ifPresent(cluster -> hosts.addAll(cluster.spec().stableAddress().hosts()));
+                .ifPresent(
+                        cluster -> hosts.addAll(cluster.spec().stableAddress().hosts()));
         Instant joined = resources.require(Type.NODE, self).meta().createdAt();
         for (Resource<NodeSpec, NodeStatus> node : resources.list(Type.NODE)) {
             boolean older = node.meta().createdAt().isBefore(joined);

@@ -60,13 +60,11 @@ public final class RelayProtocol {
         /** Returns the key after verifying that the sender holds it. */
         public PublicKey verifiedKey() {
             List<byte[]> blocks = PemCodec.blocks(signingRequest, LABEL);
-            FieldChecks.that(
-                    blocks.size() == 1, "signingRequest", "one request in PEM", blocks.size());
+            FieldChecks.that(blocks.size() == 1, "signingRequest", "one request in PEM", blocks.size());
             return SigningRequest.read(blocks.getFirst()).key();
         }
     }
 
     /** A chain in PEM, the node's public address, and the cluster's ACME service if it has one. */
-    public record CertificateReply(
-            String chain, String publicAddress, Optional<AcmeSettings> acme) {}
+    public record CertificateReply(String chain, String publicAddress, Optional<AcmeSettings> acme) {}
 }

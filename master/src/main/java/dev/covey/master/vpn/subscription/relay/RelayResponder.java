@@ -26,14 +26,12 @@ public record RelayResponder(SubscriptionService subscriptions) {
     /** Tells a node which of its copies it must delete. */
     public CheckReply check(Resources resources, CheckRequest request) {
         StoreView view = resources.view();
-        boolean unchanged =
-                request.since() > 0
-                        && request.since() <= view.revision()
-                        && view.holds(
-                                new CommitCondition.PrefixUnchanged(
-                                        Key.specPrefix(Kind.USER), request.since()));
-        List<String> invalid =
-                request.hashes().stream().filter(hash -> !isValid(resources, hash)).toList();
+        boolean unchanged = request.since() > 0
+                && request.since() <= view.revision()
+                && view.holds(new CommitCondition.PrefixUnchanged(Key.specPrefix(Kind.USER), request.since()));
+        List<String> invalid = request.hashes().stream()
+                .filter(hash -> !isValid(resources, hash))
+                .toList();
         return new CheckReply(view.revision(), !unchanged, invalid);
     }
 
@@ -41,10 +39,8 @@ public record RelayResponder(SubscriptionService subscriptions) {
         return SecretIndex.SUBSCRIPTION
                 .id(resources.view(), hash)
                 .flatMap(id -> resources.get(Type.USER, id))
-                .filter(
-                        user ->
-                                user.spec().enabled()
-                                        && user.spec().subscriptionHash().equals(hash))
+                .filter(user ->
+                        user.spec().enabled() && user.spec().subscriptionHash().equals(hash))
                 .isPresent();
     }
 }

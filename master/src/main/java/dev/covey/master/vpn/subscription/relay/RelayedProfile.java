@@ -7,9 +7,7 @@ import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * A {@link SubscriptionProfile} with its entries split by type, so that it can be read from JSON.
- */
+/** A {@link SubscriptionProfile} with its entries split by type, so that it can be read from JSON. */
 public record RelayedProfile(
         String title,
         String supportUrl,
@@ -37,6 +35,9 @@ public record RelayedProfile(
     }
 
     private static <T> List<T> entries(SubscriptionProfile profile, Class<T> type) {
-        return profile.entries().stream().filter(type::isInstance).map(type::cast).toList();
+        return profile.entries().stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .toList();
     }
 }

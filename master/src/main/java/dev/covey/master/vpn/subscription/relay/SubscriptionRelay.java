@@ -52,13 +52,12 @@ public final class SubscriptionRelay {
         } else {
             cache.remove(BearerTokens.hash(token));
         }
-        return profile.map(found -> render(request, found.toProfile()))
-                .orElseGet(SubscriptionResponse::notFound);
+        return profile.map(found -> render(request, found.toProfile())).orElseGet(SubscriptionResponse::notFound);
     }
 
     /**
-     * Deletes the copies of deleted, revoked and disabled users. Call it every few seconds: it
-     * sends the hashes only after a user has changed, and nothing if there are no copies.
+     * Deletes the copies of deleted, revoked and disabled users. Call it every few seconds: it sends the hashes only
+     * after a user has changed, and nothing if there are no copies.
      */
     public void dropInvalidCopies() {
         Map<String, Long> revisions = cache.revisions();
@@ -69,10 +68,9 @@ public final class SubscriptionRelay {
         if (check(since, List.of()).filter(CheckReply::usersChanged).isEmpty()) {
             return;
         }
-        for (List<String> hashes :
-                revisions.keySet().stream()
-                        .gather(Gatherers.windowFixed(RelayProtocol.MAX_HASHES))
-                        .toList()) {
+        for (List<String> hashes : revisions.keySet().stream()
+                .gather(Gatherers.windowFixed(RelayProtocol.MAX_HASHES))
+                .toList()) {
             Optional<CheckReply> reply = check(since, hashes);
             if (reply.isEmpty()) {
                 return;
@@ -103,8 +101,7 @@ public final class SubscriptionRelay {
     }
 
     /** Apps overwrite their link with these headers, so they only ever name the stable address. */
-    private static SubscriptionResponse render(
-            SubscriptionRequest request, SubscriptionProfile profile) {
+    private static SubscriptionResponse render(SubscriptionRequest request, SubscriptionProfile profile) {
         SubscriptionResponse response = SubscriptionService.render(request, profile);
         if (!profile.urls().stable() || request.format().isPresent()) {
             return response;
@@ -113,8 +110,7 @@ public final class SubscriptionRelay {
     }
 
     private static SubscriptionResponse unavailable() {
-        return SubscriptionResponse.refusal(
-                        503, "This subscription is unavailable now. Try again later.")
+        return SubscriptionResponse.refusal(503, "This subscription is unavailable now. Try again later.")
                 .with("Retry-After", "60");
     }
 }

@@ -52,17 +52,17 @@ public record SubscriptionRelayEndpoints(
                         this::certificate));
     }
 
-    private static ApiEndpoint endpoint(
-            String path, String summary, Function<ApiRequest, Object> reply) {
+    private static ApiEndpoint endpoint(String path, String summary, Function<ApiRequest, Object> reply) {
         return ApiEndpoint.queries(
                 path,
                 AccessLevel.PUBLIC,
                 new EndpointDoc(
-                        "subscription",
-                        summary,
-                        EndpointDoc.Payload.of(JSON),
-                        200,
-                        EndpointDoc.Payload.of(JSON)).forNodes(),
+                                "subscription",
+                                summary,
+                                EndpointDoc.Payload.of(JSON),
+                                200,
+                                EndpointDoc.Payload.of(JSON))
+                        .forNodes(),
                 call -> ApiResponse.json(reply.apply(call.request())));
     }
 
@@ -84,11 +84,11 @@ public record SubscriptionRelayEndpoints(
 
     private Object certificate(ApiRequest request) {
         Resource<NodeSpec, NodeStatus> node = authenticate(request);
-        PublicKey key = Json.readStrict(request.json(), CertificateRequest.class).verifiedKey();
+        PublicKey key =
+                Json.readStrict(request.json(), CertificateRequest.class).verifiedKey();
         Resources resources = reader.local();
         CertificateAuthority authority = keys.get().authority();
-        CertificateTemplate order =
-                RelayCertificateOrder.of(resources, authority.clusterId(), node.id(), key);
+        CertificateTemplate order = RelayCertificateOrder.of(resources, authority.clusterId(), node.id(), key);
         return new CertificateReply(
                 PemCodec.text(authority.issue(order, time.instant(), ids::secret)),
                 node.spec().publicAddress(),
@@ -96,12 +96,10 @@ public record SubscriptionRelayEndpoints(
     }
 
     private Resource<NodeSpec, NodeStatus> authenticate(ApiRequest request) {
-        Optional<Resource<NodeSpec, NodeStatus>> node =
-                ForwardedHeaders.node(request, reader.local());
+        Optional<Resource<NodeSpec, NodeStatus>> node = ForwardedHeaders.node(request, reader.local());
         if (node.isEmpty()) {
             throw new ProblemException(
-                    new Problem.Forbidden(
-                            "not_a_member", "Expected the certificate of a node of this cluster."));
+                    new Problem.Forbidden("not_a_member", "Expected the certificate of a node of this cluster."));
         }
         request.markAuthenticated();
         return node.get();

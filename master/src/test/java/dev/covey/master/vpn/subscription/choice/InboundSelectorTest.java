@@ -18,8 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class InboundSelectorTest {
     private static final int USERS = 10_000;
-    private static final InboundEndpoint TARGET =
-            new InboundEndpoint("h.example", 443, "s.example", "k", "ab");
+    private static final InboundEndpoint TARGET = new InboundEndpoint("h.example", 443, "s.example", "k", "ab");
 
     private final Random random = new Random(7);
 
@@ -65,8 +64,7 @@ class InboundSelectorTest {
 
     private static Map<String, Integer> spread(RoutePool pool, Set<String> busy) {
         Map<String, Integer> counts = new HashMap<>();
-        LongStream.rangeClosed(1, USERS)
-                .forEach(user -> counts.merge(given(pool, user, busy), 1, Integer::sum));
+        LongStream.rangeClosed(1, USERS).forEach(user -> counts.merge(given(pool, user, busy), 1, Integer::sum));
         return counts;
     }
 
@@ -139,7 +137,8 @@ class InboundSelectorTest {
     @Test
     void whereAllAreBusyUsersKeepTheirs() {
         RoutePool pool = pool(Algorithm.LEAST_LOADED, 3, 0);
-        Set<String> all = Set.copyOf(pool.live().stream().map(InboundCandidate::inbound).toList());
+        Set<String> all =
+                Set.copyOf(pool.live().stream().map(InboundCandidate::inbound).toList());
         for (long user = 1; user <= 100; user++) {
             assertThat(given(pool, user, all)).isEqualTo(given(pool, user, Set.of()));
         }

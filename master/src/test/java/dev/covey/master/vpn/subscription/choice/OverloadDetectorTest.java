@@ -13,8 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class OverloadDetectorTest {
-    private static final InboundEndpoint TARGET =
-            new InboundEndpoint("h.example", 443, "s.example", "k", "ab");
+    private static final InboundEndpoint TARGET = new InboundEndpoint("h.example", 443, "s.example", "k", "ab");
     private static final double MEGABYTE = 1e6;
 
     private static InboundCandidate candidate(int i) {
@@ -22,25 +21,21 @@ class OverloadDetectorTest {
     }
 
     private static List<RoutePool> pool(Algorithm algorithm, int size) {
-        return List.of(
-                RoutePool.of(
-                        "r",
-                        "r",
-                        algorithm,
-                        IntStream.range(0, size)
-                                .mapToObj(OverloadDetectorTest::candidate)
-                                .toList()));
+        return List.of(RoutePool.of(
+                "r",
+                "r",
+                algorithm,
+                IntStream.range(0, size)
+                        .mapToObj(OverloadDetectorTest::candidate)
+                        .toList()));
     }
 
     private static Set<String> busy(Set<String> before, double... megabytes) {
-        Map<String, Double> loads =
-                IntStream.range(0, megabytes.length)
-                        .boxed()
-                        .collect(Collectors.toMap(i -> "i" + i, i -> megabytes[i] * MEGABYTE));
+        Map<String, Double> loads = IntStream.range(0, megabytes.length)
+                .boxed()
+                .collect(Collectors.toMap(i -> "i" + i, i -> megabytes[i] * MEGABYTE));
         return OverloadDetector.of(
-                pool(Algorithm.LEAST_LOADED, megabytes.length),
-                before,
-                c -> loads.getOrDefault(c.inbound(), 0.0));
+                pool(Algorithm.LEAST_LOADED, megabytes.length), before, c -> loads.getOrDefault(c.inbound(), 0.0));
     }
 
     @Test
@@ -66,11 +61,10 @@ class OverloadDetectorTest {
     @Test
     void aSingleInboundAndRoundRobinAreNeverBusy() {
         assertThat(busy(Set.of(), 100)).isEmpty();
-        assertThat(
-                        OverloadDetector.of(
-                                pool(Algorithm.ROUND_ROBIN, 2),
-                                Set.of(),
-                                c -> c.inbound().equals("i0") ? 1e9 : 0))
+        assertThat(OverloadDetector.of(
+                        pool(Algorithm.ROUND_ROBIN, 2),
+                        Set.of(),
+                        c -> c.inbound().equals("i0") ? 1e9 : 0))
                 .isEmpty();
     }
 
@@ -80,11 +74,10 @@ class OverloadDetectorTest {
         for (int round = 0; round < 10_000; round++) {
             int size = 2 + random.nextInt(8);
             double[] loads = random.doubles(size, 0, 50).toArray();
-            Set<String> before =
-                    IntStream.range(0, size)
-                            .filter(_ -> random.nextBoolean())
-                            .mapToObj(i -> "i" + i)
-                            .collect(Collectors.toSet());
+            Set<String> before = IntStream.range(0, size)
+                    .filter(_ -> random.nextBoolean())
+                    .mapToObj(i -> "i" + i)
+                    .collect(Collectors.toSet());
             assertThat(busy(before, loads)).hasSizeLessThan(size);
         }
     }

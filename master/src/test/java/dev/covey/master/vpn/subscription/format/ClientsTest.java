@@ -17,7 +17,8 @@ import tools.jackson.databind.JsonNode;
 
 /** The real clients read what is written for them. */
 class ClientsTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     static Stream<List<ProfileEntry>> entries() {
         return Stream.of(
@@ -30,8 +31,7 @@ class ClientsTest {
     @MethodSource("entries")
     void singBoxTakesBothOfItsConfigurations(List<ProfileEntry> entries) throws Exception {
         Path singBox = TestPrograms.need("COVEY_SING_BOX", "sing-box");
-        for (SubscriptionFormat format :
-                List.of(SubscriptionFormat.SING_BOX, SubscriptionFormat.SING_BOX_TUN)) {
+        for (SubscriptionFormat format : List.of(SubscriptionFormat.SING_BOX, SubscriptionFormat.SING_BOX_TUN)) {
             Path file = folder.resolve(format.word() + ".json");
             Files.write(file, format.write(entries));
 
@@ -45,16 +45,13 @@ class ClientsTest {
     @MethodSource("entries")
     void xrayTakesEachOfItsConfigurations(List<ProfileEntry> entries) throws Exception {
         Path xray = TestPrograms.need("COVEY_XRAY", "xray");
-        JsonNode all =
-                SubscriptionFormatTest.tree(
-                        SubscriptionFormatTest.text(SubscriptionFormat.XRAY, entries));
+        JsonNode all = SubscriptionFormatTest.tree(SubscriptionFormatTest.text(SubscriptionFormat.XRAY, entries));
         assertThat(all).hasSameSizeAs(entries);
         for (JsonNode config : all) {
             Path file = folder.resolve("xray.json");
             Files.writeString(file, config.toString());
 
-            assertThat(run(xray, "run", "-test", "-c", file.toString()))
-                    .contains("Configuration OK.");
+            assertThat(run(xray, "run", "-test", "-c", file.toString())).contains("Configuration OK.");
         }
     }
 
@@ -63,7 +60,9 @@ class ClientsTest {
         Path output = folder.resolve("output");
         ProcessBuilder builder = new ProcessBuilder(program.toString());
         builder.command().addAll(List.of(arguments));
-        Process process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        Process process = builder.redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
         if (!process.waitFor(60, TimeUnit.SECONDS)) {
             process.destroyForcibly();
         }

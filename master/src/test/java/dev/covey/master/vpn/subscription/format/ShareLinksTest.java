@@ -30,24 +30,16 @@ class ShareLinksTest {
     }
 
     private static Server any(Random random) {
-        String name =
-                random.ints(1 + random.nextInt(20), 1, 0x2FFFF)
-                        .filter(
-                                c ->
-                                        Character.isDefined(c)
-                                                && Character.getType(c) != Character.SURROGATE)
-                        .collect(
-                                StringBuilder::new,
-                                StringBuilder::appendCodePoint,
-                                StringBuilder::append)
-                        .toString();
-        InboundEndpoint endpoint =
-                new InboundEndpoint(
-                        HOSTS.get(random.nextInt(HOSTS.size())),
-                        1 + random.nextInt(65535),
-                        HOSTS.get(random.nextInt(HOSTS.size())),
-                        SubscriptionFixture.PUBLIC_KEY,
-                        "%02x".formatted(random.nextInt(256)).repeat(1 + random.nextInt(8)));
+        String name = random.ints(1 + random.nextInt(20), 1, 0x2FFFF)
+                .filter(c -> Character.isDefined(c) && Character.getType(c) != Character.SURROGATE)
+                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+                .toString();
+        InboundEndpoint endpoint = new InboundEndpoint(
+                HOSTS.get(random.nextInt(HOSTS.size())),
+                1 + random.nextInt(65535),
+                HOSTS.get(random.nextInt(HOSTS.size())),
+                SubscriptionFixture.PUBLIC_KEY,
+                "%02x".formatted(random.nextInt(256)).repeat(1 + random.nextInt(8)));
         return new Server(name, endpoint, SubscriptionFixture.credential(random.nextInt(1 << 20)));
     }
 
@@ -57,8 +49,7 @@ class ShareLinksTest {
         Map<String, String> parameters = new HashMap<>();
         for (String pair : uri.getRawQuery().split("&")) {
             String[] parts = pair.split("=", 2);
-            String before =
-                    parameters.put(parts[0], URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
+            String before = parameters.put(parts[0], URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
             assertThat(before).as("twice: " + parts[0]).isNull();
         }
         assertThat(uri.getScheme()).isEqualTo("vless");
@@ -69,13 +60,8 @@ class ShareLinksTest {
                 .containsEntry("fp", "chrome")
                 .containsEntry("type", "tcp");
         String host = uri.getHost().replaceAll("[\\[\\]]", "");
-        InboundEndpoint endpoint =
-                new InboundEndpoint(
-                        host,
-                        uri.getPort(),
-                        get(parameters, "sni"),
-                        get(parameters, "pbk"),
-                        get(parameters, "sid"));
+        InboundEndpoint endpoint = new InboundEndpoint(
+                host, uri.getPort(), get(parameters, "sni"), get(parameters, "pbk"), get(parameters, "sid"));
         String name = URLDecoder.decode(uri.getRawFragment(), StandardCharsets.UTF_8);
         return new Server(name, endpoint, uri.getUserInfo());
     }

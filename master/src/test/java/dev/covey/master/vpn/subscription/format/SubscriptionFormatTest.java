@@ -21,18 +21,16 @@ import tools.jackson.databind.JsonNode;
 class SubscriptionFormatTest {
     static final String USER = "b8d6b0c2-1f77-4b53-9d4c-29f2dbb9e1a1";
 
-    static final List<ProfileEntry> SERVERS =
-            List.of(
-                    server("🇩🇪 Berlin 1", "de1.example.com", 443, "www.example.com"),
-                    server("fast & cheap #2?", "2001:db8::7", 8446, "cdn.example.net"),
-                    server("\"quoted\" \\ 'one'", "192.0.2.7", 65535, "192.0.2.99"));
+    static final List<ProfileEntry> SERVERS = List.of(
+            server("🇩🇪 Berlin 1", "de1.example.com", 443, "www.example.com"),
+            server("fast & cheap #2?", "2001:db8::7", 8446, "cdn.example.net"),
+            server("\"quoted\" \\ 'one'", "192.0.2.7", 65535, "192.0.2.99"));
 
     static final List<ProfileEntry> NOTICE = List.of(new Notice("Expired on 2030-01-31"));
 
     static Server server(String name, String host, int port, String site) {
         InboundEndpoint endpoint =
-                new InboundEndpoint(
-                        host, port, site, SubscriptionFixture.PUBLIC_KEY, "0123456789abcdef");
+                new InboundEndpoint(host, port, site, SubscriptionFixture.PUBLIC_KEY, "0123456789abcdef");
         return new Server(name, endpoint, USER);
     }
 
@@ -53,9 +51,7 @@ class SubscriptionFormatTest {
     }
 
     private static String readable(String text) {
-        return text.startsWith("{") || text.startsWith("[")
-                ? tree(text).toPrettyString() + "\n"
-                : text;
+        return text.startsWith("{") || text.startsWith("[") ? tree(text).toPrettyString() + "\n" : text;
     }
 
     static JsonNode tree(String text) {
@@ -66,15 +62,12 @@ class SubscriptionFormatTest {
     @EnumSource(SubscriptionFormat.class)
     void everyNameIsThere(SubscriptionFormat format) {
         String text = text(format, SERVERS);
-        String decoded =
-                format == SubscriptionFormat.BASE64
-                        ? new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8)
-                        : text;
+        String decoded = format == SubscriptionFormat.BASE64
+                ? new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8)
+                : text;
         for (ProfileEntry entry : SERVERS) {
-            boolean links =
-                    format == SubscriptionFormat.BASE64 || format == SubscriptionFormat.LINKS;
-            String name =
-                    links ? "#" + ShareLinks.encoded(entry.name()) + "\n" : Json.text(entry.name());
+            boolean links = format == SubscriptionFormat.BASE64 || format == SubscriptionFormat.LINKS;
+            String name = links ? "#" + ShareLinks.encoded(entry.name()) + "\n" : Json.text(entry.name());
             assertThat(decoded).contains(name);
         }
     }
@@ -112,12 +105,9 @@ class SubscriptionFormatTest {
     })
     void theParameterWinsOverWhatIsAcceptedAndThatOverTheAgent(
             String format, String accept, String agent, String expected) {
-        RequestedFormat requestedFormat =
-                RequestedFormat.of(
-                                Optional.ofNullable(format),
-                                Optional.of(accept),
-                                Optional.of(agent))
-                        .orElseThrow();
+        RequestedFormat requestedFormat = RequestedFormat.of(
+                        Optional.ofNullable(format), Optional.of(accept), Optional.of(agent))
+                .orElseThrow();
 
         assertThat(requestedFormat)
                 .isEqualTo(

@@ -42,7 +42,8 @@ class TrafficTest {
         new Random(5).nextBytes(CONTENT);
     }
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final List<Process> processes = new ArrayList<>();
     private Path xray = Path.of("");
@@ -55,26 +56,20 @@ class TrafficTest {
     void serve() throws Exception {
         xray = TestPrograms.need("COVEY_XRAY", "xray");
         site = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        site.createContext(
-                "/",
-                exchange -> {
-                    exchange.sendResponseHeaders(200, CONTENT.length);
-                    exchange.getResponseBody().write(CONTENT);
-                    exchange.close();
-                });
+        site.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(200, CONTENT.length);
+            exchange.getResponseBody().write(CONTENT);
+            exchange.close();
+        });
         site.start();
         byte[] scalar = new byte[32];
         new Random(6).nextBytes(scalar);
         RealityKeys keys = RealityKeys.generate(_ -> scalar);
         int port = freePort();
         start(xray, "run", "-c", write("server.json", server(port, keys.privateKey())));
-        InboundEndpoint endpoint =
-                new InboundEndpoint("127.0.0.1", port, SITE, keys.publicKey(), SHORT_ID);
-        entries =
-                List.of(
-                        new ProfileEntry.Server(
-                                "🇩🇪 Frankfurt | 1, <\"it's\"> $(id) a/b?c#d 100% user>>>1",
-                                endpoint, SubscriptionFormatTest.USER));
+        InboundEndpoint endpoint = new InboundEndpoint("127.0.0.1", port, SITE, keys.publicKey(), SHORT_ID);
+        entries = List.of(new ProfileEntry.Server(
+                "🇩🇪 Frankfurt | 1, <\"it's\"> $(id) a/b?c#d 100% user>>>1", endpoint, SubscriptionFormatTest.USER));
     }
 
     @AfterEach
@@ -88,10 +83,8 @@ class TrafficTest {
     @Test
     void singBoxCarriesTraffic() throws Exception {
         Path singBox = TestPrograms.need("COVEY_SING_BOX", "sing-box");
-        ObjectNode config =
-                (ObjectNode)
-                        SubscriptionFormatTest.tree(
-                                SubscriptionFormatTest.text(SubscriptionFormat.SING_BOX, entries));
+        ObjectNode config = (ObjectNode)
+                SubscriptionFormatTest.tree(SubscriptionFormatTest.text(SubscriptionFormat.SING_BOX, entries));
         int port = freePort();
         inbound(config).put("listen_port", port);
 
@@ -102,9 +95,7 @@ class TrafficTest {
 
     @Test
     void xrayCarriesTraffic() throws Exception {
-        JsonNode all =
-                SubscriptionFormatTest.tree(
-                        SubscriptionFormatTest.text(SubscriptionFormat.XRAY, entries));
+        JsonNode all = SubscriptionFormatTest.tree(SubscriptionFormatTest.text(SubscriptionFormat.XRAY, entries));
         ObjectNode config = (ObjectNode) all.get(0);
         int port = freePort();
         inbound(config).put("port", port);
@@ -121,8 +112,7 @@ class TrafficTest {
     /** Both clients promise to take SOCKS and HTTP on their port. */
     private void fetchesThrough(int port) {
         for (Proxy.Type type : List.of(Proxy.Type.SOCKS, Proxy.Type.HTTP)) {
-            Proxy proxy =
-                    new Proxy(type, new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            Proxy proxy = new Proxy(type, new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
             await().atMost(Duration.ofSeconds(60))
                     .ignoreExceptions()
                     .untilAsserted(() -> assertThat(fetch(proxy)).isEqualTo(CONTENT));
@@ -141,8 +131,7 @@ class TrafficTest {
 
     /** An inbound as agents make it, and a site with TLS 1.3 whose face it wears. */
     private ObjectNode server(int port, String privateKey) throws Exception {
-        Process certificate =
-                start(xray, "tls", "cert", "-domain=" + SITE, "-file=" + folder.resolve("site"));
+        Process certificate = start(xray, "tls", "cert", "-domain=" + SITE, "-file=" + folder.resolve("site"));
         assertThat(certificate.waitFor(60, TimeUnit.SECONDS)).isTrue();
         int sitePort = freePort();
         ObjectNode config = Json.object();
@@ -176,7 +165,8 @@ class TrafficTest {
         ProcessBuilder builder = new ProcessBuilder(program.toString());
         builder.command().addAll(List.of(arguments));
         Path log = folder.resolve("log" + processes.size());
-        Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        Process process =
+                builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
         processes.add(process);
         return process;
     }

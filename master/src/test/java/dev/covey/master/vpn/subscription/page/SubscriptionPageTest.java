@@ -22,15 +22,13 @@ import org.junit.jupiter.api.Test;
 class SubscriptionPageTest {
     private static final String EVIL = "<img src=x onerror=\"alert('1')\">&";
 
-    private static SubscriptionProfile profile(
-            String text, String support, ProfileEntry... entries) {
-        AccountSummary account =
-                new AccountSummary(
-                        State.ACTIVE,
-                        500_000_000,
-                        1_000_000_000,
-                        10_000_000_000L,
-                        Optional.of(Instant.parse("2030-02-03T04:05:06Z")));
+    private static SubscriptionProfile profile(String text, String support, ProfileEntry... entries) {
+        AccountSummary account = new AccountSummary(
+                State.ACTIVE,
+                500_000_000,
+                1_000_000_000,
+                10_000_000_000L,
+                Optional.of(Instant.parse("2030-02-03T04:05:06Z")));
         return new SubscriptionProfile(
                 text,
                 support,
@@ -42,15 +40,13 @@ class SubscriptionPageTest {
 
     private static ProfileEntry server(String name) {
         InboundEndpoint endpoint =
-                new InboundEndpoint(
-                        "192.0.2.1", 443, "s.example", SubscriptionFixture.PUBLIC_KEY, "ab");
+                new InboundEndpoint("192.0.2.1", 443, "s.example", SubscriptionFixture.PUBLIC_KEY, "ab");
         return new ProfileEntry.Server(name, endpoint, SubscriptionFixture.credential(1));
     }
 
     @Test
     void thePageIsAsEver() {
-        SubscriptionProfile profile =
-                profile("Village VPN", "mailto:help@example.com", server("🇩🇪 Berlin"));
+        SubscriptionProfile profile = profile("Village VPN", "mailto:help@example.com", server("🇩🇪 Berlin"));
         String html = SubscriptionPage.html(profile);
 
         GoldenFiles.assertSame("page.html", html.replaceAll(" d=\"[^\"]*\"", " d=\"…\""));
@@ -58,8 +54,7 @@ class SubscriptionPageTest {
 
     @Test
     void thePageOfAUserWithoutServersIsAsEver() {
-        SubscriptionProfile profile =
-                profile("Village VPN", "", new ProfileEntry.Notice("Expired on 2030-01-31"));
+        SubscriptionProfile profile = profile("Village VPN", "", new ProfileEntry.Notice("Expired on 2030-01-31"));
 
         GoldenFiles.assertSame("page-notice.html", SubscriptionPage.html(profile));
     }
@@ -86,13 +81,9 @@ class SubscriptionPageTest {
     void thePolicyAllowsTheStyleOfThePageAndNothingElse() {
         String html = SubscriptionPage.html(profile("t", "", server("s")));
         String style = html.replaceAll("(?s).*<style>(.*)</style>.*", "$1");
-        String hash =
-                Base64.getEncoder()
-                        .encodeToString(
-                                Sha256Digests.sha256(style.getBytes(StandardCharsets.UTF_8)));
+        String hash = Base64.getEncoder().encodeToString(Sha256Digests.sha256(style.getBytes(StandardCharsets.UTF_8)));
 
-        assertThat(SubscriptionPage.POLICY)
-                .startsWith("default-src 'none'; style-src 'sha256-" + hash + "';");
+        assertThat(SubscriptionPage.POLICY).startsWith("default-src 'none'; style-src 'sha256-" + hash + "';");
         assertThat(html).doesNotContain("style=").doesNotContain("<script").doesNotContain("src=");
     }
 
@@ -100,8 +91,10 @@ class SubscriptionPageTest {
     void everyElementThatIsOpenedIsClosed() {
         String html = SubscriptionPage.html(profile("t", "tg:covey", server("a"), server("b")));
         for (String tag : List.of("main", "section", "dl", "details", "p", "a", "svg", "code")) {
-            long opened = Pattern.compile("<" + tag + "[ >]").matcher(html).results().count();
-            long closed = Pattern.compile("</" + tag + ">").matcher(html).results().count();
+            long opened =
+                    Pattern.compile("<" + tag + "[ >]").matcher(html).results().count();
+            long closed =
+                    Pattern.compile("</" + tag + ">").matcher(html).results().count();
             assertThat(opened).as(tag).isEqualTo(closed).isPositive();
         }
     }

@@ -46,14 +46,18 @@ final class SubscriptionRelayTest {
     SubscriptionRelayTest(@TempDir Path directory) {
         this.directory = directory;
         fixture.seed.route("west");
-        fixture.worker("w1").inbound("i1", "Berlin", "w1", "west").user(1).user(2).user(3).user(4);
+        fixture.worker("w1")
+                .inbound("i1", "Berlin", "w1", "west")
+                .user(1)
+                .user(2)
+                .user(3)
+                .user(4);
         relay = boot();
     }
 
     private SubscriptionRelay boot() {
         return new SubscriptionRelay(
-                this::post,
-                new ProfileCache(directory, 4, fixture.clock, IdGenerator.secure()::secret));
+                this::post, new ProfileCache(directory, 4, fixture.clock, IdGenerator.secure()::secret));
     }
 
     private Optional<byte[]> post(String path, byte[] json) {
@@ -63,8 +67,7 @@ final class SubscriptionRelayTest {
         RelayResponder master = new RelayResponder(fixture.subscriptions);
         StoreView view = fixture.store.view();
         if (path.equals(RelayProtocol.LOOKUP)) {
-            return Optional.of(
-                    Json.bytes(master.lookup(view, Json.read(json, LookupRequest.class))));
+            return Optional.of(Json.bytes(master.lookup(view, Json.read(json, LookupRequest.class))));
         }
         checks.add(Json.read(json, CheckRequest.class));
         return Optional.of(Json.bytes(master.check(new Resources(view), checks.getLast())));
@@ -72,15 +75,13 @@ final class SubscriptionRelayTest {
 
     private SubscriptionResponse get(int user, Optional<String> format) {
         return relay.answer(
-                new SubscriptionRequest(
-                        SubscriptionFixture.token(user),
-                        format,
-                        Optional.empty(),
-                        Optional.empty()));
+                new SubscriptionRequest(SubscriptionFixture.token(user), format, Optional.empty(), Optional.empty()));
     }
 
     private List<Integer> statuses(Integer... users) {
-        return Stream.of(users).map(user -> get(user, Optional.empty()).status()).toList();
+        return Stream.of(users)
+                .map(user -> get(user, Optional.empty()).status())
+                .toList();
     }
 
     private Path file(int user) {
@@ -88,9 +89,7 @@ final class SubscriptionRelayTest {
     }
 
     private void assertSameAsMaster(String format) {
-        assertThat(get(1, Optional.of(format)))
-                .usingRecursiveComparison()
-                .isEqualTo(fixture.get(1, format));
+        assertThat(get(1, Optional.of(format))).usingRecursiveComparison().isEqualTo(fixture.get(1, format));
     }
 
     @Test
@@ -100,19 +99,15 @@ final class SubscriptionRelayTest {
         masterUp = false;
         relay = boot();
 
-        List.of("base64", "sing-box", "xray", "mihomo", "html", "unknown")
-                .forEach(this::assertSameAsMaster);
+        List.of("base64", "sing-box", "xray", "mihomo", "html", "unknown").forEach(this::assertSameAsMaster);
         assertThat(statuses(2, 99)).containsExactly(503, 503);
-        assertThat(file(1))
-                .content()
-                .doesNotContain(SubscriptionFixture.token(1), SubscriptionFixture.credential(1));
+        assertThat(file(1)).content().doesNotContain(SubscriptionFixture.token(1), SubscriptionFixture.credential(1));
     }
 
     @Test
     void copiesOfRevokedDeletedAndDisabledUsersGoWithoutARequest() {
         assertThat(statuses(1, 2, 3, 4)).containsOnly(200);
-        fixture.change(
-                1, user -> user.withSecrets(user.credential(), user.subscription(), "other"));
+        fixture.change(1, user -> user.withSecrets(user.credential(), user.subscription(), "other"));
         fixture.seed.commit(new TransactionBuilder(fixture.store.view()).delete(fixture.found(2)));
         fixture.change(3, user -> Json.read(Json.tree(user).put("enabled", false), UserSpec.class));
 
@@ -159,12 +154,9 @@ final class SubscriptionRelayTest {
     @Test
     void linksNameTheStableAddressAndOnlyThatMovesApps() {
         assertThat(get(1, Optional.empty()).headers()).doesNotContainKey("New-Url");
-        StableAddress virtualIp =
-                StableAddress.NONE.withVirtualIp(Optional.of(new VirtualIp("192.0.2.9", "eth0")));
+        StableAddress virtualIp = StableAddress.NONE.withVirtualIp(Optional.of(new VirtualIp("192.0.2.9", "eth0")));
         fixture.seed.change(Type.OWN_CLUSTER, "village", cluster -> cluster.with(virtualIp));
-        assertThat(link())
-                .as("the certificate is for the name")
-                .startsWith("https://m1.example:8443/");
+        assertThat(link()).as("the certificate is for the name").startsWith("https://m1.example:8443/");
         setPublicAddress("m1", "192.0.2.1");
         assertThat(link()).startsWith("https://192.0.2.9:8443/sub/");
 
@@ -181,10 +173,8 @@ final class SubscriptionRelayTest {
         fixture.worker("hidden");
         String path = ":8443/sub/" + SubscriptionFixture.token(1);
 
-        assertThat(headersAt("m1.example:8443"))
-                .containsEntry("Fallback-Url", "https://w1.example" + path);
-        assertThat(headersAt("w1.example:8443"))
-                .containsEntry("Fallback-Url", "https://m1.example" + path);
+        assertThat(headersAt("m1.example:8443")).containsEntry("Fallback-Url", "https://w1.example" + path);
+        assertThat(headersAt("w1.example:8443")).containsEntry("Fallback-Url", "https://m1.example" + path);
         assertThat(SubscriptionFixture.text(fixture.get(1, "html")))
                 .contains("w1.example" + path)
                 .doesNotContain("hidden.example");
@@ -208,9 +198,7 @@ final class SubscriptionRelayTest {
 
     private Map<String, String> headersAt(String host) {
         Optional<String> none = Optional.empty();
-        return relay.answer(
-                        new SubscriptionRequest(
-                                SubscriptionFixture.token(1), none, none, none, Optional.of(host)))
+        return relay.answer(new SubscriptionRequest(SubscriptionFixture.token(1), none, none, none, Optional.of(host)))
                 .headers();
     }
 
@@ -220,8 +208,6 @@ final class SubscriptionRelayTest {
 
     private void setPublicAddress(String id, String host) {
         fixture.seed.change(
-                Type.NODE,
-                id,
-                node -> Json.read(Json.tree(node).put("publicAddress", host), NodeSpec.class));
+                Type.NODE, id, node -> Json.read(Json.tree(node).put("publicAddress", host), NodeSpec.class));
     }
 }
