@@ -69,6 +69,7 @@ import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.tls.TrustEvents;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.clustertime.ClusterTime;
+import dev.covey.runtime.quorum.MemberHealth;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
@@ -364,6 +365,11 @@ final class MasterComponent implements MemberComponent {
                         reader -> new HttpsMasterForwarder(
                                 reader,
                                 store.leadership(),
+                                master -> store.quorum()
+                                        .view()
+                                        .member(master)
+                                        .filter(member -> member.health() == MemberHealth.DISK_STALLED)
+                                        .isPresent(),
                                 node.nodeId(),
                                 (master, own) -> links.to(master, ForwardedService.API, own),
                                 forwardTls(),

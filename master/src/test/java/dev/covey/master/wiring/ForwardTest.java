@@ -55,6 +55,7 @@ final class ForwardTest {
             reader -> new HttpsMasterForwarder(
                     reader,
                     cluster.store("m2").leadership(),
+                    _ -> false,
                     "m2",
                     (_, own) -> own,
                     client(),

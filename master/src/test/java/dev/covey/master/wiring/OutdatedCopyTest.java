@@ -62,6 +62,22 @@ final class OutdatedCopyTest {
     }
 
     @Test
+    void aMasterIsReadyAsSoonAsItHasCaughtUp() {
+        cluster.elect("m1");
+        TestApiClient active = first.found().start();
+        TestApiClient standby = second.start();
+        cluster.cut("m2");
+        active.root().post(USERS, "{\"name\":\"ann\"}");
+        assertThat(standby.get("/readyz").status()).isEqualTo(503);
+
+        cluster.heal("m2");
+        Awaitility.await()
+                .until(() ->
+                        second.store.view().revision() == first.store.view().revision());
+        assertThat(standby.get("/readyz").status()).isEqualTo(200);
+    }
+
+    @Test
     void aMasterThatIsCutOffDeniesNothingThatItMayHaveMissed() {
         cluster.elect("m1");
         TestApiClient behind = first.found().start();

@@ -33,7 +33,10 @@ public final class StoreReader {
     private final ResourceCache cache;
     private final Clock clock;
     private final AtomicLong confirmed;
-    private final AtomicLong failed;
+    private volatile Failure failed;
+
+    /** When a confirmation last failed, and the revision at which it was asked for. */
+    private record Failure(long nanos, long revision) {}
 
     /**
      * Creates a reader.
@@ -45,7 +48,7 @@ public final class StoreReader {
         this.cache = cache;
         this.clock = clock;
         this.confirmed = new AtomicLong(clock.nanos());
-        this.failed = new AtomicLong(clock.nanos() - AFTER_FAILURE.toNanos());
+        this.failed = new Failure(clock.nanos() - AFTER_FAILURE.toNanos(), 0);
     }
 
     /** Returns this master's local view, which may be stale. */
@@ -55,12 +58,15 @@ public final class StoreReader {
 
     /** Returns an up-to-date view, or empty if no quorum confirms it in time. */
     public Optional<Resources> fresh() {
-        if (clock.since(failed.get()).compareTo(AFTER_FAILURE) < 0) {
+        long revision = store.view().revision();
+        Failure last = failed;
+        // A copy that has advanced since then hears from a leader again.
+        if (last.revision() == revision && clock.since(last.nanos()).compareTo(AFTER_FAILURE) < 0) {
             return Optional.empty();
         }
         Optional<Resources> fresh = confirm(MAX_WAIT);
         if (fresh.isEmpty() && !Thread.currentThread().isInterrupted()) {
-            failed.set(clock.nanos());
+            failed = new Failure(clock.nanos(), revision);
         }
         return fresh;
     }

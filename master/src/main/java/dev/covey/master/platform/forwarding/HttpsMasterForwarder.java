@@ -32,6 +32,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
@@ -80,6 +81,7 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
 
     private final StoreReader reader;
     private final StoreLeadership leadership;
+    private final Predicate<String> stalled;
     private final String self;
     private final AddressSelector selector;
     private final Supplier<HttpClient> newClient;
@@ -95,6 +97,7 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
     /**
      * Creates a forwarder.
      *
+     * @param stalled whether the disk of a master, by node id, has stopped completing writes
      * @param self this master's node id
      * @param selector selects the links to other masters
      * @param tls presents this node's certificate and trusts the cluster's servers
@@ -103,12 +106,14 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
     public HttpsMasterForwarder(
             StoreReader reader,
             StoreLeadership leadership,
+            Predicate<String> stalled,
             String self,
             AddressSelector selector,
             SSLContext tls,
             Executor executor) {
         this.reader = reader;
         this.leadership = leadership;
+        this.stalled = stalled;
         this.self = self;
         this.selector = selector;
         this.newClient = () -> HttpClient.newBuilder()
@@ -158,7 +163,9 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
                     return answer(response.get(POLL.toMillis(), TimeUnit.MILLISECONDS));
                 } catch (TimeoutException e) {
                     Optional<String> active = leadership.leadershipState().leader();
-                    late += active.isPresent() && !active.equals(asked) ? 1 : 0;
+                    if (active.isPresent() && !active.equals(asked)) {
+                        late += asked.filter(stalled).isPresent() ? POLLS_AFTER_REPLACEMENT : 1;
+                    }
                 }
             }
             throw new IOException("another master has become active");
