@@ -723,26 +723,6 @@ export interface Elastic {
   }[];
 }
 
-export interface Epoch {
-  node: string;
-  incarnation: number;
-  quorum: boolean;
-  leader: string;
-  term: number;
-  revision: number;
-  changedAt: string | null;
-  recoveries: {
-    incarnation: number;
-    at: string;
-    survivor: string;
-    lost: string[];
-    had: {
-      committed: number;
-      last: number;
-    };
-  }[];
-}
-
 export interface Event {
   id: string;
   name: string;
@@ -1053,71 +1033,6 @@ export interface InstanceList {
   revision: number;
 }
 
-export interface JoinCheck {
-  faults: {
-    code: string;
-    detail: string;
-  }[];
-  masters: {
-    name: string;
-    witness: boolean;
-    address: string;
-    lost: boolean;
-    ports: {
-      https: number;
-      agents: number;
-      raft: number;
-      inbound: number;
-    };
-    links: {
-      number: number;
-      address: string;
-      priority: number;
-      local: string | null;
-      ipv6: string | null;
-    }[];
-  }[];
-  approval: boolean;
-  source: string;
-}
-
-export interface JoinClusterRequest {
-  secretId: string;
-  secret: string;
-  signingRequest: string;
-  clockMillis: number;
-  version?: string | null;
-  nonce?: string | null;
-  roles: string[];
-  ports: {
-    https: number;
-    agents: number;
-    raft: number;
-    inbound: number;
-  };
-  name?: string | null;
-  defaultName?: boolean | null;
-  zone?: string | null;
-  links: {
-    number?: number | null;
-    address: string;
-    priority?: number | null;
-    local?: string | null;
-    ipv6?: string | null;
-  }[];
-  publicAddress: string;
-}
-
-export interface JoinDialled {
-  results: {
-    link: number;
-    address: string;
-    use: string;
-    port: number;
-    reached: "yes" | "silent" | "another" | "barred";
-  }[];
-}
-
 export interface JoinRequest {
   id: string;
   name: string;
@@ -1179,17 +1094,6 @@ export interface JoinStringWithSecret {
   };
   joinString: string;
   command: string;
-}
-
-export interface Joined {
-  clusterId: string;
-  clusterName: string;
-  nodeId: string;
-  name: string;
-  chain: string[];
-  authorities: string[];
-  masters: string;
-  sealedKeys?: string;
 }
 
 export interface Keypair {
@@ -1495,6 +1399,30 @@ export interface PendingFirewall {
   text: string;
   author: string;
   remainingSeconds: number;
+}
+
+export interface Plan {
+  creates: {
+    kind: string;
+    id: string;
+    name: string;
+  }[];
+  updates: {
+    kind: string;
+    id: string;
+    name: string;
+    fields: {
+      field: string;
+      from: string;
+      to: string;
+    }[];
+  }[];
+  removes: {
+    kind: string;
+    id: string;
+    name: string;
+  }[];
+  effects: string[];
 }
 
 export interface Pool {
