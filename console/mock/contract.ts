@@ -74,7 +74,7 @@ export function documented(method: string, path: string): boolean {
 function operationAt(method: string, path: string): OperationDoc | undefined {
   // What lies below a cluster's own path is documented once, below its alias.
   const alias = path.replace(/^\/v1\/clusters\/(?!self\/)[^/]+\/[^/]+\//, "/v1/clusters/self/");
-  const found = PATTERNS.find((p) => p.pattern.test(path) || p.pattern.test(alias));
+  const found = [path, alias].flatMap((each) => PATTERNS.filter((p) => p.pattern.test(each)))[0];
   return found && document.paths[found.path]?.[method.toLowerCase()];
 }
 

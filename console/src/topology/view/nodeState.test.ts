@@ -7,10 +7,14 @@ const node = (over: Partial<Node>): Node =>
 
 describe("what a master's card says", () => {
   it("never calls a witness the active master, even while it hands over", () => {
-    expect(masterState(node({ roles: ["witness"], active: true })).word).toBe("Witness");
-    expect(masterState(node({ roles: ["witness"], voter: false })).word).toBe(
+    expect(masterState(node({ roles: ["witness"], active: true }), false).word).toBe("Witness");
+    expect(masterState(node({ roles: ["witness"], voter: false }), false).word).toBe(
       "Witness, not voting",
     );
-    expect(masterState(node({ active: true })).word).toBe("Active master");
+    expect(masterState(node({ active: true }), false).word).toBe("Active master");
+  });
+
+  it("calls nobody active or standby without quorum", () => {
+    expect(masterState(node({ active: true }), true).word).toBe("Unknown");
   });
 });
