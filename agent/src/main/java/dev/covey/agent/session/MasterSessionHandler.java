@@ -23,6 +23,7 @@ import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.Heartbeat;
 import dev.covey.wire.v1.HeartbeatSeen;
 import dev.covey.wire.v1.HeldCertificates;
+import dev.covey.wire.v1.Master;
 import dev.covey.wire.v1.Metrics;
 import dev.covey.wire.v1.ProbeReport;
 import dev.covey.wire.v1.Refused;
@@ -275,6 +276,10 @@ public final class MasterSessionHandler {
         if (refused.getCode().equals(RefusalCodes.DUPLICATE_NODE)) {
             return new SessionOutcome.Duplicate(refused.getMessage());
         }
+        refused.getMasters().getMastersList().stream()
+                .filter(Master::getActive)
+                .findFirst()
+                .ifPresent(active -> timeouts.namedActive(active.getId()));
         boolean news = book.learn(refused.getMasters());
         String why = refused.getCode() + ": " + refused.getMessage();
         return news ? new SessionOutcome.Redirect(why) : new SessionOutcome.Close(why);

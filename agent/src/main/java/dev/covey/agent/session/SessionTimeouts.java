@@ -29,6 +29,7 @@ final class SessionTimeouts {
     private final AdaptiveTimeout delays = new AdaptiveTimeout();
     private final Map<String, Integer> missedWelcomes = new HashMap<>();
     private Duration nodeTimeout = OwnClusterSpec.DEFAULT_NODE_TIMEOUT;
+    private String vouchedFor = "";
     private String abandoned = "";
     private Duration abandonedAfter = Duration.ZERO;
 
@@ -46,7 +47,8 @@ final class SessionTimeouts {
     /** Returns the time for connecting and registering; it doubles each time a master misses it. */
     Duration welcome(String master, long now) {
         Duration usual = delays.between(min(), max(), now);
-        return shorter(usual.multipliedBy(1L << missedWelcomes.getOrDefault(master, 0)), max());
+        Duration limit = max().multipliedBy(master.equals(vouchedFor) ? 3 : 1);
+        return shorter(usual.multipliedBy(1L << missedWelcomes.getOrDefault(master, 0)), limit);
     }
 
     /** Returns how long the master of an open session may be silent. */
@@ -60,7 +62,16 @@ final class SessionTimeouts {
         delays.record(gap, now);
     }
 
+    /**
+     * Notes that a standby calls a master active. One that keeps missing its welcome and still leads is slow, not dead,
+     * and there is no other to hurry to.
+     */
+    void namedActive(String master) {
+        vouchedFor = master;
+    }
+
     void missedWelcome(String master) {
+        vouchedFor = master.equals(vouchedFor) ? "" : vouchedFor;
         missedWelcomes.merge(master, 1, (missed, _) -> Math.min(missed + 1, MAX_DOUBLINGS));
     }
 
@@ -77,6 +88,7 @@ final class SessionTimeouts {
             delays.record(abandonedAfter, now);
         }
         abandoned = "";
+        vouchedFor = "";
         missedWelcomes.clear();
     }
 

@@ -20,6 +20,18 @@ final class SessionTimeoutsTest {
     }
 
     @Test
+    void aSilentMasterThatOthersStillCallActiveGetsUpTo24Seconds() {
+        for (int i = 0; i < 4; i++) {
+            timeouts.missedWelcome("m1");
+        }
+        timeouts.namedActive("m1");
+        assertThat(timeouts.welcome("m1", 0)).hasSeconds(24);
+
+        timeouts.missedWelcome("m1");
+        assertThat(timeouts.welcome("m1", 0)).as("until it is named again").hasSeconds(8);
+    }
+
+    @Test
     void leavingAMasterThatWasOnlySlowLengthensTheWaitForFiveMinutes() {
         timeouts.abandoned("m1", Duration.ofMillis(2_500));
         timeouts.welcomed("m2", Duration.ZERO, 0);
