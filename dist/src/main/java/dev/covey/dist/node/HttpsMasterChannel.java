@@ -38,6 +38,9 @@ final class HttpsMasterChannel implements MasterChannel, AutoCloseable {
     /** No attempt starts later than this, because apps give up after nine seconds. */
     private static final Duration LAST_ATTEMPT = Duration.ofSeconds(4);
 
+    /** A late request goes on for this long, so that a slow machine completes its handshake for the next one. */
+    private static final Duration CONNECTION_TIMEOUT = Duration.ofSeconds(20);
+
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
 
     /** A master that failed is asked last for this long. */
@@ -97,8 +100,14 @@ final class HttpsMasterChannel implements MasterChannel, AutoCloseable {
                     .POST(HttpRequest.BodyPublishers.ofByteArray(json))
                     .build();
             var body = HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_REPLY_BYTES);
-            HttpResponse<byte[]> response =
-                    client.sendAsync(request, body).get(ATTEMPT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            HttpResponse<byte[]> response = client.sendAsync(request, body)
+                    .orTimeout(CONNECTION_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                    .whenComplete((_, failure) -> {
+                        if (failure != null) {
+                            discard(master.id(), client);
+                        }
+                    })
+                    .get(ATTEMPT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             if (response.statusCode() == 403) {
                 // The connection may be older than this node's key.
                 throw new IOException("the node's certificate was refused");
@@ -107,7 +116,9 @@ final class HttpsMasterChannel implements MasterChannel, AutoCloseable {
         } catch (IOException | ExecutionException | TimeoutException e) {
             LOG.debug("Master {} did not answer {}", master.id(), path, e);
             failedAt.put(master.id(), context.clock().nanos());
-            discard(master.id(), client);
+            if (!(e instanceof TimeoutException)) {
+                discard(master.id(), client);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

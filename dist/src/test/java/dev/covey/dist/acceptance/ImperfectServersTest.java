@@ -84,10 +84,12 @@ final class ImperfectServersTest {
 
             machines.swap(first, worker);
             assertThat(user.downloads(DOWNLOAD)).as("after the swap").isTrue();
+            String refresh = "curl -fsk -A sing-box '%s'".formatted(link);
+            until("the former master relays the link", () -> client.run(refresh).contains("vless"));
 
             cutThePower();
             until("the user downloads again", () -> user.downloads(DOWNLOAD));
-            assertThat(client.run("curl -fsk -A sing-box '%s'".formatted(link))).contains("vless");
+            assertThat(client.run(refresh)).contains("vless");
             assertThat(TestMachines.asked(second, "users/anna")
                             .at("/status/state")
                             .asString())
