@@ -27,8 +27,10 @@ import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -48,6 +50,9 @@ public final class EtcdClient implements AutoCloseable {
             1, new DefaultThreadFactory("etcd-client", true), NioIoHandler.newFactory());
     private final ManagedChannel channel;
     private final Supplier<Duration> timeout;
+
+    /** Calls under way. Their deadlines run on the channel's thread, so they would never end once that has stopped. */
+    private final Set<CompletableFuture<?>> pending = ConcurrentHashMap.newKeySet();
 
     /** Creates a client whose calls fail after a timeout; etcd need not run yet. */
     public EtcdClient(SocketDirectory sockets, Supplier<Duration> timeout) {
@@ -205,6 +210,12 @@ public final class EtcdClient implements AutoCloseable {
 
     private <Q, R> CompletableFuture<R> call(MethodDescriptor<Q, R> method, Q request, Duration deadline) {
         CompletableFuture<R> result = new CompletableFuture<>();
+        pending.add(result);
+        var _ = result.whenComplete((_, _) -> pending.remove(result));
+        if (channel.isShutdown()) {
+            result.completeExceptionally(Status.UNAVAILABLE.asException());
+            return result;
+        }
         ClientCalls.asyncUnaryCall(
                 channel.newCall(method, CallOptions.DEFAULT.withDeadlineAfter(deadline)),
                 request,
@@ -240,6 +251,7 @@ public final class EtcdClient implements AutoCloseable {
     @Override
     public void close() {
         channel.shutdownNow();
+        pending.forEach(call -> call.completeExceptionally(Status.UNAVAILABLE.asException()));
         var _ = thread.shutdownGracefully();
     }
 }
