@@ -26,8 +26,8 @@ final class FleetCommandsTest {
     @BeforeEach
     void start() {
         master = new FakeMaster(directory);
-        master.answer(asked -> Answer.json(
-                asked.target().startsWith("/v1/clusters?") ? CLUSTERS.replace('\'', '"') : "{\"items\":[]}"));
+        master.answer(asked ->
+                Answer.json(asked.target().equals("/v1/clusters") ? CLUSTERS.replace('\'', '"') : "{\"items\":[]}"));
     }
 
     @AfterEach
