@@ -96,12 +96,12 @@ final class HttpsMasterChannel implements MasterChannel, AutoCloseable {
         try {
             URI uri = KnownMasters.uri(links.to(master.id(), ForwardedService.API, master.https()), path);
             HttpRequest request = HttpRequest.newBuilder(uri)
+                    .timeout(CONNECTION_TIMEOUT)
                     .header("Content-Type", "application/json")
                     .POST(HttpRequest.BodyPublishers.ofByteArray(json))
                     .build();
             var body = HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_REPLY_BYTES);
             HttpResponse<byte[]> response = client.sendAsync(request, body)
-                    .orTimeout(CONNECTION_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     .whenComplete((_, failure) -> {
                         if (failure != null) {
                             discard(master.id(), client);
