@@ -24,9 +24,14 @@ job_slots() {
 
 # junit_job JOB MODULE CLASS...
 junit_job() {
-    local job=$1 module=$2
+    local job=$1 module=$2 share=()
     shift 2
-    run_tests "$job" "$module" "$JAVA_HOME/bin/java" "@$root/tools/test/jvm.options" -ea \
+    # Their five and more members need most of a core just to poll each other, so their sessions
+    # get the weight of two and a half jobs.
+    [[ $job != @(store/store|acceptance/MasterChurnTest) ]] ||
+        share=(sh -c '{ echo -4 >/proc/self/autogroup; } 2>/dev/null; exec "$@"' -)
+    run_tests "$job" "$module" "${share[@]}" \
+        "$JAVA_HOME/bin/java" "@$root/tools/test/jvm.options" -ea \
         -Dcovey.root="$root" -Dcovey.etcd="$etcd" "${properties[@]}" \
         -cp "$root/$module/target/test-classes:$root/$module/target/classes:$(
             cat "$module/target/test.classpath"

@@ -36,7 +36,7 @@ class MembershipFaultsTest {
 
     @Test
     void aDozenRoundsLoseNothing() {
-        run(4, 3);
+        run(2, 6);
     }
 
     @Test
@@ -45,7 +45,7 @@ class MembershipFaultsTest {
         run(4, Integer.getInteger("covey.rounds", 200) / 4);
     }
 
-    /** Most of a round is waiting, so several clusters take their rounds side by side. */
+    /** Most of a round is waiting, so clusters take theirs side by side. Each needs half a core while it grows. */
     private void run(int clusters, int rounds) {
         long seed = Long.getLong("covey.seed", new Random().nextLong());
         System.out.println("MembershipFaultsTest: -Dcovey.seed=" + seed);
