@@ -1,9 +1,16 @@
 package dev.covey.master.platform.server;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.net.spi.InetAddressResolver;
 import java.net.spi.InetAddressResolverProvider;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -29,12 +36,33 @@ public final class NamelessPeers extends InetAddressResolverProvider {
 
         @Override
         public Stream<InetAddress> lookupByName(String host, LookupPolicy policy) throws UnknownHostException {
-            return builtin.lookupByName(host, policy);
+            return routableFirst(builtin.lookupByName(host, policy));
         }
 
         @Override
         public String lookupByAddress(byte[] address) throws UnknownHostException {
             throw new UnknownHostException("addresses are not looked up");
+        }
+    }
+
+    /**
+     * Puts addresses without a route last (RFC 6724, rule 1); a JVM has only one resolver, so that is done here too.
+     * Java's clients dial only the first address, and Java puts IPv4 first, so a machine with only IPv6 would reach no
+     * dual-stack site, mail server or bucket.
+     */
+    private static Stream<InetAddress> routableFirst(Stream<InetAddress> addresses) {
+        Map<Boolean, List<InetAddress>> routable =
+                addresses.collect(Collectors.partitioningBy(NamelessPeers::hasRoute));
+        return Stream.of(true, false).flatMap(key -> routable.getOrDefault(key, List.of()).stream());
+    }
+
+    /** Connecting a UDP socket only looks up the route; it sends nothing to any port. */
+    private static boolean hasRoute(InetAddress address) {
+        try (DatagramSocket socket = new DatagramSocket()) {
+            socket.connect(new InetSocketAddress(address, 9));
+            return true;
+        } catch (IOException | UncheckedIOException e) {
+            return false;
         }
     }
 }
