@@ -44,6 +44,7 @@ public final class SwapJob implements OperationJob {
     private static final Duration SETTLED_WITHIN = Duration.ofMinutes(2);
     private static final Duration FOLLOWED_WITHIN = Duration.ofSeconds(30);
     private static final long ANSWERED_SECONDS = 30;
+    private static final int MAX_TRANSFERS = 8;
 
     private final Dependencies dependencies;
     private final String type;
@@ -151,10 +152,20 @@ public final class SwapJob implements OperationJob {
     /** Transfers leadership. This ends the leader term, and the new leader resumes the job. */
     private void lead(JobContext context, String to) throws InterruptedException {
         begin(context, SwapStage.LEAD);
-        if (!leads(to)) {
-            await(dependencies.quorum().transferLeadership(to));
-            context.step();
+        for (int attempt = 1; !leads(to); attempt++) {
+            try {
+                await(dependencies.quorum().transferLeadership(to));
+                context.step();
+                return;
+            } catch (ProblemException e) {
+                // A transfer lasts one election timeout, which a starved machine may miss.
+                if (attempt == MAX_TRANSFERS) {
+                    throw e;
+                }
+                context.step();
+            }
         }
+        context.step();
     }
 
     /** Waits briefly for nodes to reconnect. Late ones find the new master on their own. */
