@@ -208,6 +208,7 @@ public final class EtcdClient implements AutoCloseable {
         return call(method, request, timeout.get());
     }
 
+    @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
     private <Q, R> CompletableFuture<R> call(MethodDescriptor<Q, R> method, Q request, Duration deadline) {
         CompletableFuture<R> result = new CompletableFuture<>();
         pending.add(result);
