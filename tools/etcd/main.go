@@ -71,7 +71,7 @@ func config() *embed.Config {
 	if *token == "" {
 		c.ClusterState = embed.ClusterStateFlagExisting
 	}
-	c.ElectionMs, c.TickMs = *election, *election/20
+	c.ElectionMs, c.TickMs = *election, *election/10
 	// Covey checks membership changes itself; etcd's check refuses all of them for 5 s after each.
 	c.StrictReconfigCheck = false
 	// Covey's own limits are lower than these, so that it is Covey that refuses.

@@ -92,7 +92,7 @@ public final class EtcdStore implements Store, AutoCloseable {
         reader = new LinearizableReader(local, tasks, clock);
         leadership = new LeadershipTracker(local, peers, reader, tasks);
         quorum = new EtcdQuorum(local, peers, directory, leadership, tasks, clock);
-        disk = new DiskWatchdog(local, leadership::step, clock);
+        disk = new DiskWatchdog(local, this::diskChanged, clock);
         // It writes to the disk, and a virtual thread that waits for one blocks others.
         ReplicaChecker checker = new ReplicaChecker(local, peers, quorum, clock);
         checking = new StepLoop(
@@ -165,6 +165,11 @@ public final class EtcdStore implements Store, AutoCloseable {
         }
         mirroring.wake();
         return now - settledAt < local.record.electionTimeout().multipliedBy(2).toNanos() ? UNSETTLED_POLL : POLL;
+    }
+
+    private void diskChanged() {
+        leadership.step();
+        peers.announce();
     }
 
     private Duration mirror() {

@@ -73,7 +73,7 @@ public final class QuorumCommands {
         lines.add(fact("Term", CellFormatter.text(masters.path("term"))));
         if (masters.has("electionTimeoutMillis")) {
             long millis = masters.path("electionTimeoutMillis").asLong(0);
-            lines.add(fact("Timeouts", "election " + millis + " ms, heartbeat " + millis / 20 + " ms"));
+            lines.add(fact("Timeouts", "election " + millis + " ms, heartbeat " + millis / 10 + " ms"));
         }
         lines.add(fact("Log", "committed up to " + CellFormatter.text(masters.path("committed"))));
         lines.add(fact("Revision", CellFormatter.text(masters.path("revision"))));

@@ -84,12 +84,13 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
         this.process = context.ids().id();
         refreshMasters();
         context.tasks().every(LOOK, this::refreshMasters);
-        beat();
     }
 
-    private void beat() {
-        carriers.values().forEach(MultipathClient::sendHeartbeats);
-        context.tasks().after(pace.beat(), this::beat);
+    private void sendHeartbeats(String master, MultipathClient client) {
+        if (client.equals(carriers.get(master))) {
+            client.sendHeartbeats();
+            context.tasks().after(pace.beat(), () -> sendHeartbeats(master, client));
+        }
     }
 
     private void refreshMasters() {
@@ -163,10 +164,14 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
 
     private void follow(Master master) {
         String id = master.getId();
+        boolean first = !carriers.containsKey(id);
         MultipathClient client = carriers.computeIfAbsent(id, this::carrier);
         client.setAddresses(MastersList.addresses(master).stream()
                 .map(address -> route(id, address))
                 .toList());
+        if (first) {
+            sendHeartbeats(id, client);
+        }
     }
 
     private MultipathClient carrier(String master) {

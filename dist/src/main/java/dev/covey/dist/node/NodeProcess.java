@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,8 @@ import org.slf4j.LoggerFactory;
 final class NodeProcess implements RunningNode {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
+    private static final Duration STARTING_POLL = Duration.ofMillis(50);
+    private static final Duration RUNNING_POLL = Duration.ofMillis(500);
 
     /** How often a starting node logs why it is not ready. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -101,7 +103,15 @@ final class NodeProcess implements RunningNode {
                 asked = context.clock().nanos();
                 LOG.warn("not ready yet, still trying: {}", missing());
             }
-            TaskRunner.pause(LOOK_AGAIN);
+            await(end, told ? RUNNING_POLL : STARTING_POLL);
+        }
+    }
+
+    private static void await(CountDownLatch end, Duration timeout) {
+        try {
+            boolean _ = end.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -30,7 +30,9 @@ public final class BuiltProgram {
     /** JVM options for nodes that live for a minute on a busy machine. They leave out the work that pays off later. */
     public static String flags() {
         return "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
-                + " -XX:-AOTRecordTraining -XX:-AOTReplayTraining";
+                + " -XX:-AOTRecordTraining -XX:-AOTReplayTraining"
+                // As with both compilers. A smaller code cache causes full collections that no user has.
+                + " -XX:ReservedCodeCacheSize=240m";
     }
 
     /** The variables that it is started with, for a shell. */

@@ -26,11 +26,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Polls one other member and carries etcd's connections to and from it. Thread-safe. */
+/**
+ * Polls one other member and carries etcd's connections to and from it. Polls slow down while neither side changes. A
+ * member whose role changes polls at once, which makes the other side poll back. Thread-safe.
+ */
 final class PeerLink implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
     private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration MAX_IDLE_POLL = Duration.ofSeconds(1);
     private static final Duration REDIAL = Duration.ofSeconds(1);
 
     /** etcd's streams carry a heartbeat every 1.7 s, but etcd never gives up on a silent one. */
@@ -61,8 +65,8 @@ final class PeerLink implements AutoCloseable {
 
     private volatile PeerState state = PeerState.UNKNOWN;
     private volatile @Nullable Session session;
-    private long committedAtLastPoll = Long.MAX_VALUE;
-    private long revisionAtLastPoll;
+    private MemberStatus lastSent =
+            MemberStatus.newBuilder().setCommitted(Long.MAX_VALUE).build();
     private String lastError = "";
 
     private record Pooled(PeerConnection connection, long since) {}
@@ -115,6 +119,19 @@ final class PeerLink implements AutoCloseable {
         poller.wake();
     }
 
+    /** Polls now if the member says something that the last poll did not show. */
+    void wakeIfChanged(MemberStatus reported) {
+        PeerState last = state;
+        if (last.isConnected() && !MemberRole.of(reported).equals(MemberRole.of(last.status()))) {
+            wake();
+        }
+    }
+
+    /** Leaves time for two more polls before the member counts as silent. */
+    private Duration idleInterval() {
+        return Duration.ofMillis(Math.clamp(network.timeout().toMillis() / 3, POLL.toMillis(), MAX_IDLE_POLL.toMillis()));
+    }
+
     private Duration poll() {
         Session old = session;
         try {
@@ -123,12 +140,13 @@ final class PeerLink implements AutoCloseable {
             current.connection().setReadTimeout(timeout().multipliedBy(2));
             long askedAt = clock.nanos();
             current.connection().send(own);
+            PeerState before = state;
             record(current.connection().receive());
             delays.record(clock.since(askedAt), clock.nanos());
-            committedAtLastPoll = own.getCommitted();
-            revisionAtLastPoll = own.getRevision();
+            boolean idle = before.caughtUp() && before.status().equals(state.status()) && own.equals(lastSent);
+            lastSent = own;
             closeIdle(TUNNEL_IDLE.plus(timeout()), POOL_IDLE);
-            return POLL;
+            return idle ? idleInterval() : POLL;
         } catch (IOException e) {
             disconnect();
             // A proxy for several links accepts the connection and then closes it.
@@ -186,9 +204,9 @@ final class PeerLink implements AutoCloseable {
         boolean rolledBack = network.isRolledBack(node, status);
         boolean healthy = status.getRunning() && !rolledBack;
         boolean caughtUp = healthy
-                && status.getRevision() >= Math.max(1, revisionAtLastPoll)
+                && status.getRevision() >= Math.max(1, lastSent.getRevision())
                 && !status.getLeader().isEmpty()
-                && committedAtLastPoll - status.getApplied() <= MAX_LAG_ENTRIES;
+                && lastSent.getCommitted() - status.getApplied() <= MAX_LAG_ENTRIES;
         recovering = status.getDiskStalled() || (recovering && !caughtUp);
         lastError = "";
         answeredAt = clock.nanos();

@@ -54,6 +54,7 @@ public final class PeerNetwork implements AutoCloseable {
     private final Map<String, Report> reports = new ConcurrentHashMap<>();
     private final Set<PeerConnection> inbound = ConcurrentHashMap.newKeySet();
     private volatile @Nullable PeerListener listener;
+    private volatile MemberRole announced = MemberRole.of(MemberStatus.getDefaultInstance());
 
     /** Creates a network without links; {@code onPeerDown} must not block. */
     public PeerNetwork(
@@ -91,6 +92,16 @@ public final class PeerNetwork implements AutoCloseable {
             }
         }
         inbound.stream().filter(peer -> directory.isRemoved(peer.node)).forEach(PeerConnection::close);
+        announce();
+    }
+
+    /** Tells the other members at once if this one has started, stopped, or follows another leader. Does not block. */
+    public void announce() {
+        MemberRole role = MemberRole.of(owner.status());
+        if (!role.equals(announced)) {
+            announced = role;
+            links.values().stream().filter(link -> link.state().isConnected()).forEach(PeerLink::wake);
+        }
     }
 
     /**
@@ -260,8 +271,10 @@ public final class PeerNetwork implements AutoCloseable {
     private void answerPolls(PeerConnection peer) throws IOException {
         peer.setReadTimeout(REPORT_LIFETIME);
         while (listener != null) {
-            heard(peer.node, peer.receive());
+            MemberStatus status = peer.receive();
+            heard(peer.node, status);
             peer.send(report());
+            Optional.ofNullable(links.get(peer.node)).ifPresent(link -> link.wakeIfChanged(status));
         }
     }
 
