@@ -146,11 +146,11 @@ final class ExpiredCertificatesTest {
             return host.exitOf(SHORT, "openssl x509 -checkend 0 -noout -in " + CERTIFICATE) != 0;
         }
 
-        /** Whether somebody who is no user is shown the masquerade site: the core serves. */
+        /** Whether a stranger is shown the masquerade site. It is set by address, so no server name is relayed. */
         private boolean served(LabHost host) {
             return host.tried(
                             SHORT,
-                            "echo | openssl s_client -connect %s:443 -servername site.test 2>&1"
+                            "echo | openssl s_client -connect %s:443 -noservername 2>&1"
                                     .formatted(host.address()))
                     .contains("CN = site.test");
         }

@@ -57,7 +57,7 @@ final class MasterRolesTest {
             String core = core(two);
             assertThat(two.run(PROBE)).contains("\"role\":\"worker\"");
 
-            assertThat(machines.covey(one, "master add two")).contains("without a vote");
+            assertThat(machines.covey(one, "master add two")).contains("It gets its vote once");
             assertThat(machines.covey(one, "master add three")).contains("is a master");
             until("three vote", () -> voters(one) == 3);
             assertThat(second.alive()).isTrue();
