@@ -1,13 +1,19 @@
 package dev.covey.model;
 
+import dev.covey.model.json.Setting;
+import dev.covey.model.json.ValueFormat;
+
 /**
  * The CPU, memory and disk size of an instance. Immutable, because scheduling decisions depend on it.
  *
- * @param cpuMillis CPU limit in thousandths of a core
- * @param memoryBytes memory limit
- * @param diskBytes reserved disk space
+ * @param cpuMillis The processor limit.
+ * @param memoryBytes The memory limit.
+ * @param diskBytes Disk space to reserve.
  */
-public record FlavorSpec(int cpuMillis, long memoryBytes, long diskBytes) implements ResourceSpec {
+public record FlavorSpec(
+        @Setting(byDefault = "1000", fixed = true, option = "--cpu", format = ValueFormat.CORES) int cpuMillis,
+        @Setting(fixed = true, option = "--memory", format = ValueFormat.CAPACITY) long memoryBytes,
+        @Setting(byDefault = "0", fixed = true, option = "--disk", format = ValueFormat.CAPACITY) long diskBytes) implements ResourceSpec {
 
     private static final long MEBIBYTE = 1L << 20;
 

@@ -1,15 +1,20 @@
 package dev.covey.model;
 
+import dev.covey.model.json.Setting;
+import dev.covey.model.json.ValueFormat;
+
 /**
  * An SSH public key for logging in to instances. Covey never sees the private key.
  *
- * @param publicKey one line as in {@code authorized_keys} (sshd(8)), without options
+ * @param publicKey The public key: one line as in {@code authorized_keys}, without options.
  */
-public record KeypairSpec(String publicKey) implements ResourceSpec {
+public record KeypairSpec(
+        @Setting(fixed = true, format = ValueFormat.FILE, optionDefault = "${sys:user.home}/.ssh/id_ed25519.pub") String publicKey) implements ResourceSpec {
 
     private static final int MAX_LENGTH = 8192;
 
     public KeypairSpec {
+        publicKey = publicKey.strip();
         FieldChecks.text("publicKey", publicKey, 1, MAX_LENGTH);
         FieldChecks.that(
                 publicKey.matches("(ssh|ecdsa|sk)-[a-z0-9@.-]+ [A-Za-z0-9+/]{40,}={0,2}( [^\\r\\n]*)?"),

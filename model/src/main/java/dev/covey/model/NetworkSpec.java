@@ -1,11 +1,13 @@
 package dev.covey.model;
 
+import dev.covey.model.json.Setting;
+
 /**
  * A private network that connects instances across workers.
  *
- * @param range its address range, such as {@code 10.200.0.0/16}; never overlaps another network
+ * @param range Its address range, such as {@code 10.200.0.0/16}. Default: an unused one.
  */
-public record NetworkSpec(String range) implements ResourceSpec {
+public record NetworkSpec(@Setting(computed = true, fixed = true) String range) implements ResourceSpec {
 
     public NetworkSpec {
         range = PrivateSubnet.parse(range).toString();

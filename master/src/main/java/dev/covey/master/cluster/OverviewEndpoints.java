@@ -14,7 +14,7 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.ResourceList;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.master.vpn.InboundView;
-import dev.covey.master.vpn.RouteView;
+import dev.covey.master.vpn.RouteKind.RouteView;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.NodeSpec;

@@ -170,15 +170,15 @@ final class AssignmentCatalog {
 
     private UserAssignment account(Resource<UserSpec, UserStatus> user, @Nullable UserAssignment before) {
         UserSpec spec = user.spec();
-        boolean allowed = spec.enabled()
+        boolean allowed = spec.settings().enabled()
                 && user.status()
                         .filter(s -> s.state() == UserStatus.State.ACTIVE)
                         .isPresent();
         if (before != null && before.specRevision() == user.revision()) {
             return before.allowed(allowed && before.hasCredential());
         }
-        AccessGroupKey access = new AccessGroupKey(spec.routes());
-        long expires = spec.expiresAt().map(Instant::toEpochMilli).orElse(0L);
+        AccessGroupKey access = new AccessGroupKey(spec.settings().routes());
+        long expires = spec.settings().expiresAt().map(Instant::toEpochMilli).orElse(0L);
         String credential = credential(user);
         return new UserAssignment(
                 user.id(),
@@ -204,7 +204,7 @@ final class AssignmentCatalog {
 
     private static long limit(UserSpec spec) {
         long room = Long.MAX_VALUE - spec.usedOffsetBytes();
-        return spec.dataLimitBytes() == 0 ? 0 : spec.usedOffsetBytes() + Math.min(room, spec.dataLimitBytes());
+        return spec.settings().dataLimitBytes() == 0 ? 0 : spec.usedOffsetBytes() + Math.min(room, spec.settings().dataLimitBytes());
     }
 
     /** Returns a resource's current assignments by their keys, without applying them. */

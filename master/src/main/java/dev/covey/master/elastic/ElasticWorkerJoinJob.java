@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
@@ -76,7 +75,7 @@ public record ElasticWorkerJoinJob(
         Resource<NodeSpec, NodeStatus> node = joined(context, id);
         context.stage(SERVE);
         LabelPatch own = new LabelPatch(Map.of(ElasticWorkerSetup.LABEL, Optional.of(id)));
-        steps.run(context, "label", new ChangeNode(node.id(), OptionalLong.empty(), NodeInput.of(own)));
+        steps.run(context, "label", new ChangeNode(node.id(), NodeInput.of(own)));
         Resource<InstanceSpec, InstanceStatus> instance = context.resources().require(Type.INSTANCE, id);
         String cluster = instance.spec().owner().orElseThrow().cluster();
         ElasticSpec.Vpn vpn = context.resources()

@@ -46,7 +46,7 @@ public record ElasticWorkerLeaveJob(JobCommandRunner steps) implements Operation
         }
         if (context.resources().get(Type.INSTANCE, id).isPresent()) {
             NodeInput drained = NodeInput.of(NodeSpec.Availability.DRAINED);
-            steps.run(context, "drain", new ChangeNode(node.get().id(), OptionalLong.empty(), drained));
+            steps.run(context, "drain", new ChangeNode(node.get().id(), drained));
             return "the worker is drained";
         }
         steps.run(context, "remove", new DeleteNode(node.get().id(), OptionalLong.empty()));

@@ -30,15 +30,13 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * Changes an instance. Its worker applies what it can at once, and the rest at the next start.
  *
  * @param instance id or name
- * @param revision the expected revision, if any
  */
-public record ChangeInstance(String instance, OptionalLong revision, UpdateInstanceRequest request, StoreSealer seals)
+public record ChangeInstance(String instance, UpdateInstanceRequest request, StoreSealer seals)
         implements Command {
 
     /**
@@ -67,7 +65,6 @@ public record ChangeInstance(String instance, OptionalLong revision, UpdateInsta
     @Override
     public CommandPlan plan(CommandContext context) {
         var old = context.resources().find(Type.INSTANCE, instance);
-        CommandPreconditions.revision(old, revision);
         TransactionBuilder builder = context.newTransaction();
         if (request.settings().running().isPresent()) {
             WorkerInstanceCheck.expect(old);

@@ -4,22 +4,19 @@ import dev.covey.master.migration.state.InstanceMigration;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
-import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.volumes.state.PlacedVolume;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import dev.covey.model.VolumeMount;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
-import java.util.OptionalLong;
 
 /**
  * Deletes an instance with its own disk. Other volumes are detached and stay.
  *
  * @param instance id or name
- * @param revision the expected revision, if any
  */
-public record DeleteInstance(String instance, OptionalLong revision) implements Command {
+public record DeleteInstance(String instance) implements Command {
 
     @Override
     public Kind kind() {
@@ -34,7 +31,6 @@ public record DeleteInstance(String instance, OptionalLong revision) implements 
     @Override
     public CommandPlan plan(CommandContext context) {
         var old = context.resources().find(Type.INSTANCE, instance);
-        CommandPreconditions.revision(old, revision);
         TransactionBuilder builder = context.newTransaction().delete(old);
         InstanceMigration.requireNone(context.resources(), old, builder);
         builder.delete(InstanceMigration.PREFIX + old.id());

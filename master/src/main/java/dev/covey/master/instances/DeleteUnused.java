@@ -15,7 +15,6 @@ import dev.covey.model.Resource;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.Type;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -24,10 +23,9 @@ import java.util.stream.Stream;
  *
  * @param part returns the id that an instance refers to
  * @param name id or name
- * @param revision the expected revision, if any
  */
 public record DeleteUnused<S extends ResourceSpec>(
-        Type<S, NoStatus> type, Function<InstanceSpec, String> part, String name, OptionalLong revision)
+        Type<S, NoStatus> type, Function<InstanceSpec, String> part, String name)
         implements Command {
 
     @Override
@@ -43,7 +41,6 @@ public record DeleteUnused<S extends ResourceSpec>(
     @Override
     public CommandPlan plan(CommandContext context) {
         Resource<S, NoStatus> old = context.resources().find(type, name);
-        CommandPreconditions.revision(old, revision);
         List<String> users = Stream.of(
                         instances(context, old.id()), clusters(context, old.id()), volumes(context, old.id()))
                 .flatMap(names -> names)

@@ -73,7 +73,7 @@ public record ImageDownloadJob(JobCommandRunner steps, BlobStore images, Pending
                     .named(Type.IMAGE, name)
                     .filter(earlier -> earlier.spec().digest().equals(image.digest()))
                     .isEmpty()) {
-                steps.run(context, "image", new CreateInstanceDependency(name, image));
+                steps.run(context, "image", new CreateImage(name, image));
             }
             images.adopt(staged, image.digest());
         } finally {

@@ -10,16 +10,17 @@ import dev.covey.master.platform.api.BlobChunks;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.EndpointHandler;
-import dev.covey.master.platform.api.ListHandler;
-import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.kinds.KindEndpoints;
+import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.ImageChecksum;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceSpec;
-import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
@@ -39,7 +40,7 @@ public final class ImageEndpoints {
     private static final String ONE = ALL + "/{image}";
 
     private final CommandExecutor executor;
-    private final ListHandler lists;
+    private final KindEndpoints kinds;
     private final BlobStore blobs;
     private final ServerProvisioner passwords;
     private final IdGenerator ids;
@@ -52,12 +53,12 @@ public final class ImageEndpoints {
      */
     public ImageEndpoints(
             CommandExecutor executor,
-            ListHandler lists,
+            KindEndpoints kinds,
             BlobStore blobs,
             ServerProvisioner passwords,
             IdGenerator ids) {
         this.executor = executor;
-        this.lists = lists;
+        this.kinds = kinds;
         this.blobs = blobs;
         this.passwords = passwords;
         this.ids = ids;
@@ -65,34 +66,15 @@ public final class ImageEndpoints {
 
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
-        return List.of(
-                ApiEndpoint.reads(
-                        ALL,
-                        AccessLevel.VIEWER,
-                        EndpointDoc.pages(TAG, "Lists images, by name.", ImageView.class),
-                        call -> lists.of(call, Kind.IMAGE)),
-                ApiEndpoint.writes(
-                        RequestMethod.POST,
-                        ALL,
-                        AccessLevel.ADMIN,
-                        EndpointDoc.creates(
-                                TAG,
-                                "Creates an image. Upload its content separately.",
-                                CreateImageRequest.class,
-                                ImageView.class),
-                        this::create),
-                starts(":pull", "Pulls an image from a registry, using a worker.", PullImageRequest.class, this::pull),
-                starts(
+        return kinds.of(
+ResourceKind.of(Type.IMAGE, ImageView.class).write("create", "Creates an image. Upload its content separately.", CreateImageRequest.class, ImageEndpoints::create).write("delete", "Deletes an image that no instance uses.", write -> new DeleteUnused<>(Type.IMAGE, InstanceSpec::image, write.target())),
+starts(":pull", "Pulls an image from a registry, using a worker.", PullImageRequest.class, this::pull),
+starts(
                         ":download",
                         "Downloads an image from a URL and verifies its checksum.",
                         DownloadImageRequest.class,
                         this::startDownload),
-                ApiEndpoint.reads(
-                        ONE,
-                        AccessLevel.VIEWER,
-                        EndpointDoc.reads(TAG, "Returns an image.", ImageView.class),
-                        this::get),
-                ApiEndpoint.writes(
+ApiEndpoint.writes(
                         RequestMethod.PUT,
                         ONE + "/content",
                         AccessLevel.ADMIN,
@@ -105,17 +87,7 @@ public final class ImageEndpoints {
                                 .with(BlobChunks.OFFSET)
                                 .withoutPlan(),
                         this::upload),
-                ApiEndpoint.writes(
-                        RequestMethod.DELETE,
-                        ONE,
-                        AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Deletes an image that no instance uses.")
-                                .conditional(),
-                        call -> executor.finish(
-                                call,
-                                new DeleteUnused<>(
-                                        Type.IMAGE, InstanceSpec::image, call.variable("image"), call.ifMatch()))),
-                ApiEndpoint.reads(
+ApiEndpoint.reads(
                         "/v1/image-contents/{digest}",
                         AccessLevel.PUBLIC,
                         EndpointDoc.reads(TAG, "Downloads up to 4 MiB of image content.", BYTES)
@@ -139,16 +111,11 @@ public final class ImageEndpoints {
                 handler);
     }
 
-    private ApiResponse get(ApiCall call) {
-        ReadResult result = executor.reading(call);
-        return executor.show(result, result.resources().find(Type.IMAGE, call.variable("image")));
-    }
-
-    private ApiResponse create(ApiCall call) {
-        var body = call.body(CreateImageRequest.class);
+    private static Command create(WriteRequest write) {
+        var body = write.body(CreateImageRequest.class);
         String name = body.name();
         ImageSpec image = new ImageSpec(body.digest(), body.bytes(), body.layout(), false);
-        return executor.create(call, new CreateInstanceDependency(name, image));
+        return new CreateImage(name, image);
     }
 
     private ApiResponse pull(ApiCall call) {

@@ -13,7 +13,6 @@ import dev.covey.wire.v1.NodeRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** Receives images that workers upload to the masters. */
 public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, BlobStore images) {
@@ -48,7 +47,7 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
             if (earlier.filter(found -> !found.whole()).isPresent()) {
                 discard(context, "outdated", name); // the worker has restarted and made another
             }
-            steps.run(context, "image %.12s".formatted(image.digest()), new CreateInstanceDependency(name, image));
+            steps.run(context, "image %.12s".formatted(image.digest()), new CreateImage(name, image));
         }
         boolean whole = false;
         try {
@@ -69,6 +68,6 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
     }
 
     private void discard(JobContext context, String step, String name) throws InterruptedException {
-        steps.run(context, step, new DeleteUnused<>(Type.IMAGE, InstanceSpec::image, name, OptionalLong.empty()));
+        steps.run(context, step, new DeleteUnused<>(Type.IMAGE, InstanceSpec::image, name));
     }
 }

@@ -16,15 +16,13 @@ import dev.covey.model.Type;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
-import java.util.OptionalLong;
 
 /**
  * Changes a node.
  *
  * @param node id or name
- * @param revision the expected revision, if any
  */
-public record ChangeNode(String node, OptionalLong revision, NodeInput input) implements Command {
+public record ChangeNode(String node, NodeInput input) implements Command {
 
     @Override
     public Kind kind() {
@@ -39,7 +37,6 @@ public record ChangeNode(String node, OptionalLong revision, NodeInput input) im
     @Override
     public CommandPlan plan(CommandContext context) {
         Resource<NodeSpec, NodeStatus> old = context.resources().find(Type.NODE, node);
-        CommandPreconditions.revision(old, revision);
         CommandPreconditions.unlocked(context.resources());
         List<String> observed = ObservedAddresses.of(context.resources().view(), old.id());
         NodeSpec spec = translated(old.spec(), input.of(old.spec()), observed);

@@ -102,7 +102,7 @@ public final class DeletionPlanner {
                     + " without a route, hidden from users.");
         }
         long users = resources.list(Type.USER).stream()
-                .filter(u -> u.spec().routes().equals(List.of(route.id())))
+                .filter(u -> u.spec().settings().routes().equals(List.of(route.id())))
                 .count();
         if (users > 0) {
             effects.add(PluralForms.count(users, "user") + " may use this route only and will be left with none.");

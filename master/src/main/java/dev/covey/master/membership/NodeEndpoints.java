@@ -7,16 +7,18 @@ import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
-import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.IntRange;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.kinds.KindEndpoints;
+import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.master.platform.operations.OperationView;
-import dev.covey.model.Kind;
 import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** REST endpoints for nodes, the machines of the cluster. */
 public final class NodeEndpoints {
@@ -38,31 +41,27 @@ public final class NodeEndpoints {
             QueryParameter.flag("force", "Accepts that the cluster survives fewer losses.");
 
     private final CommandExecutor executor;
-    private final ListHandler lists;
+    private final KindEndpoints kinds;
     private final SshConnectHandler handler;
     private final LeadershipTransferHandler transfer;
 
     /** Creates the endpoints. */
     public NodeEndpoints(
             CommandExecutor executor,
-            ListHandler lists,
+            KindEndpoints kinds,
             SshConnectHandler handler,
             LeadershipTransferHandler transfer) {
         this.executor = executor;
-        this.lists = lists;
+        this.kinds = kinds;
         this.handler = handler;
         this.transfer = transfer;
     }
 
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
-        return List.of(
-                ApiEndpoint.live(
-                        ALL,
-                        AccessLevel.VIEWER,
-                        EndpointDoc.pages(TAG, "Lists nodes, by name.", NodeView.class),
-                        call -> lists.of(call, Kind.NODE)),
-                ApiEndpoint.writes(
+        return kinds.of(
+declare(),
+ApiEndpoint.writes(
                         RequestMethod.POST,
                         ALL,
                         AccessLevel.ADMIN,
@@ -73,16 +72,7 @@ public final class NodeEndpoints {
                                 202,
                                 EndpointDoc.Payload.of(OperationView.class)),
                         handler::connect),
-                ApiEndpoint.live(
-                        ONE, AccessLevel.VIEWER, EndpointDoc.reads(TAG, "Returns a node.", NodeView.class), this::get),
-                ApiEndpoint.writes(
-                        RequestMethod.PATCH,
-                        ONE,
-                        AccessLevel.ADMIN,
-                        EndpointDoc.takes(TAG, "Updates a node.", UpdateNodeRequest.class, NodeView.class)
-                                .conditional(),
-                        this::change),
-                ApiEndpoint.writes(
+ApiEndpoint.writes(
                         RequestMethod.DELETE,
                         ONE,
                         AccessLevel.ADMIN,
@@ -91,16 +81,7 @@ public final class NodeEndpoints {
                                 .conditional()
                                 .withOwnPlan(),
                         this::delete),
-                verb(
-                        ":drain",
-                        "Drains a node: it gets no new users, and its movable instances are" + " rescheduled.",
-                        NodeSpec.Availability.DRAINED),
-                verb(":maintenance", "Puts a node into maintenance.", NodeSpec.Availability.MAINTENANCE),
-                verb(
-                        ":resume",
-                        "Returns a node to service after draining or maintenance.",
-                        NodeSpec.Availability.ACTIVE),
-                ApiEndpoint.writes(
+ApiEndpoint.writes(
                         RequestMethod.POST,
                         ONE + ":makeMaster",
                         AccessLevel.ADMIN,
@@ -113,23 +94,22 @@ public final class NodeEndpoints {
                         transfer::makeMaster));
     }
 
-    private ApiEndpoint verb(String verb, String summary, NodeSpec.Availability availability) {
-        return ApiEndpoint.writes(
-                RequestMethod.POST,
-                ONE + verb,
-                AccessLevel.ADMIN,
-                EndpointDoc.reads(TAG, summary, NodeView.class).conditional(),
-                call -> executor.change(
-                        call, new ChangeNode(call.variable("node"), call.ifMatch(), NodeInput.of(availability))));
+    /** Removal is not among these writes: its check of the quorum holds for one node at a time. */
+    private ResourceKind<NodeSpec, NodeStatus> declare() {
+        return ResourceKind.of(Type.NODE, NodeView.class)
+                .live()
+                .write("update", "Updates a node.", UpdateNodeRequest.class, this::update)
+                .write("drain", "Drains a node: it gets no new users, and its movable instances are rescheduled.", set(NodeSpec.Availability.DRAINED))
+                .write("maintenance", "Puts a node into maintenance.", set(NodeSpec.Availability.MAINTENANCE))
+                .write("resume", "Returns a node to service after draining or maintenance.", set(NodeSpec.Availability.ACTIVE));
     }
 
-    private ApiResponse get(ApiCall call) {
-        ReadResult result = executor.reading(call);
-        return executor.show(result, result.resources().find(Type.NODE, call.variable("node")));
+    private static Function<WriteRequest, Command> set(NodeSpec.Availability availability) {
+        return write -> new ChangeNode(write.target(), NodeInput.of(availability));
     }
 
-    private ApiResponse change(ApiCall call) {
-        var body = call.body(UpdateNodeRequest.class);
+    private Command update(WriteRequest write) {
+        var body = write.body(UpdateNodeRequest.class);
         NodeInput input = new NodeInput(
                 body.name(),
                 body.zone(),
@@ -140,13 +120,13 @@ public final class NodeEndpoints {
                 body.standInSeconds(),
                 new LabelPatch(body.labels()));
         Optional<String> role = body.role();
-        role.ifPresent(words -> keepsRole(call, words));
-        return executor.change(call, new ChangeNode(call.variable("node"), call.ifMatch(), input));
+        role.ifPresent(words -> keepsRole(write.target(), words));
+        return new ChangeNode(write.target(), input);
     }
 
     /** Rejects role changes, which go through {@link MasterRoleEndpoints}. */
-    private void keepsRole(ApiCall call, String words) {
-        Resource<NodeSpec, NodeStatus> node = executor.reader().local().find(Type.NODE, call.variable("node"));
+    private void keepsRole(String target, String words) {
+        Resource<NodeSpec, NodeStatus> node = executor.reader().local().find(Type.NODE, target);
         Set<NodeRole> roles = NodeInputParser.roles(Optional.of(words));
         if (!roles.equals(node.spec().roles())) {
             String name = node.name();

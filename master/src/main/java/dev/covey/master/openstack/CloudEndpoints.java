@@ -7,11 +7,12 @@ import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
-import dev.covey.master.platform.api.ListHandler;
-import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.kinds.KindEndpoints;
+import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.model.CloudSpec;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
@@ -34,7 +35,7 @@ public final class CloudEndpoints {
     private static final String ONE = ALL + "/{cloud}";
 
     private final CommandExecutor executor;
-    private final ListHandler lists;
+    private final KindEndpoints kinds;
     private final StoreSealer seals;
     private final StackEffectHandler keeper;
     private final IdGenerator ids;
@@ -42,12 +43,12 @@ public final class CloudEndpoints {
     /** Creates the endpoints. */
     public CloudEndpoints(
             CommandExecutor executor,
-            ListHandler lists,
+            KindEndpoints kinds,
             StoreSealer seals,
             StackEffectHandler keeper,
             IdGenerator ids) {
         this.executor = executor;
-        this.lists = lists;
+        this.kinds = kinds;
         this.seals = seals;
         this.keeper = keeper;
         this.ids = ids;
@@ -55,47 +56,16 @@ public final class CloudEndpoints {
 
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
-        return List.of(
-                ApiEndpoint.reads(
-                        ALL,
-                        AccessLevel.VIEWER,
-                        EndpointDoc.pages(TAG, "Lists clouds, by name.", CloudView.class),
-                        call -> lists.of(call, Kind.CLOUD)),
-                ApiEndpoint.writes(
-                        RequestMethod.POST,
-                        ALL,
-                        AccessLevel.ADMIN,
-                        EndpointDoc.creates(
-                                TAG,
-                                "Adds a cloud after verifying its credentials.",
-                                CreateCloudRequest.class,
-                                CloudView.class),
-                        this::create),
-                ApiEndpoint.reads(
-                        ONE,
-                        AccessLevel.VIEWER,
-                        EndpointDoc.reads(TAG, "Returns a cloud.", CloudView.class),
-                        this::get),
-                ApiEndpoint.reads(
+        return kinds.of(
+ResourceKind.of(Type.CLOUD, CloudView.class).write("create", "Adds a cloud after verifying its credentials.", CreateCloudRequest.class, this::create).write("delete", "Removes a cloud that is no longer in use.", write -> new DeleteCloud(write.target())),
+ApiEndpoint.reads(
                         ONE + "/offer",
                         AccessLevel.ADMIN,
                         EndpointDoc.reads(
                                 TAG,
                                 "Lists the cloud's resources that elastic clusters can use.",
                                 ProjectInventory.class),
-                        this::offer),
-                ApiEndpoint.writes(
-                        RequestMethod.DELETE,
-                        ONE,
-                        AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Removes a cloud that is no longer in use.")
-                                .conditional(),
-                        call -> executor.finish(call, new DeleteCloud(call.variable("cloud"), call.ifMatch()))));
-    }
-
-    private ApiResponse get(ApiCall call) {
-        ReadResult result = executor.reading(call);
-        return executor.show(result, result.resources().find(Type.CLOUD, call.variable("cloud")));
+                        this::offer));
     }
 
     private ApiResponse offer(ApiCall call) {
@@ -109,8 +79,8 @@ public final class CloudEndpoints {
         return pem.isEmpty() ? "" : PemCodec.text(PemCodec.certificates(pem));
     }
 
-    private ApiResponse create(ApiCall call) {
-        var body = call.body(CreateCloudRequest.class);
+    private Command create(WriteRequest write) {
+        var body = write.body(CreateCloudRequest.class);
         String name = body.name();
         FieldChecks.name("name", name);
         String secret = body.secret();
@@ -130,7 +100,7 @@ public final class CloudEndpoints {
                 new CloudResourceValidator(keeper.inventory(CloudCredentials.of(cloud, secret)));
         validator.check("network", cloud.network());
         validator.check("publicNetwork", cloud.publicNetwork());
-        return executor.create(call, new CreateCloud(id, name, cloud));
+        return new CreateCloud(id, name, cloud);
     }
 
     /**

@@ -9,15 +9,13 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
-import java.util.OptionalLong;
 
 /**
  * Removes a cloud, unless Covey still needs its credentials for resources there.
  *
  * @param name id or name
- * @param revision the expected revision, if any
  */
-public record DeleteCloud(String name, OptionalLong revision) implements Command {
+public record DeleteCloud(String name) implements Command {
 
     @Override
     public Kind kind() {
@@ -31,7 +29,7 @@ public record DeleteCloud(String name, OptionalLong revision) implements Command
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        CommandPlan plan = new DeleteUnused<>(Type.CLOUD, DeleteCloud::cloud, name, revision).plan(context);
+        CommandPlan plan = new DeleteUnused<>(Type.CLOUD, DeleteCloud::cloud, name).plan(context);
         String id = context.resources().find(Type.CLOUD, name).id();
         HeldStack.all(context.resources().view()).stream()
                 .filter(stack -> stack.cloud().equals(id))

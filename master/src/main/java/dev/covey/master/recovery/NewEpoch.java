@@ -4,7 +4,7 @@ import dev.covey.kv.KeySpace;
 import dev.covey.master.membership.AddMaster;
 import dev.covey.master.membership.DeleteNode;
 import dev.covey.master.membership.RecoveryRecord;
-import dev.covey.master.vpn.CreateUser;
+import dev.covey.master.vpn.UserKind;
 import dev.covey.model.AuditSpec;
 import dev.covey.model.Epoch;
 import dev.covey.model.EventSpec;
@@ -59,7 +59,7 @@ public record NewEpoch(RecoveryRecord recovery, String cause, String event, Stri
         String without = names.isEmpty() ? "" : " without " + all + ". What only they had is lost";
         TransactionBuilder builder = new TransactionBuilder(current.view());
         builder.put(recovery.put());
-        CreateUser.skipUserNumbers(current.view(), builder);
+        UserKind.skipUserNumbers(current.view(), builder);
         builder.audit(
                 TimeOrderedIds.id(recovery.at(), ids),
                 recovery.at(),

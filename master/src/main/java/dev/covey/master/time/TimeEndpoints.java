@@ -70,7 +70,7 @@ public final class TimeEndpoints {
         Clock clock = time.clock();
         Instant wall = clock.instant();
         List<Instant> expiries = resources.list(Type.USER).stream()
-                .flatMap(user -> user.spec().expiresAt().stream())
+                .flatMap(user -> user.spec().settings().expiresAt().stream())
                 .toList();
         return new TimeView(
                 now,

@@ -4,7 +4,6 @@ import dev.covey.master.instances.scheduler.VolumeRoom;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
-import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.http.IntRange;
 import dev.covey.master.volumes.state.PlacedVolume;
 import dev.covey.model.FieldChecks;
@@ -13,15 +12,13 @@ import dev.covey.model.VolumeSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * Grows a volume or changes its replication.
  *
  * @param volume id or name
- * @param revision the expected revision, if any
  */
-public record ChangeVolume(String volume, OptionalLong revision, UpdateVolumeRequest request) implements Command {
+public record ChangeVolume(String volume, UpdateVolumeRequest request) implements Command {
 
     private static final int DEFAULT_MINUTES = 15;
 
@@ -53,7 +50,6 @@ public record ChangeVolume(String volume, OptionalLong revision, UpdateVolumeReq
     public CommandPlan plan(CommandContext context) {
         Resources resources = context.resources();
         PlacedVolume old = PlacedVolume.find(resources, volume);
-        CommandPreconditions.revision(old.resource(), revision);
         TransactionBuilder builder = context.newTransaction();
         VolumeSpec grown = request.bytes()
                 .map(bytes -> VolumeRoom.grown(resources, old, bytes))

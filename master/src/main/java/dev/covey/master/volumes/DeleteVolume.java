@@ -8,16 +8,14 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.volumes.state.PlacedVolume;
 import dev.covey.model.Kind;
 import dev.covey.runtime.resource.TransactionBuilder;
-import java.util.OptionalLong;
 
 /**
  * Deletes a detached volume with its snapshots and its replica.
  *
  * @param volume id or name
- * @param revision the expected revision, if any
  * @param force whether to delete it even if it holds data
  */
-public record DeleteVolume(String volume, OptionalLong revision, boolean force) implements Command {
+public record DeleteVolume(String volume, boolean force) implements Command {
 
     @Override
     public Kind kind() {
@@ -32,7 +30,6 @@ public record DeleteVolume(String volume, OptionalLong revision, boolean force) 
     @Override
     public CommandPlan plan(CommandContext context) {
         PlacedVolume old = PlacedVolume.find(context.resources(), volume);
-        CommandPreconditions.revision(old.resource(), revision);
         VolumeAttachments.requireDetached(context.resources(), old);
         if (old.spec().holdsData() && !force) {
             throw CommandPreconditions.conflict(

@@ -6,10 +6,10 @@ import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
-import dev.covey.master.platform.api.ListHandler;
-import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.kinds.KindEndpoints;
+import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** REST endpoints for storage pools. */
-public record PoolEndpoints(CommandExecutor executor, ListHandler lists, IdGenerator ids) {
+public record PoolEndpoints(CommandExecutor executor, KindEndpoints kinds, IdGenerator ids) {
 
     private static final String TAG = "volumes";
     private static final String ALL = ApiEndpoint.SELF + "/pools";
@@ -31,18 +31,9 @@ public record PoolEndpoints(CommandExecutor executor, ListHandler lists, IdGener
 
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
-        return List.of(
-                ApiEndpoint.reads(
-                        ALL,
-                        AccessLevel.VIEWER,
-                        EndpointDoc.pages(TAG, "Lists storage pools, by name.", PoolView.class),
-                        call -> lists.of(call, Kind.POOL)),
-                ApiEndpoint.reads(
-                        ONE,
-                        AccessLevel.VIEWER,
-                        EndpointDoc.reads(TAG, "Returns a storage pool.", PoolView.class),
-                        this::get),
-                ApiEndpoint.writes(
+        return kinds.of(
+ResourceKind.of(Type.POOL, PoolView.class).write("delete", "Deletes a pool that has no volumes.", write -> new DeleteUnused<>(Type.POOL, _ -> "", write.target())),
+ApiEndpoint.writes(
                         RequestMethod.POST,
                         ALL,
                         AccessLevel.ADMIN,
@@ -50,26 +41,13 @@ public record PoolEndpoints(CommandExecutor executor, ListHandler lists, IdGener
                                 "Creates a pool on the workers that can use it.",
                                 EndpointDoc.Payload.of(CreatePoolRequest.class)),
                         this::create),
-                ApiEndpoint.writes(
+ApiEndpoint.writes(
                         RequestMethod.POST,
                         ONE + ":extend",
                         AccessLevel.ADMIN,
                         VolumeEndpoints.starts(
                                 "Adds workers to a pool.", EndpointDoc.Payload.of(ExtendPoolRequest.class)),
-                        this::extend),
-                ApiEndpoint.writes(
-                        RequestMethod.DELETE,
-                        ONE,
-                        AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Deletes a pool that has no volumes.")
-                                .conditional(),
-                        call -> executor.finish(
-                                call, new DeleteUnused<>(Type.POOL, _ -> "", call.variable("pool"), call.ifMatch()))));
-    }
-
-    private ApiResponse get(ApiCall call) {
-        ReadResult result = executor.reading(call);
-        return executor.show(result, result.resources().find(Type.POOL, call.variable("pool")));
+                        this::extend));
     }
 
     private ApiResponse create(ApiCall call) {

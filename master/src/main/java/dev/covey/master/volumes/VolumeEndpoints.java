@@ -6,21 +6,25 @@ import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.EndpointHandler;
-import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.api.QueryParameter;
-import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.kinds.KindEndpoints;
+import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.operations.OperationView;
+import dev.covey.master.volumes.AttachVolume.AttachVolumeRequest;
+import dev.covey.master.volumes.ChangeVolume.UpdateVolumeRequest;
+import dev.covey.master.volumes.CreateVolume.CreateVolumeRequest;
 import dev.covey.model.DisplayNames;
-import dev.covey.model.Kind;
 import dev.covey.model.Type;
+import dev.covey.model.VolumeSpec;
+import dev.covey.model.VolumeStatus;
 import dev.covey.runtime.ids.IdGenerator;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** REST endpoints for volumes and their snapshots. */
-public record VolumeEndpoints(CommandExecutor executor, ListHandler lists, IdGenerator ids) {
+public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdGenerator ids) {
 
     private static final String TAG = "volumes";
     private static final String ALL = ApiEndpoint.SELF + "/volumes";
@@ -30,59 +34,19 @@ public record VolumeEndpoints(CommandExecutor executor, ListHandler lists, IdGen
 
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
-        return Stream.concat(volumeEndpoints().stream(), operationEndpoints().stream())
+        return Stream.concat(kinds.of(declare()).stream(), operationEndpoints().stream())
                 .toList();
     }
 
-    private List<ApiEndpoint> volumeEndpoints() {
-        return List.of(
-                ApiEndpoint.reads(
-                        ALL,
-                        AccessLevel.VIEWER,
-                        EndpointDoc.pages(TAG, "Lists volumes, by name.", VolumeView.class),
-                        call -> lists.of(call, Kind.VOLUME)),
-                ApiEndpoint.reads(
-                        ONE,
-                        AccessLevel.VIEWER,
-                        EndpointDoc.reads(TAG, "Returns a volume.", VolumeView.class),
-                        this::get),
-                write(
-                        RequestMethod.POST,
-                        ALL,
-                        EndpointDoc.creates(
-                                TAG, "Creates a volume.", CreateVolume.CreateVolumeRequest.class, VolumeView.class),
-                        this::create),
-                write(
-                        RequestMethod.PATCH,
-                        ONE,
-                        EndpointDoc.takes(
-                                        TAG,
-                                        "Grows a volume or changes its replication.",
-                                        ChangeVolume.UpdateVolumeRequest.class,
-                                        VolumeView.class)
-                                .conditional(),
-                        this::change),
-                write(
-                        RequestMethod.DELETE,
-                        ONE,
-                        EndpointDoc.noContent(TAG, "Deletes a volume.")
-                                .with(FORCE)
-                                .conditional(),
-                        this::delete),
-                write(
-                        RequestMethod.POST,
-                        ONE + ":attach",
-                        EndpointDoc.takes(
-                                TAG,
-                                "Attaches a volume to an instance.",
-                                AttachVolume.AttachVolumeRequest.class,
-                                VolumeView.class),
-                        this::attach),
-                write(
-                        RequestMethod.POST,
-                        ONE + ":detach",
-                        EndpointDoc.reads(TAG, "Detaches a volume from its instance.", VolumeView.class),
-                        call -> executor.change(call, new DetachVolume(call.variable("volume")))));
+    private static ResourceKind<VolumeSpec, VolumeStatus> declare() {
+        return ResourceKind.of(Type.VOLUME, VolumeView.class)
+                .write("create", "Creates a volume.", CreateVolumeRequest.class, write -> new CreateVolume(write.body(CreateVolumeRequest.class)))
+                .write("update", "Grows a volume or changes its replication.", UpdateVolumeRequest.class,
+                        write -> new ChangeVolume(write.target(), write.body(UpdateVolumeRequest.class)))
+                .write("delete", "Deletes a volume.", write -> new DeleteVolume(write.target(), write.flags().contains(FORCE)), FORCE)
+                .write("attach", "Attaches a volume to an instance.", AttachVolumeRequest.class,
+                        write -> new AttachVolume(write.target(), write.body(AttachVolumeRequest.class)))
+                .write("detach", "Detaches a volume from its instance.", write -> new DetachVolume(write.target()));
     }
 
     private List<ApiEndpoint> operationEndpoints() {
@@ -119,31 +83,6 @@ public record VolumeEndpoints(CommandExecutor executor, ListHandler lists, IdGen
 
     static EndpointDoc starts(String summary, EndpointDoc.Payload request) {
         return new EndpointDoc(TAG, summary, request, 202, EndpointDoc.Payload.of(OperationView.class));
-    }
-
-    private ApiResponse get(ApiCall call) {
-        ReadResult result = executor.reading(call);
-        return executor.show(result, result.resources().find(Type.VOLUME, call.variable("volume")));
-    }
-
-    private ApiResponse create(ApiCall call) {
-        return executor.create(call, new CreateVolume(call.body(CreateVolume.CreateVolumeRequest.class)));
-    }
-
-    private ApiResponse change(ApiCall call) {
-        return executor.change(
-                call,
-                new ChangeVolume(
-                        call.variable("volume"), call.ifMatch(), call.body(ChangeVolume.UpdateVolumeRequest.class)));
-    }
-
-    private ApiResponse delete(ApiCall call) {
-        return executor.finish(call, new DeleteVolume(call.variable("volume"), call.ifMatch(), FORCE.isSet(call)));
-    }
-
-    private ApiResponse attach(ApiCall call) {
-        return executor.change(
-                call, new AttachVolume(call.variable("volume"), call.body(AttachVolume.AttachVolumeRequest.class)));
     }
 
     private ApiResponse snapshot(ApiCall call) {

@@ -13,7 +13,6 @@ import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.TransactionBuilder;
-import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
@@ -21,9 +20,8 @@ import tools.jackson.databind.JsonNode;
  * Changes an inbound; its worker stays the same.
  *
  * @param inbound id or name
- * @param revision the expected revision, if any
  */
-public record ChangeInbound(String inbound, OptionalLong revision, InboundInput input) implements Command {
+public record ChangeInbound(String inbound, InboundInput input) implements Command {
 
     @Override
     public Kind kind() {
@@ -38,7 +36,6 @@ public record ChangeInbound(String inbound, OptionalLong revision, InboundInput 
     @Override
     public CommandPlan plan(CommandContext context) {
         Resource<InboundSpec, InboundStatus> old = context.resources().find(Type.INBOUND, inbound);
-        CommandPreconditions.revision(old, revision);
         CommandPreconditions.unlocked(context.resources());
         InboundSpec spec = spec(context, old);
         ResourceMeta next = input.labels().of(old.meta().named(input.name().orElse(old.name())));

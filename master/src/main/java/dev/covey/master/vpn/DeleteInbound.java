@@ -9,15 +9,13 @@ import dev.covey.model.InboundStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import java.util.OptionalLong;
 
 /**
  * Deletes an inbound.
  *
  * @param inbound id or name
- * @param revision the expected revision, if any
  */
-public record DeleteInbound(String inbound, OptionalLong revision) implements Command {
+public record DeleteInbound(String inbound) implements Command {
 
     @Override
     public Kind kind() {
@@ -32,7 +30,6 @@ public record DeleteInbound(String inbound, OptionalLong revision) implements Co
     @Override
     public CommandPlan plan(CommandContext context) {
         Resource<InboundSpec, InboundStatus> old = context.resources().find(Type.INBOUND, inbound);
-        CommandPreconditions.revision(old, revision);
         CommandPreconditions.unlocked(context.resources());
         return CommandPlan.of(context.newTransaction().delete(old), old.key(), "name " + old.name());
     }

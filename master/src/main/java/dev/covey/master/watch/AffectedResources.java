@@ -119,7 +119,7 @@ final class AffectedResources {
         }
         if (wanted.contains(Kind.USER)) {
             resources.list(Type.USER).stream()
-                    .filter(u -> u.spec().routes().contains(key.id()))
+                    .filter(u -> u.spec().settings().routes().contains(key.id()))
                     .forEach(u -> keys.add(u.key()));
         }
     }

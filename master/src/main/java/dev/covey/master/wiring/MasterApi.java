@@ -19,15 +19,17 @@ import dev.covey.master.cluster.SystemEndpoints;
 import dev.covey.master.deletion.ClusterDeletionEndpoints;
 import dev.covey.master.elastic.DomainEndpoints;
 import dev.covey.master.elastic.ElasticClusterHandler;
-import dev.covey.master.elastic.LoadBalancerEndpoints;
+import dev.covey.master.elastic.LoadBalancerView;
 import dev.covey.master.files.ConfigEndpoints;
 import dev.covey.master.firewall.FirewallEndpoints;
 import dev.covey.master.firewall.FirewallInspector;
 import dev.covey.master.fleet.DiscoveryEndpoints;
+import dev.covey.master.instances.FlavorKind;
 import dev.covey.master.instances.ImageEndpoints;
 import dev.covey.master.instances.InstanceConsoleEndpoints;
-import dev.covey.master.instances.InstanceDependencyEndpoints;
-import dev.covey.master.instances.InstanceEndpoints;
+import dev.covey.master.instances.InstanceKind;
+import dev.covey.master.instances.KeypairKind;
+import dev.covey.master.instances.NetworkKind;
 import dev.covey.master.instances.NodeRequestBroker;
 import dev.covey.master.membership.JoinCommandFormatter;
 import dev.covey.master.membership.JoinEndpoint;
@@ -69,6 +71,8 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.forwarding.MetricsMirror;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.kinds.KindEndpoints;
+import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.recovery.EpochEndpoint;
@@ -79,14 +83,16 @@ import dev.covey.master.upgrade.NodeUpgradeClient;
 import dev.covey.master.upgrade.UpgradeEndpoints;
 import dev.covey.master.volumes.PoolEndpoints;
 import dev.covey.master.volumes.VolumeEndpoints;
-import dev.covey.master.vpn.InboundEndpoints;
-import dev.covey.master.vpn.RouteEndpoints;
-import dev.covey.master.vpn.UserEndpoints;
+import dev.covey.master.vpn.InboundKind;
+import dev.covey.master.vpn.RouteKind;
+import dev.covey.master.vpn.UserKind;
+import dev.covey.master.vpn.UserLinkEndpoints;
 import dev.covey.master.vpn.subscription.SubscriptionEndpoint;
 import dev.covey.master.vpn.subscription.SubscriptionService;
 import dev.covey.master.vpn.subscription.choice.RoutingSnapshotCache;
 import dev.covey.master.vpn.subscription.relay.SubscriptionRelayEndpoints;
 import dev.covey.master.watch.WatchStreams;
+import dev.covey.model.Type;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.ids.IdGenerator;
@@ -152,6 +158,13 @@ public final class MasterApi implements AutoCloseable {
         return new Wiring(ports).endpoints();
     }
 
+    /** Returns the declared kinds, from which the command line is derived. */
+    public static List<ResourceKind<?, ?>> kinds(ApiDependencies ports) {
+        Wiring wiring = new Wiring(ports);
+        List<ApiEndpoint> _ = wiring.endpoints();
+        return wiring.kinds.declared();
+    }
+
     /** The port that it listens on. */
     public int port() {
         return server.port();
@@ -177,6 +190,7 @@ public final class MasterApi implements AutoCloseable {
         private final CommandRunner commands;
         private final CommandExecutor executor;
         private final ListHandler lists;
+        private final KindEndpoints kinds;
         private final RequestAuthenticator authenticator;
         private final MasterMetricsExporter exporter;
         private final JoinCommandFormatter formatter;
@@ -205,6 +219,7 @@ public final class MasterApi implements AutoCloseable {
                     executor,
                     new WatchStreams(state.store(), reader, live, linkedClusters.sights(), machine.clock()),
                     authenticator);
+            this.kinds = new KindEndpoints(executor, lists, commands, machine.clock());
             this.failedLogins = new FailedLoginAudit(state.store(), machine.time(), machine.ids());
             this.exporter = new MasterMetricsExporter(reader, live);
             this.forwarder = ports.outside().forwarder().apply(reader);
@@ -339,7 +354,7 @@ public final class MasterApi implements AutoCloseable {
             LeadershipTransferHandler transfer = new LeadershipTransferHandler(
                     executor, live.quorum(), ports.trust().seals(), machine.ids());
             List<ApiEndpoint> all = new ArrayList<>();
-            all.addAll(new NodeEndpoints(executor, lists, connecting(), transfer).endpoints());
+            all.addAll(new NodeEndpoints(executor, kinds, connecting(), transfer).endpoints());
             all.addAll(new LeaveEndpoint(executor, transfer).endpoints());
             MasterEndpoints masters = new MasterEndpoints(executor, machine.time());
             all.addAll(masters.endpoints());
@@ -382,15 +397,10 @@ public final class MasterApi implements AutoCloseable {
                     machine.time(),
                     new RoutingSnapshotCache(live.metrics(), machine.clock(), ports.self()));
             List<ApiEndpoint> all = new ArrayList<>();
-            all.addAll(new InboundEndpoints(
-                            executor,
-                            lists,
-                            trust.seals(),
-                            ports.machine().ids(),
-                            ports.outside().probe())
-                    .endpoints());
-            all.addAll(new RouteEndpoints(executor, lists).endpoints());
-            all.addAll(new UserEndpoints(executor, lists, trust.seals(), subscriptions).endpoints());
+            all.addAll(kinds.of(new InboundKind(trust.seals(), machine.ids(), ports.outside().probe()).declare()));
+            all.addAll(kinds.of(RouteKind.declare()));
+            all.addAll(kinds.of(UserKind.declare(trust.seals())));
+            all.addAll(new UserLinkEndpoints(executor, subscriptions).endpoints());
             all.addAll(new SubscriptionEndpoint(subscriptions).endpoints());
             var relay =
                     new SubscriptionRelayEndpoints(reader, subscriptions, trust.keys(), machine.time(), machine.ids());
@@ -400,29 +410,27 @@ public final class MasterApi implements AutoCloseable {
 
         private List<ApiEndpoint> instances(StackEffectHandler clouds) {
             List<ApiEndpoint> all = new ArrayList<>();
-            all.addAll(new ImageEndpoints(
-                            executor,
-                            lists,
+            all.addAll(new ImageEndpoints(executor, kinds,
                             ports.machine().images(),
                             ports.outside().provisioner(),
                             ports.machine().ids())
                     .endpoints());
-            all.addAll(new InstanceDependencyEndpoints(executor, lists).endpoints());
+            all.addAll(kinds.of(FlavorKind.declare(), FlavorKind.room(executor)));
+            all.addAll(kinds.of(KeypairKind.declare()));
+            all.addAll(kinds.of(NetworkKind.declare()));
             all.addAll(new DomainEndpoints(
                             executor,
                             ports.trust().seals(),
                             ports.machine().time(),
                             ports.machine().ids())
                     .endpoints());
-            all.addAll(new CloudEndpoints(
-                            executor,
-                            lists,
+            all.addAll(new CloudEndpoints(executor, kinds,
                             ports.trust().seals(),
                             clouds,
                             ports.machine().ids())
                     .endpoints());
-            all.addAll(new LoadBalancerEndpoints(executor, lists).endpoints());
-            all.addAll(new InstanceEndpoints(executor, lists, ports.trust().seals()).endpoints());
+            all.addAll(kinds.of(ResourceKind.of(Type.LOAD_BALANCER, LoadBalancerView.class)));
+            all.addAll(kinds.of(InstanceKind.declare(ports.trust().seals()), InstanceKind.failures(executor)));
             all.addAll(new InstanceConsoleEndpoints(
                             executor, ports.outside().broker(), ports.machine().ids())
                     .endpoints());
@@ -432,8 +440,8 @@ public final class MasterApi implements AutoCloseable {
         private List<ApiEndpoint> guests() {
             IdGenerator ids = ports.machine().ids();
             List<ApiEndpoint> all = new ArrayList<>();
-            all.addAll(new VolumeEndpoints(executor, lists, ids).endpoints());
-            all.addAll(new PoolEndpoints(executor, lists, ids).endpoints());
+            all.addAll(new VolumeEndpoints(executor, kinds, ids).endpoints());
+            all.addAll(new PoolEndpoints(executor, kinds, ids).endpoints());
             all.addAll(new MigrationEndpoints(executor, ids).endpoints());
             NodeRequestBroker broker = ports.outside().broker();
             StoreSealer seals = ports.trust().seals();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.InboundSpec;
 import dev.covey.model.Type;
+import dev.covey.model.UserSettings;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
 import dev.covey.wire.v1.FromAgent;
@@ -66,17 +67,7 @@ class DispatchFeedTest {
         bench.seed.change(
                 Type.USER,
                 "u",
-                s -> new UserSpec(
-                        s.number(),
-                        false,
-                        0,
-                        0,
-                        s.expiresAt(),
-                        s.routes(),
-                        "",
-                        s.credential(),
-                        s.subscription(),
-                        s.subscriptionHash()));
+                s -> new UserSpec(s.number(), new UserSettings(false, 0, s.settings().expiresAt(), s.settings().routes(), ""), 0, s.credential(), s.subscription(), s.subscriptionHash()));
         bench.settle();
 
         assertThat(agent.items).doesNotContainKey("user/1");

@@ -93,8 +93,8 @@ final class TimeApiTest {
 
         assertThat(ci.get(SELF + "/time").status()).isEqualTo(200);
         assertThat(ClusterTime.read(fixture.store.view())).contains(now);
-        assertThat(stored().find(Type.USER, "ann").spec().expiresAt()).contains(expiry);
-        assertThat(stored().find(Type.USER, "u7").spec().note()).isEqualTo(note);
+        assertThat(stored().find(Type.USER, "ann").spec().settings().expiresAt()).contains(expiry);
+        assertThat(stored().find(Type.USER, "u7").spec().settings().note()).isEqualTo(note);
         assertThat(stored().list(Type.SESSION).getFirst().spec().expiresAt()).isEqualTo(right.plus(sessionLeft));
         assertThat(stored().list(Type.AUDIT)).hasSize(audited + 1);
         assertThat(stored().list(Type.AUDIT).getLast().spec().action()).isEqualTo("cluster.set-time");

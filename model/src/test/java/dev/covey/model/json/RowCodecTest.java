@@ -13,6 +13,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.RouteSpec;
 import dev.covey.model.SealedSecret;
+import dev.covey.model.UserSettings;
 import dev.covey.model.UserSpec;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -40,7 +41,7 @@ final class RowCodecTest {
 
     private static UserSpec user(Optional<Instant> expiry) {
         SealedSecret sealed = new SealedSecret("box");
-        return new UserSpec(1, true, 5, 0, expiry, List.of(), "", sealed, sealed, "00");
+        return new UserSpec(1, new UserSettings(true, 5, expiry, List.of(), ""), 0, sealed, sealed, "00");
     }
 
     @Test

@@ -18,6 +18,7 @@ import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -135,6 +136,13 @@ public final class TransactionBuilder {
     /** Deletes a plain row. */
     public TransactionBuilder delete(String row) {
         changes.add(new RowMutation.Delete(row));
+        return this;
+    }
+
+    /** Adds the conditions and changes of other transactions. */
+    public TransactionBuilder addAll(Collection<CommitCondition> moreConditions, Collection<RowMutation> moreChanges) {
+        conditions.addAll(moreConditions);
+        changes.addAll(moreChanges);
         return this;
     }
 

@@ -16,6 +16,7 @@ import dev.covey.model.ResourceStatus;
 import dev.covey.model.RouteSpec;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.Type;
+import dev.covey.model.UserSettings;
 import dev.covey.model.UserSpec;
 import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.Store;
@@ -119,17 +120,7 @@ public final class ResourceSeeder {
 
     /** What a user is given; 0 for no limit. */
     public static UserSpec userSpec(long number, long limit, Optional<Instant> expiresAt, String... routes) {
-        return new UserSpec(
-                number,
-                true,
-                limit,
-                0,
-                expiresAt,
-                List.of(routes),
-                "",
-                sealed("credential " + number),
-                sealed("token " + number),
-                "hash " + number);
+        return new UserSpec(number, new UserSettings(true, limit, expiresAt, List.of(routes), ""), 0, sealed("credential " + number), sealed("token " + number), "hash " + number);
     }
 
     /** A resource whose name is its id. */

@@ -107,9 +107,9 @@ final class ConvergenceChecks {
     private boolean may(Resource<UserSpec, UserStatus> user, String route) {
         UserSpec spec = user.spec();
         long used = UsageCounter.of(store.view(), spec.number()).used(spec.usedOffsetBytes());
-        boolean below = spec.dataLimitBytes() == 0 || used < spec.dataLimitBytes();
-        boolean allowed = spec.routes().isEmpty() || spec.routes().contains(route);
-        return spec.enabled() && below && allowed;
+        boolean below = spec.settings().dataLimitBytes() == 0 || used < spec.settings().dataLimitBytes();
+        boolean allowed = spec.settings().routes().isEmpty() || spec.settings().routes().contains(route);
+        return spec.settings().enabled() && below && allowed;
     }
 
     /** Everybody is charged for what was carried, less what died with a core unread. */

@@ -15,21 +15,17 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandResult;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.master.vpn.ChangeInbound;
-import dev.covey.master.vpn.ChangeUser;
 import dev.covey.master.vpn.CreateInbound;
-import dev.covey.master.vpn.CreateRoute;
-import dev.covey.master.vpn.CreateUser;
 import dev.covey.master.vpn.DeleteInbound;
-import dev.covey.master.vpn.DeleteRoute;
-import dev.covey.master.vpn.DeleteUser;
 import dev.covey.master.vpn.InboundInput;
-import dev.covey.master.vpn.ResetUsage;
-import dev.covey.master.vpn.UserInput;
+import dev.covey.master.vpn.RouteKind;
+import dev.covey.master.vpn.UserKind;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;
-import dev.covey.model.RouteSpec;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.json.Json;
 import dev.covey.pki.keys.RealityKeys;
@@ -57,6 +53,7 @@ public final class ScriptCommandParser {
         }
     };
 
+    private static final ResourceKind<?, ?> USERS = UserKind.declare(SEALS);
     private static final ElasticSecrets NO_SECRETS = new ElasticSecrets(Map.of(), Optional.empty());
 
     private final IdGenerator ids;
@@ -84,12 +81,10 @@ public final class ScriptCommandParser {
     public Command of(ScriptLine line) {
         String name = line.at(2);
         return switch (line.at(0) + " " + line.at(1)) {
-            case "user create" -> new CreateUser(user(line, Optional.of(name)), SEALS);
-            case "user update" -> new ChangeUser(name, OptionalLong.empty(), user(line, Optional.empty()));
-            case "user delete" -> new DeleteUser(name, OptionalLong.empty());
-            case "user reset" -> new ResetUsage(name);
-            case "route create" -> new CreateRoute(name, RouteSpec.Algorithm.LEAST_LOADED);
-            case "route delete" -> new DeleteRoute(name, OptionalLong.empty());
+            case "user create" -> USERS.command("create", WriteRequest.of("", user(line).put("name", name)));
+            case "user update", "user delete", "user reset" -> USERS.command(line.at(1), WriteRequest.of(name, user(line)));
+            case "route create", "route delete" ->
+                RouteKind.declare().command(line.at(1), WriteRequest.of(name, Json.object().put("name", name)));
             case "inbound create" ->
                 new CreateInbound(
                         line.after("on").orElseThrow(),
@@ -97,8 +92,8 @@ public final class ScriptCommandParser {
                         RealityKeys.generate(ids::secret),
                         SEALS);
             case "inbound update" ->
-                new ChangeInbound(name, OptionalLong.empty(), inbound(line, Optional.empty(), Optional.empty()));
-            case "inbound delete" -> new DeleteInbound(name, OptionalLong.empty());
+                new ChangeInbound(name, inbound(line, Optional.empty(), Optional.empty()));
+            case "inbound delete" -> new DeleteInbound(name);
             case "join-string create" -> SimulatedJoins.create(line);
             case "node join" -> joins.join(line);
             case "node ask" -> joins.ask(line);
@@ -121,14 +116,11 @@ public final class ScriptCommandParser {
     }
 
     private static Command availability(String node, NodeSpec.Availability availability) {
-        return new ChangeNode(node, OptionalLong.empty(), NodeInput.of(availability));
+        return new ChangeNode(node, NodeInput.of(availability));
     }
 
     private static Command readdress(String node, String host) {
-        return new ChangeNode(
-                node,
-                OptionalLong.empty(),
-                new NodeInput(
+        return new ChangeNode(node, new NodeInput(
                         Optional.empty(),
                         Optional.empty(),
                         Optional.of(List.of(new NodeLink(0, host, 0))),
@@ -178,16 +170,13 @@ public final class ScriptCommandParser {
                 LabelPatch.UNCHANGED);
     }
 
-    private static UserInput user(ScriptLine line, Optional<String> name) {
-        return new UserInput(
-                name,
-                line.after("enabled").map(Boolean::parseBoolean),
-                line.after("limit").map(Long::parseLong),
-                line.after("expires").map(ScriptLine::duration).map(NodeClock.BEGINNING::plus),
-                line.has("for-ever"),
-                line.after("route").map(List::of),
-                Optional.empty(),
-                LabelPatch.UNCHANGED);
+    private static ObjectNode user(ScriptLine line) {
+        ObjectNode body = Json.object();
+        line.after("enabled").ifPresent(value -> body.put("enabled", Boolean.parseBoolean(value)));
+        line.after("limit").ifPresent(value -> body.put("dataLimitBytes", Long.parseLong(value)));
+        line.after("expires").map(ScriptLine::duration).map(NodeClock.BEGINNING::plus).ifPresent(at -> body.put("expiresAt", at.toString()));
+        line.after("route").ifPresent(route -> body.putArray("routes").add(route));
+        return line.has("for-ever") ? body.putNull("expiresAt") : body;
     }
 
     private static InboundInput inbound(ScriptLine line, Optional<String> name, Optional<String> masquerade) {

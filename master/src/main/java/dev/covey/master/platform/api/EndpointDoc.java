@@ -34,6 +34,18 @@ public record EndpointDoc(
         FOR_NODES
     }
 
+    /** How a JSON body relates to its record. */
+    public enum Shape {
+        /** It is the record. */
+        RECORD,
+        /** It is a list of such records. */
+        LIST,
+        /** It holds a name, labels and the record's settings. */
+        NEW_SETTINGS,
+        /** It is a merge patch of a name, labels and the record's settings. */
+        CHANGED_SETTINGS
+    }
+
     /** Describes an endpoint without parameters or traits. */
     public EndpointDoc(String tag, String summary, Payload request, int status, Payload response) {
         this(tag, summary, request, status, response, List.of(), Set.of());
@@ -82,18 +94,23 @@ public record EndpointDoc(
      * @param mediaType empty if there is no body
      * @param type the record that defines a JSON body, or the items of a list
      */
-    public record Payload(String mediaType, Optional<Class<?>> type, boolean list) {
+    public record Payload(String mediaType, Optional<Class<?>> type, Shape shape) {
         /** No body. */
         public static final Payload NONE = of("");
 
         /** Returns a body without a schema. */
         public static Payload of(String mediaType) {
-            return new Payload(mediaType, Optional.empty(), false);
+            return new Payload(mediaType, Optional.empty(), Shape.RECORD);
         }
 
         /** Returns a JSON body. */
         public static Payload of(Class<?> type) {
-            return new Payload("application/json", Optional.of(type), false);
+            return new Payload("application/json", Optional.of(type), Shape.RECORD);
+        }
+
+        /** Returns a JSON body that is derived from a record. */
+        public static Payload of(Class<?> type, Shape shape) {
+            return new Payload("application/json", Optional.of(type), shape);
         }
     }
 
@@ -110,12 +127,12 @@ public record EndpointDoc(
     /** Describes an endpoint that returns all of a few records at once. */
     public static EndpointDoc lists(String tag, String summary, Class<?> item) {
         return new EndpointDoc(
-                tag, summary, Payload.NONE, 200, new Payload("application/json", Optional.of(item), true));
+                tag, summary, Payload.NONE, 200, Payload.of(item, Shape.LIST));
     }
 
     /** Describes an endpoint that {@link ListHandler} serves, in pages or as a stream. */
     public static EndpointDoc pages(String tag, String summary, Class<?> item) {
-        return lists(tag, summary, item).with(ListPage.LIMIT, ListPage.CONTINUE, ListPage.SEARCH, ListHandler.WATCH);
+        return lists(tag, summary, item).with(ListPage.LIMIT, ListPage.CONTINUE, ListPage.SEARCH, ListFilter.PARAMETER, ListPage.SORT, ListHandler.WATCH);
     }
 
     /** Describes an endpoint that takes a record and returns one. */

@@ -6,17 +6,14 @@ import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.http.ResourceList;
 import dev.covey.master.platform.http.SseWriter;
-import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.OwnClusterSpec;
-import dev.covey.model.Type;
-import dev.covey.runtime.resource.Resources;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Serves the paginated lists and watch streams of all resource endpoints. Thread-safe. */
 public final class ListHandler {
@@ -39,27 +36,21 @@ public final class ListHandler {
     /** A page of a list, or with {@code ?watch=true} a stream. */
     public ApiResponse of(ApiCall call, Kind kind) {
         if (WATCH.isSet(call)) {
+            if (Stream.of(ListFilter.PARAMETER, ListPage.SORT).anyMatch(each -> each.of(call).isPresent())) {
+                throw HttpErrors.malformed("watch_is_unfiltered", "A watch cannot be filtered or sorted.");
+            }
             return watch(call, EnumSet.of(kind), false, false);
         }
         ReadResult result = executor.reading(call);
-        ListPage page = ListPage.of(result.resources().view(), kind, call);
         ViewContext views = new ViewContext(result, executor.live());
-        List<Record> items = new ArrayList<>();
-        for (String id : ordered(kind, page.ids(), result.resources())) {
-            KindLookup.one(result.resources(), new Key(kind, id)).ifPresent(resource -> items.add(views.of(resource)));
-        }
+        ListPage page = ListPage.of(views, kind, call);
+        // This cluster comes before the others.
+        List<Record> items = page.resources().stream()
+                .sorted(Comparator.comparing(each -> !(each.spec() instanceof OwnClusterSpec) || ListPage.SORT.of(call).isPresent()))
+                .map(views::of)
+                .toList();
         return result.mark(ApiResponse.json(
                 new ResourceList<>(items, page.next(), result.resources().view().revision())));
-    }
-
-    /** Sorts this cluster before the others. */
-    private static List<String> ordered(Kind kind, List<String> ids, Resources resources) {
-        return kind != Kind.CLUSTER
-                ? ids
-                : ids.stream()
-                        .sorted(Comparator.comparing(
-                                id -> !(resources.require(Type.CLUSTER, id).spec() instanceof OwnClusterSpec)))
-                        .toList();
     }
 
     /** A stream of several kinds, with events named after them. */

@@ -2,30 +2,34 @@ package dev.covey.master.platform.api;
 
 import dev.covey.kv.Bytes;
 import dev.covey.kv.KeyRange;
-import dev.covey.kv.KeyValue;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.runtime.store.StoreView;
+import dev.covey.model.Resource;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.resource.Resources;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
- * One page of an API list: resource ids and a continuation token. Named kinds are ordered by name, others newest first.
+ * One page of an API list. Unless a request sorts, named kinds are ordered by name and others newest first.
  *
- * @param next absent on the last page
+ * @param next the continuation token; absent on the last page
  */
-record ListPage(List<String> ids, Optional<String> next) {
+record ListPage(List<Resource<?, ?>> resources, Optional<String> next) {
 
     private static final int DEFAULT_LIMIT = 1000;
     private static final int MAX_LIMIT = 5000;
-    private static final int CHUNK = 2000;
 
     static final QueryParameter LIMIT = QueryParameter.number(
             "limit", "Items in a page, from 1 to %d. Default: %d.".formatted(MAX_LIMIT, DEFAULT_LIMIT));
@@ -33,22 +37,35 @@ record ListPage(List<String> ids, Optional<String> next) {
             QueryParameter.text("continue", "The token that the previous page returned.");
     static final QueryParameter SEARCH =
             QueryParameter.text("q", "Text that the name must contain, in any case. Not for lists without names.");
+    static final QueryParameter SORT =
+            QueryParameter.text("sort", "The field to sort by, such as usedBytes. A leading minus reverses the order.");
 
-    /** Reads the page that a request asks for. */
-    static ListPage of(StoreView view, Kind kind, ApiCall call) {
-        int limit = limit(call);
-        Optional<String> after = CONTINUE.of(call).map(ListPage::decode);
-        String sought = DisplayNames.normalized(SEARCH.of(call).orElse("")).toLowerCase(Locale.ROOT);
-        FieldChecks.text("q", sought, 0, 2 * DisplayNames.MAX_LENGTH);
-        return kind.named()
-                ? byName(view, kind, new Query(limit, sought), after.orElse(""))
-                : newestFirst(view, kind, limit, after);
+    /** A resource, and what a token must hold to continue after it. */
+    private record Entry(Resource<?, ?> resource, String position) {}
+
+    /** A place in a sorted list. The id orders equal values. */
+    private record SortKey(JsonNode value, String id) {
+        static final Comparator<SortKey> ORDER =
+                Comparator.comparing(SortKey::value, ViewField.ORDER).thenComparing(SortKey::id);
     }
 
-    private record Query(int limit, String sought) {
-        boolean fits(String name) {
-            return sought.isEmpty() || name.toLowerCase(Locale.ROOT).contains(sought);
-        }
+    /** Reads the page that a request asks for. */
+    static ListPage of(ViewContext views, Kind kind, ApiCall call) {
+        int limit = limit(call);
+        Optional<String> after = CONTINUE.of(call).map(ListPage::decode);
+        Optional<String> sort = SORT.of(call);
+        Optional<ListFilter> filter = ListFilter.PARAMETER.of(call).map(ListFilter::parse);
+        Optional<String> from = after.filter(_ -> sort.isEmpty());
+        Stream<Entry> all = (kind.named()
+                        ? byName(views.resources(), kind, search(call), from)
+                        : newestFirst(views.resources(), kind, from))
+                .filter(entry -> filter.isEmpty() || filter.get().matches(views.of(entry.resource())));
+        List<Entry> found = (sort.isPresent() ? sorted(all, views, sort.get(), after) : all)
+                .limit(limit + 1L)
+                .toList();
+        return new ListPage(
+                found.stream().limit(limit).<Resource<?, ?>>map(Entry::resource).toList(),
+                found.size() > limit ? Optional.of(encode(found.get(limit - 1).position())) : Optional.empty());
     }
 
     private static int limit(ApiCall call) {
@@ -58,40 +75,49 @@ record ListPage(List<String> ids, Optional<String> next) {
         return Integer.parseInt(text);
     }
 
-    private static ListPage byName(StoreView view, Kind kind, Query query, String after) {
-        String prefix = Key.nameRow(kind, "");
-        List<String> ids = new ArrayList<>();
-        String last = after;
-        boolean more = true;
-        while (more) {
-            Bytes from = Bytes.of(last.isEmpty() ? prefix : prefix + last + "\0");
-            List<KeyValue> found =
-                    view.keys().list(new KeyRange(from, Bytes.of(prefix).afterPrefix()), CHUNK);
-            for (KeyValue kv : found) {
-                String name = kv.key().utf8().substring(prefix.length());
-                if (query.fits(name) && ids.size() == query.limit()) {
-                    return new ListPage(ids, Optional.of(encode(last)));
-                }
-                if (query.fits(name)) {
-                    ids.add(kv.value().utf8());
-                }
-                last = name;
-            }
-            more = found.size() == CHUNK;
-        }
-        return new ListPage(ids, Optional.empty());
+    private static String search(ApiCall call) {
+        String text = DisplayNames.normalized(SEARCH.of(call).orElse("")).toLowerCase(Locale.ROOT);
+        FieldChecks.text("q", text, 0, 2 * DisplayNames.MAX_LENGTH);
+        return text;
     }
 
-    private static ListPage newestFirst(StoreView view, Kind kind, int limit, Optional<String> before) {
+    private static Stream<Entry> byName(Resources resources, Kind kind, String search, Optional<String> after) {
+        String prefix = Key.nameRow(kind, "");
+        Bytes from = Bytes.of(after.map(name -> prefix + name + "\0").orElse(prefix));
+        return resources.view().keys().list(new KeyRange(from, Bytes.of(prefix).afterPrefix())).stream()
+                .flatMap(row -> {
+                    String name = row.key().utf8().substring(prefix.length());
+                    return name.toLowerCase(Locale.ROOT).contains(search)
+                            ? entry(resources, new Key(kind, row.value().utf8()), name)
+                            : Stream.empty();
+                });
+    }
+
+    private static Stream<Entry> newestFirst(Resources resources, Kind kind, Optional<String> before) {
         String prefix = Key.specPrefix(kind);
-        Bytes end = before.map(id -> Bytes.of(prefix + id))
-                .orElseGet(() -> Bytes.of(prefix).afterPrefix());
-        List<KeyValue> found = view.keys().list(new KeyRange(Bytes.of(prefix), end));
-        List<String> ids = found.reversed().stream()
-                .limit(limit)
-                .map(kv -> kv.key().utf8().substring(prefix.length()))
-                .toList();
-        return new ListPage(ids, found.size() > limit ? Optional.of(encode(ids.getLast())) : Optional.empty());
+        Bytes end = before.map(id -> Bytes.of(prefix + id)).orElseGet(() -> Bytes.of(prefix).afterPrefix());
+        return resources.view().keys().list(new KeyRange(Bytes.of(prefix), end)).reversed().stream()
+                .map(row -> row.key().utf8().substring(prefix.length()))
+                .flatMap(id -> entry(resources, new Key(kind, id), id));
+    }
+
+    private static Stream<Entry> entry(Resources resources, Key key, String position) {
+        return KindLookup.one(resources, key).stream().map(resource -> new Entry(resource, position));
+    }
+
+    private static Stream<Entry> sorted(Stream<Entry> all, ViewContext views, String sort, Optional<String> after) {
+        ViewField field = new ViewField(sort.replaceFirst("^-", ""));
+        Comparator<SortKey> order = sort.startsWith("-") ? SortKey.ORDER.reversed() : SortKey.ORDER;
+        Optional<SortKey> from = after.map(token -> Json.readTree(Json.utf8(token)))
+                .map(token -> new SortKey(token.path("value"), token.path("id").asString("")));
+        NavigableMap<SortKey, Resource<?, ?>> sorted = new TreeMap<>(order);
+        all.map(Entry::resource).forEach(resource -> {
+            Record view = views.of(resource);
+            JsonNode value = field.values(view, Json.tree(view)).stream().findFirst().orElse(Json.object().stringNode(""));
+            sorted.put(new SortKey(value, resource.id()), resource);
+        });
+        return from.map(key -> sorted.tailMap(key, false)).orElse(sorted).entrySet().stream()
+                .map(each -> new Entry(each.getValue(), Json.text(each.getKey())));
     }
 
     private static String encode(String position) {
@@ -102,8 +128,7 @@ record ListPage(List<String> ids, Optional<String> next) {
         try {
             return new String(Base64.getUrlDecoder().decode(position), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            throw HttpErrors.malformed(
-                    "malformed_continue", "Expected 'continue' to be the token from the previous page.");
+            throw HttpErrors.malformed("malformed_continue", "'continue' must be the token from the previous page.");
         }
     }
 }

@@ -53,6 +53,10 @@ public final class ViewContext {
         return resources;
     }
 
+    public LiveState live() {
+        return live;
+    }
+
     public ClusterMetrics metrics() {
         return live.metrics();
     }

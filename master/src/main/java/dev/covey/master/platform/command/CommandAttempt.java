@@ -51,11 +51,10 @@ final class CommandAttempt {
             return concluded(earlier.get(), Optional.empty());
         }
         CommandContext context = factory.newContext(view, actor);
-        CommandPlan plan = command.plan(context);
+        CommandPlan plan = context.plan(command);
         if (plan.builder().isEmpty()) {
             return done(new CommandResult(present(plan), view.revision(), Optional.empty(), false));
         }
-        CommandTransactionFactory.checkNames(view, plan.builder());
         StoreTransaction transaction = factory.transaction(context, command, plan);
         return store.commit(plan.last() ? transaction.withId(id) : transaction)
                 .thenCompose(outcome -> concluded(outcome, Optional.of(plan)));

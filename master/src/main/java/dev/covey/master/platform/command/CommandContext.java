@@ -1,8 +1,10 @@
 package dev.covey.master.platform.command;
 
+import dev.covey.model.AuditSpec;
 import dev.covey.model.ResourceMeta;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TimeOrderedIds;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Instant;
 
@@ -17,6 +19,24 @@ public record CommandContext(Resources resources, Instant now, IdGenerator ids, 
     /** Returns a new transaction builder on this context's view. */
     public TransactionBuilder newTransaction() {
         return new TransactionBuilder(resources.view());
+    }
+
+    /** Returns a copy that reads other resources. */
+    public CommandContext with(Resources other) {
+        return new CommandContext(other, now, ids, actor);
+    }
+
+    /** Plans a command, and refuses it if it takes a name that is in use. */
+    public CommandPlan plan(Command command) {
+        CommandPlan plan = command.plan(this);
+        CommandTransactionFactory.checkNames(resources.view(), plan.builder());
+        return plan;
+    }
+
+    /** Adds the audit entry of a command to its plan. */
+    public void audit(Command command, CommandPlan plan) {
+        plan.builder().audit(
+                TimeOrderedIds.id(now, ids), now, new AuditSpec(actor.name(), command.action(), plan.subject().toString(), plan.detail()));
     }
 
     /** Returns the metadata for a new resource. */

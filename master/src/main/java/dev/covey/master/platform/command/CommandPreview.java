@@ -24,8 +24,7 @@ public record CommandPreview(Resources before, Resources after, List<Key> resour
     /** Plans a command and applies it to a copy. Throws the refusals that a real run would. */
     public static CommandPreview of(Command command, CommandContext context) {
         StoreView view = context.resources().view();
-        CommandPlan plan = command.plan(context);
-        CommandTransactionFactory.checkNames(view, plan.builder());
+        CommandPlan plan = context.plan(command);
         List<RowMutation> changes = plan.builder().changes();
         // The shared cache must not learn rows of a revision that never exists.
         Resources after = new Resources(

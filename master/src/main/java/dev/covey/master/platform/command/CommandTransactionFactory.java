@@ -1,6 +1,5 @@
 package dev.covey.master.platform.command;
 
-import dev.covey.model.AuditSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Problem;
@@ -9,7 +8,6 @@ import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.resource.TimeOrderedIds;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.CommitCondition;
 import dev.covey.runtime.store.RowMutation;
@@ -63,10 +61,7 @@ record CommandTransactionFactory(InstantSource time, IdGenerator ids, ResourceCa
         TransactionBuilder builder = plan.builder();
         String actor = context.actor().name();
         if (command.isAudited()) {
-            builder.audit(
-                    TimeOrderedIds.id(context.now(), ids),
-                    context.now(),
-                    new AuditSpec(actor, command.action(), plan.subject().toString(), plan.detail()));
+            context.audit(command, plan);
         }
         List<RowMutation> changes = new ArrayList<>(builder.changes());
         changes.add(ClusterTime.row(context.now()));

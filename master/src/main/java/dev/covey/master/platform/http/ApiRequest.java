@@ -17,6 +17,9 @@ public final class ApiRequest {
     /** The largest body for the verb {@code :write}, which carries a file of 1 MiB in base64. */
     private static final int LARGEST_FILE_BODY = 1536 * 1024;
 
+    /** Holds 10,000 items of 300 bytes. */
+    private static final int LARGEST_BULK_BODY = 3 << 20;
+
     /** The largest body that is read before the caller has authenticated, in bytes. */
     private static final int LARGEST_ANONYMOUS_BODY = 32 * 1024;
 
@@ -57,7 +60,11 @@ public final class ApiRequest {
 
     /** Lifts the limits for anonymous clients from this request and its connection. */
     public void markAuthenticated() {
-        largestBody = target.path().endsWith(":write") ? LARGEST_FILE_BODY : LARGEST_BODY;
+        largestBody = switch (target.path().substring(target.path().lastIndexOf(':') + 1)) {
+            case "write" -> LARGEST_FILE_BODY;
+            case "bulk" -> LARGEST_BULK_BODY;
+            default -> LARGEST_BODY;
+        };
         onAuthenticated.run();
     }
 

@@ -64,9 +64,7 @@ public final class ProblemResponses {
 
     /** Returns the response body for a problem. */
     public static ObjectNode details(Problem problem) {
-        int status = status(problem);
-        ObjectNode details = Json.tree(new ProblemView(
-                "urn:covey:problem:" + problem.code(), title(status), status, problem.code(), problem.message()));
+        ObjectNode details = Json.tree(view(problem));
         switch (problem) {
             case Problem.Invalid(String field, String expected, String found) ->
                 details.put("field", field).put("expected", expected).put("found", found);
@@ -90,6 +88,12 @@ public final class ProblemResponses {
                     Problem.Failed _ -> {}
         }
         return details;
+    }
+
+    /** Returns the fields that every problem has. */
+    public static ProblemView view(Problem problem) {
+        int status = status(problem);
+        return new ProblemView("urn:covey:problem:" + problem.code(), title(status), status, problem.code(), problem.message());
     }
 
     private static int status(String code) {

@@ -61,6 +61,10 @@ public final class RequestBinder {
             return fields.changes(name);
         }
         boolean optional = component.getType() == Optional.class;
+        MaxItems most = component.getAnnotation(MaxItems.class);
+        if (most != null) {
+            fields.allowItems(most.value());
+        }
         Optional<?> value = range != null
                 ? fields.number(name, range.min(), range.max())
                 : value(fields, name, optional ? element(component.getGenericType()) : component.getGenericType());
@@ -89,6 +93,7 @@ public final class RequestBinder {
             case "long", "Long" -> fields.number(name);
             case "double", "Double" -> fields.decimal(name);
             case "Instant" -> fields.instant(name);
+            case "ObjectNode" -> fields.tree(name);
             default -> fields.fields(name).map(each -> bindAll(each, raw));
         };
     }

@@ -26,6 +26,7 @@ final class RequestFields {
     private final ObjectNode object;
     private final String prefix;
     private final Set<String> asked = new HashSet<>();
+    private int maxItems = MAX_ITEMS;
 
     /** Reads an object. */
     RequestFields(ObjectNode object) {
@@ -96,6 +97,16 @@ final class RequestFields {
         return value(name).map(v -> new RequestFields(object(name, v), prefix + name + "."));
     }
 
+    /** Returns an optional object whose fields the caller checks. */
+    Optional<ObjectNode> tree(String name) {
+        return value(name).map(v -> object(name, v));
+    }
+
+    /** Raises the limit for the lists of this object. */
+    void allowItems(int most) {
+        maxItems = most;
+    }
+
     /** Returns an optional list of objects. */
     Optional<List<RequestFields>> list(String name) {
         return value(name).map(v -> list(name, v));
@@ -149,7 +160,7 @@ final class RequestFields {
 
     private void bounded(String name, JsonNode list) {
         checked(list, list.isArray(), name, "a list");
-        FieldChecks.maxCount(prefix + name, list.size(), MAX_ITEMS);
+        FieldChecks.maxCount(prefix + name, list.size(), maxItems);
     }
 
     private ObjectNode object(String name, JsonNode value) {

@@ -70,7 +70,7 @@ public final class UserLimitController implements Controller {
 
     private ReconcilePlan plan(Resource<UserSpec, UserStatus> user, ReconcileContext context) {
         UserSpec spec = user.spec();
-        if (spec.dataLimitBytes() > 0) {
+        if (spec.settings().dataLimitBytes() > 0) {
             limited.put(spec.number(), user.id());
         } else {
             limited.remove(spec.number());
@@ -79,21 +79,21 @@ public final class UserLimitController implements Controller {
         ReconcilePlan plan = user.status().filter(s -> s.state() == now).isPresent()
                 ? ReconcilePlan.NOTHING
                 : write(user, now, context);
-        return spec.expiresAt()
+        return spec.settings().expiresAt()
                 .filter(at -> context.time().isBefore(at))
                 .map(at -> plan.withRequeueAfter(Duration.between(context.time(), at)))
                 .orElse(plan);
     }
 
     private static State judge(UserSpec spec, ReconcileContext context) {
-        if (!spec.enabled()) {
+        if (!spec.settings().enabled()) {
             return State.DISABLED;
         }
-        if (spec.expiresAt().filter(at -> !context.time().isBefore(at)).isPresent()) {
+        if (spec.settings().expiresAt().filter(at -> !context.time().isBefore(at)).isPresent()) {
             return State.EXPIRED;
         }
-        boolean over = spec.dataLimitBytes() > 0
-                && UsageCounter.of(context.view(), spec.number()).used(spec.usedOffsetBytes()) >= spec.dataLimitBytes();
+        boolean over = spec.settings().dataLimitBytes() > 0
+                && UsageCounter.of(context.view(), spec.number()).used(spec.usedOffsetBytes()) >= spec.settings().dataLimitBytes();
         return over ? State.LIMITED : State.ACTIVE;
     }
 

@@ -166,7 +166,7 @@ public final class SubscriptionService {
         UniqueEntryNames names = new UniqueEntryNames();
         List<Line> lines = new ArrayList<>();
         for (RoutePool pool : snapshot.topology().pools()) {
-            if (spec.routes().isEmpty() || spec.routes().contains(pool.route())) {
+            if (spec.settings().routes().isEmpty() || spec.settings().routes().contains(pool.route())) {
                 InboundSelector.of(pool, spec.number(), snapshot.busy()).stream()
                         .flatMap(chosen -> servers(chosen, names, credential).stream())
                         .forEach(server -> lines.add(new Line(pool.name(), server)));

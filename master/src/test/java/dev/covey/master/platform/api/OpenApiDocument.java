@@ -85,7 +85,7 @@ public final class OpenApiDocument {
         RequestMethod method = endpoint.route().method();
         boolean creates = method == RequestMethod.POST && !path.endsWith("#");
         String verb = switch (method) {
-            case GET, HEAD -> endpoint.doc().response().list() ? "list" : "get";
+            case GET, HEAD -> endpoint.doc().response().shape() == EndpointDoc.Shape.LIST ? "list" : "get";
             case POST -> parts.length > 1 ? parts[1] : creates ? "create" : "sendTo";
             case PUT -> "set";
             case PATCH -> "update";
@@ -115,7 +115,7 @@ public final class OpenApiDocument {
             case "name" -> "The cluster's name, or a former one.";
             case "id" -> "The cluster's id, which decides.";
             case "command" -> "The id that the command's stream begins with.";
-            case "joinString", "balancer" -> "Its id.";
+            case "joinString", "loadbalancer" -> "Its id.";
             case "repository", "snapshot" -> "Its name.";
             case "token" -> "An API token's name or id, or a subscription's secret.";
             default -> "The %s's name or id.".formatted(name);
@@ -167,7 +167,7 @@ public final class OpenApiDocument {
                 .set(
                         "schema",
                         payload.type()
-                                .map(type -> schemas.reference(type, payload.list()))
+                                .map(type -> schemas.reference(type, payload.shape()))
                                 .orElse(Json.object().put("type", "string")));
     }
 }

@@ -12,6 +12,7 @@ import com.github.victools.jsonschema.generator.SchemaGeneratorConfigBuilder;
 import com.github.victools.jsonschema.generator.SchemaVersion;
 import dev.covey.master.cluster.ClusterView;
 import dev.covey.master.platform.http.IntRange;
+import dev.covey.master.platform.http.MaxItems;
 import dev.covey.master.platform.http.MergePatch;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.http.ProblemResponses;
@@ -19,8 +20,10 @@ import dev.covey.master.platform.http.ResourceList;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.json.Json;
+import dev.covey.model.json.Setting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -33,13 +36,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Generates the API's JSON schemas from its records. Descriptions come from their Javadoc. A record named
  * {@code FooView} becomes the schema {@code Foo}; records with other names are inlined.
  */
-final class RecordSchemas {
+public final class RecordSchemas {
     private static final Path ROOT = Path.of(System.getProperty("covey.root", "."));
     private static final String UNWRAPPED = "x-unwrapped";
 
@@ -47,6 +51,47 @@ final class RecordSchemas {
 
     ObjectNode all() {
         return Json.object().setAll(schemas);
+    }
+
+    ObjectNode reference(Class<?> type, EndpointDoc.Shape shape) {
+        if (shape == EndpointDoc.Shape.RECORD || shape == EndpointDoc.Shape.LIST) {
+            return reference(type, shape == EndpointDoc.Shape.LIST);
+        }
+        boolean creates = shape == EndpointDoc.Shape.NEW_SETTINGS;
+        String name = (creates ? "Create" : "Update") + type.getSimpleName().replaceFirst("(Spec|Settings)$", "Request");
+        schemas.put(name, settingsRequest(type, creates));
+        return Json.object().put("$ref", "#/components/schemas/" + name);
+    }
+
+    /** Returns the schema of a request that creates or updates a resource with these settings. */
+    public ObjectNode settingsRequest(Class<?> type, boolean creates) {
+        ObjectNode schema = Json.object().put("type", "object");
+        ObjectNode properties = schema.putObject("properties");
+        ArrayNode required = schema.putArray("required");
+        properties.putObject("name").put("type", "string").put("description", "Its name: up to 128 printable characters.");
+        if (creates) {
+            required.add("name");
+        }
+        JsonNode fields = generator(type).generateSchema(type).path("properties");
+        for (RecordComponent component : type.getRecordComponents()) {
+            Setting setting = component.getAnnotation(Setting.class);
+            ObjectNode field = (ObjectNode) fields.path(component.getName());
+            boolean optional = component.getType() == Optional.class;
+            if (optional) {
+                field.set("type", field.arrayNode().add(field.path("type")).add("null"));
+            }
+            if (creates && !setting.byDefault().isEmpty()) {
+                field.set("default", Json.readTree(Json.utf8(setting.byDefault())));
+            } else if (creates && !optional && !setting.computed()) {
+                required.add(component.getName());
+            }
+            if (creates || !setting.fixed()) {
+                properties.set(component.getName(), field);
+            }
+        }
+        ObjectNode labels = properties.putObject("labels").put("type", "object").put("description", "Labels to set; null removes one.");
+        labels.putObject("additionalProperties").putArray("type").add("string").add("null");
+        return schema.put("additionalProperties", false);
     }
 
     /** Returns a reference to the schema of a record, or of a list of them. */
@@ -93,7 +138,7 @@ final class RecordSchemas {
                         : null)
                 .withNullableCheck(field -> !field.isFakeContainerItemScope()
                         && isA(field, Optional.class)
-                        && field.getAnnotation(OmittedIfEmpty.class) == null)
+                        && !isOmittedIfEmpty(field))
                 .withRequiredCheck(field -> isRequired(field, request))
                 .withInstanceAttributeOverride((schema, field, _) -> annotate(schema, field));
         return new SchemaGenerator(config.build());
@@ -104,6 +149,8 @@ final class RecordSchemas {
         ObjectNode schema = Json.object();
         if (raw.isEnum()) {
             schema.put("type", "string").setAll(Json.tree(Map.of("enum", raw.getEnumConstants())));
+        } else if (raw == ObjectNode.class) {
+            schema.put("type", "object").put("additionalProperties", true);
         } else if (raw == Optional.class) {
             // A value in a map of changes, where null removes the entry.
             schema.putArray("type").add("string").add("null");
@@ -120,7 +167,12 @@ final class RecordSchemas {
                 ? !isA(field, Optional.class)
                         && !isA(field, Map.class)
                         && !field.getRawMember().getDeclaringClass().isAnnotationPresent(MergePatch.class)
-                : field.getAnnotation(OmittedIfEmpty.class) == null;
+                : !isOmittedIfEmpty(field);
+    }
+
+    private static boolean isOmittedIfEmpty(FieldScope field) {
+        return field.getAnnotation(OmittedIfEmpty.class) != null
+                || (field.getAnnotation(Setting.class) != null && isA(field, Optional.class));
     }
 
     private static boolean isA(FieldScope field, Class<?> type) {
@@ -138,11 +190,27 @@ final class RecordSchemas {
         if (range != null) {
             schema.put("minimum", range.min()).put("maximum", range.max());
         }
-        Matcher tag = Pattern.compile("@param " + field.getDeclaredName() + " (.*?)( @param|$)")
-                .matcher(javadoc(field.getRawMember().getDeclaringClass()));
-        if (tag.find()) {
-            schema.put("description", tag.group(1).replaceAll("\\{@\\w+ ([^}]*)}", "$1"));
+        MaxItems most = field.getAnnotation(MaxItems.class);
+        if (most != null) {
+            schema.put("maxItems", most.value());
         }
+        Setting setting = field.getAnnotation(Setting.class);
+        describe(field.getRawMember().getDeclaringClass(), field.getDeclaredName())
+                .ifPresent(text -> schema.put("description", setting == null ? text : text + unit(setting)));
+    }
+
+    private static String unit(Setting setting) {
+        return switch (setting.format()) {
+            case TRAFFIC, CAPACITY -> " In bytes.";
+            case CORES -> " In thousandths of a core.";
+            case PLAIN, DATE, FILE -> setting.refersTo().length == 0 ? "" : " By id; a request may give names.";
+        };
+    }
+
+    /** Returns the description of a record's component. */
+    public static Optional<String> describe(Class<?> type, String component) {
+        Matcher tag = Pattern.compile("@param " + component + " (.*?)( @param|$)").matcher(javadoc(type));
+        return tag.find() ? Optional.of(tag.group(1).replaceAll("\\{@\\w+ ([^}]*)}", "$1")) : Optional.empty();
     }
 
     private static String javadoc(Class<?> type) {

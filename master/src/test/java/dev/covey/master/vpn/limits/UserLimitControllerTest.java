@@ -3,6 +3,7 @@ package dev.covey.master.vpn.limits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.Type;
+import dev.covey.model.UserSettings;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
 import dev.covey.model.UserStatus.State;
@@ -36,17 +37,7 @@ class UserLimitControllerTest {
         bench.seed.change(
                 Type.USER,
                 "u",
-                s -> new UserSpec(
-                        s.number(),
-                        enabled,
-                        limit,
-                        offset,
-                        expiresAt,
-                        s.routes(),
-                        s.note(),
-                        s.credential(),
-                        s.subscription(),
-                        s.subscriptionHash()));
+                s -> new UserSpec(s.number(), new UserSettings(enabled, limit, expiresAt, s.settings().routes(), s.settings().note()), offset, s.credential(), s.subscription(), s.subscriptionHash()));
         bench.settle();
     }
 

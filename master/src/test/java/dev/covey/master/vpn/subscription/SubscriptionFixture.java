@@ -15,6 +15,7 @@ import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
+import dev.covey.model.UserSettings;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
 import dev.covey.model.json.Json;
@@ -124,17 +125,7 @@ public final class SubscriptionFixture {
         TransactionBuilder builder = new TransactionBuilder(store.view());
         builder.create(
                 ResourceMeta.first(id, id, clock.instant()),
-                new UserSpec(
-                        number,
-                        true,
-                        limit,
-                        0,
-                        expiresAt,
-                        List.of(routes),
-                        "",
-                        ResourceSeeder.sealed(credential(number)),
-                        ResourceSeeder.sealed(token(number)),
-                        hash));
+                new UserSpec(number, new UserSettings(true, limit, expiresAt, List.of(routes), ""), 0, ResourceSeeder.sealed(credential(number)), ResourceSeeder.sealed(token(number)), hash));
         builder.put("x/sub/" + hash, Json.utf8(id));
         seed.commit(builder);
         return this;

@@ -3,6 +3,7 @@ package dev.covey.master.vpn.subscription;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.vpn.subscription.choice.RoutingSnapshotCache;
 import dev.covey.model.ResourceMeta;
+import dev.covey.model.UserSettings;
 import dev.covey.model.UserSpec;
 import dev.covey.model.json.Json;
 import dev.covey.pki.RandomSource;
@@ -82,17 +83,7 @@ public final class SubscriptionRate {
         String id = "user-" + number;
         String row = "r/user/" + id;
         String hash = BearerTokens.hash(SubscriptionFixture.token(number));
-        UserSpec spec = new UserSpec(
-                number,
-                true,
-                100_000_000_000L,
-                0,
-                Optional.of(Instant.parse("2100-01-01T00:00:00Z")),
-                List.of(),
-                "",
-                sealer.seal(row, SubscriptionFixture.credential(number)),
-                sealer.seal(row, SubscriptionFixture.token(number)),
-                hash);
+        UserSpec spec = new UserSpec(number, new UserSettings(true, 100_000_000_000L, Optional.of(Instant.parse("2100-01-01T00:00:00Z")), List.of(), ""), 0, sealer.seal(row, SubscriptionFixture.credential(number)), sealer.seal(row, SubscriptionFixture.token(number)), hash);
         builder.create(ResourceMeta.first(id, id, Instant.EPOCH), spec);
         builder.put("x/sub/" + hash, Json.utf8(id));
     }

@@ -9,6 +9,7 @@ import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Type;
+import dev.covey.model.UserSettings;
 import dev.covey.model.UserSpec;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.net.URI;
@@ -174,17 +175,7 @@ class SubscriptionServiceTest {
     }
 
     private static UserSpec disabled(UserSpec spec) {
-        return new UserSpec(
-                spec.number(),
-                false,
-                spec.dataLimitBytes(),
-                spec.usedOffsetBytes(),
-                spec.expiresAt(),
-                spec.routes(),
-                spec.note(),
-                spec.credential(),
-                spec.subscription(),
-                spec.subscriptionHash());
+        return new UserSpec(spec.number(), new UserSettings(false, spec.settings().dataLimitBytes(), spec.settings().expiresAt(), spec.settings().routes(), spec.settings().note()), spec.usedOffsetBytes(), spec.credential(), spec.subscription(), spec.subscriptionHash());
     }
 
     @Test
@@ -285,17 +276,7 @@ class SubscriptionServiceTest {
     }
 
     private static UserSpec withHash(UserSpec spec, String hash) {
-        return new UserSpec(
-                spec.number(),
-                spec.enabled(),
-                spec.dataLimitBytes(),
-                spec.usedOffsetBytes(),
-                spec.expiresAt(),
-                spec.routes(),
-                spec.note(),
-                spec.credential(),
-                spec.subscription(),
-                hash);
+        return new UserSpec(spec.number(), new UserSettings(spec.settings().enabled(), spec.settings().dataLimitBytes(), spec.settings().expiresAt(), spec.settings().routes(), spec.settings().note()), spec.usedOffsetBytes(), spec.credential(), spec.subscription(), hash);
     }
 
     @Test

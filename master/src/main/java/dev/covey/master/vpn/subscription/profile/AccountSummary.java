@@ -21,7 +21,7 @@ public record AccountSummary(State state, long upload, long download, long limit
         long used = counter.used(spec.usedOffsetBytes());
         long upload = share(used, counter);
         return new AccountSummary(
-                state(spec, used, now), upload, used - upload, spec.dataLimitBytes(), spec.expiresAt());
+                state(spec, used, now), upload, used - upload, spec.settings().dataLimitBytes(), spec.settings().expiresAt());
     }
 
     /** Returns the upload part of the weighted usage, using the raw upload ratio. */
@@ -31,13 +31,13 @@ public record AccountSummary(State state, long upload, long download, long limit
     }
 
     private static State state(UserSpec spec, long used, Instant now) {
-        if (!spec.enabled()) {
+        if (!spec.settings().enabled()) {
             return State.DISABLED;
         }
-        if (spec.expiresAt().filter(end -> !now.isBefore(end)).isPresent()) {
+        if (spec.settings().expiresAt().filter(end -> !now.isBefore(end)).isPresent()) {
             return State.EXPIRED;
         }
-        return spec.dataLimitBytes() > 0 && used >= spec.dataLimitBytes() ? State.LIMITED : State.ACTIVE;
+        return spec.settings().dataLimitBytes() > 0 && used >= spec.settings().dataLimitBytes() ? State.LIMITED : State.ACTIVE;
     }
 
     /** Bytes that count against the limit. */

@@ -40,7 +40,7 @@ public record RelayResponder(SubscriptionService subscriptions) {
                 .id(resources.view(), hash)
                 .flatMap(id -> resources.get(Type.USER, id))
                 .filter(user ->
-                        user.spec().enabled() && user.spec().subscriptionHash().equals(hash))
+                        user.spec().settings().enabled() && user.spec().subscriptionHash().equals(hash))
                 .isPresent();
     }
 }

@@ -1,0 +1,201 @@
+package dev.covey.master.platform.kinds;
+
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ListFilter;
+import dev.covey.master.platform.api.QueryParameter;
+import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandRunner;
+import dev.covey.master.platform.command.IdempotencyKey;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.model.DisplayNames;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.json.Json;
+import dev.covey.pki.Sha256Digests;
+import dev.covey.runtime.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Semaphore;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Serves bulk requests as a series of {@link CommandBatch}es. A request as a whole is not atomic. Thread-safe. */
+final class BulkHandler {
+
+    private static final int BATCH_SIZE = 100;
+
+    /** Larger requests get one audit entry per batch, so that they do not displace the whole log. */
+    private static final int MAX_AUDITED_SINGLY = 1000;
+
+    /** No write begins later, so that the answer arrives within the 20 s that a forwarding master waits. */
+    private static final Duration TIME_LIMIT = Duration.ofSeconds(12);
+
+    private final CommandExecutor executor;
+    private final CommandRunner commands;
+    private final Clock clock;
+
+    /** Bounds the memory that parsed requests take. */
+    private final Semaphore running = new Semaphore(2);
+
+    BulkHandler(CommandExecutor executor, CommandRunner commands, Clock clock) {
+        this.executor = executor;
+        this.commands = commands;
+        this.clock = clock;
+    }
+
+    static EndpointDoc doc(ResourceKind<?, ?> kind) {
+        String summary = "Writes up to 10,000 %s, with a result for each. Actions: %s."
+                .formatted(kind.kind().plural(), String.join(", ", verbs(kind)));
+        return EndpointDoc.takes(kind.kind().plural(), summary, BulkRequest.class, BulkResultView.class)
+                .with(kind.writes().stream()
+                        .flatMap(write -> write.doc().parameters().stream())
+                        .distinct()
+                        .toArray(QueryParameter[]::new))
+                .withOwnPlan();
+    }
+
+    private static List<String> verbs(ResourceKind<?, ?> kind) {
+        return kind.writes().stream().map(write -> write.verb().name()).toList();
+    }
+
+    ApiResponse handle(ResourceKind<?, ?> kind, ApiCall call) {
+        if (!running.tryAcquire()) {
+            throw new ProblemException(new Problem.Unavailable(
+                    "Other bulk requests are running. Nothing was done. Try again.", Duration.ofSeconds(2)));
+        }
+        try {
+            return ApiResponse.json(BulkResultView.of(new Run(kind, call).all()))
+                    .with(ApiCall.REQUEST_ID, call.requestId());
+        } finally {
+            running.release();
+        }
+    }
+
+    /** One request. */
+    private final class Run {
+        private final long startedAt = clock.nanos();
+        private final ResourceKind<?, ?> kind;
+        private final ApiCall call;
+        private final BulkRequest request;
+        private final KindWrite write;
+        private final byte[] fingerprint;
+        private final List<BulkResultView.Item> results = new ArrayList<>();
+
+        /** In a dry run, includes what earlier batches would have written. */
+        private CommandContext context;
+
+        private boolean failed;
+
+        Run(ResourceKind<?, ?> kind, ApiCall call) {
+            this.kind = kind;
+            this.call = call;
+            request = call.body(BulkRequest.class);
+            write = kind.writes().stream()
+                    .filter(each -> each.is(request.action()))
+                    .findFirst()
+                    .orElseThrow(() -> HttpErrors.unknownName("action", request.action(), verbs(kind)));
+            fingerprint = Sha256Digests.sha256(call.idempotencyKey().body());
+            context = executor.dryRun(call, call.caller().actor(), confirmed -> confirmed);
+        }
+
+        List<BulkResultView.Item> all() {
+            List<BulkRequest.Item> items = items();
+            while (results.size() < items.size() && !failed) {
+                List<CommandBatch.Entry> entries = items.stream()
+                        .skip(results.size())
+                        .limit(BATCH_SIZE)
+                        .takeWhile(_ -> clock.since(startedAt).compareTo(TIME_LIMIT) < 0)
+                        .map(item -> new CommandBatch.Entry(item.name(), command(item)))
+                        .toList();
+                if (entries.isEmpty()) {
+                    break;
+                }
+                CommandBatch batch = new CommandBatch(entries, items.size() <= MAX_AUDITED_SINGLY);
+                results.addAll(call.isDryRun() ? plan(batch) : commit(batch, entries));
+            }
+            items.stream().skip(results.size()).forEach(item -> results.add(BulkResultView.Item.skipped(item.name())));
+            return results;
+        }
+
+        private List<BulkRequest.Item> items() {
+            if (request.items().isPresent() == request.filter().isPresent()) {
+                throw HttpErrors.malformed("malformed_bulk", "Give either 'items' or 'filter'.");
+            }
+            if (request.filter().isPresent() && write.is(KindWrite.CREATE)) {
+                throw HttpErrors.malformed("malformed_bulk", "A filter selects what exists. To create, give 'items'.");
+            }
+            return request.items().orElseGet(() -> matching(ListFilter.parse(request.filter().orElseThrow())));
+        }
+
+        /** The revisions keep a resource from being written if it changes after it has matched. */
+        private List<BulkRequest.Item> matching(ListFilter filter) {
+            ViewContext views = new ViewContext(context.resources(), executor.live());
+            List<BulkRequest.Item> items = context.resources().list(kind.type()).stream()
+                    .filter(resource -> filter.matches(views.of(resource)))
+                    .limit(BulkRequest.MAX_ITEMS + 1L)
+                    .map(resource -> new BulkRequest.Item(resource.name(), Optional.of(resource.revision()), Optional.empty()))
+                    .sorted(Comparator.comparing(BulkRequest.Item::name))
+                    .toList();
+            if (items.size() > BulkRequest.MAX_ITEMS) {
+                throw HttpErrors.malformed(
+                        "too_many_items", "More than 10,000 resources match. Nothing was done. Narrow the filter.");
+            }
+            return items;
+        }
+
+        private Command command(BulkRequest.Item item) {
+            ObjectNode body = item.body().or(request::body).map(ObjectNode::deepCopy).orElseGet(Json::object);
+            try {
+                if (write.doc().request().equals(EndpointDoc.Payload.NONE) && !body.isEmpty()) {
+                    throw HttpErrors.malformed("malformed_bulk", "'%s' takes no body.".formatted(request.action()));
+                }
+                String name = DisplayNames.normalized(item.name());
+                Command command = write.command()
+                        .apply(write.is(KindWrite.CREATE)
+                                ? new WriteRequest("", body.put("name", name), write.flags(call))
+                                : new WriteRequest(name, body, write.flags(call)));
+                OptionalLong revision = item.revision().map(OptionalLong::of).orElseGet(OptionalLong::empty);
+                return KindCommand.conditional(command, kind.type(), name, revision);
+            } catch (ProblemException refusal) {
+                return new KindCommand(kind.kind(), request.action(), Optional.empty(), _ -> {
+                    throw refusal;
+                });
+            }
+        }
+
+        private List<BulkResultView.Item> plan(CommandBatch batch) {
+            CommandPlan _ = batch.plan(context);
+            context = context.with(batch.after());
+            return batch.results();
+        }
+
+        private List<BulkResultView.Item> commit(CommandBatch batch, List<CommandBatch.Entry> entries) {
+            List<String> names = entries.stream().map(CommandBatch.Entry::name).toList();
+            // A repeated request may select other resources, so the names are part of a batch's id.
+            var key = new IdempotencyKey(Sha256Digests.hex(call.requestId() + " " + results.size() + names), fingerprint);
+            Problem problem = new Problem.Unknown(call.requestId());
+            try {
+                if (!CommandExecutor.await(call, commands.run(call.caller().actor(), key, batch)).repeated()) {
+                    return batch.results();
+                }
+            } catch (ProblemException e) {
+                failed = true;
+                problem = e.problem();
+            }
+            return failures(names, problem);
+        }
+
+        private static List<BulkResultView.Item> failures(List<String> names, Problem problem) {
+            return names.stream().map(name -> BulkResultView.Item.failed(name, problem)).toList();
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package dev.covey.master.platform.kinds;
+
+import dev.covey.master.platform.http.MaxItems;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * One kind of write to many resources. Give either items or a filter.
+ *
+ * @param action 'create', 'update', 'delete', or the verb of an action.
+ * @param items The resources, each with a result of its own.
+ * @param filter Selects existing resources, as it does in a list.
+ * @param body The body that a single write would have, for each resource whose item has none.
+ */
+record BulkRequest(
+        String action,
+        @MaxItems(BulkRequest.MAX_ITEMS) Optional<List<Item>> items,
+        Optional<String> filter,
+        Optional<ObjectNode> body) {
+
+    static final int MAX_ITEMS = 10_000;
+
+    /**
+     * One resource.
+     *
+     * @param name Its name or id. When it is created, its name.
+     * @param revision Refuses this item unless the resource has this revision.
+     * @param body The body that a single write would have.
+     */
+    record Item(String name, Optional<Long> revision, Optional<ObjectNode> body) {}
+}

@@ -1,0 +1,64 @@
+package dev.covey.master.platform.kinds;
+
+import dev.covey.master.platform.http.OmittedIfEmpty;
+import dev.covey.master.platform.http.ProblemResponses;
+import dev.covey.model.Key;
+import dev.covey.model.Problem;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a bulk request did, or in a dry run would do.
+ *
+ * @param failed The number of items whose outcome is neither 'changed' nor 'unchanged'.
+ * @param items One for each resource, in the order of the request.
+ */
+record BulkResultView(int changed, int unchanged, int failed, List<Item> items) {
+
+    /** How the write to one resource ended. */
+    enum Outcome {
+        CHANGED,
+        UNCHANGED,
+        REFUSED,
+        UNKNOWN,
+        SKIPPED
+    }
+
+    /**
+     * The result for one resource.
+     *
+     * @param id Its id, if it is changed or unchanged.
+     * @param outcome 'unknown' may have been written. 'skipped' was not tried, because time ran out or an earlier write
+     *     failed; send it again.
+     * @param problem Why it is refused or unknown.
+     */
+    record Item(
+            String name,
+            @OmittedIfEmpty Optional<String> id,
+            Outcome outcome,
+            @OmittedIfEmpty Optional<ProblemResponses.ProblemView> problem) {
+
+        static Item done(String name, Key key, boolean changed) {
+            return new Item(name, Optional.of(key.id()), changed ? Outcome.CHANGED : Outcome.UNCHANGED, Optional.empty());
+        }
+
+        static Item failed(String name, Problem problem) {
+            Outcome outcome = problem instanceof Problem.Unknown ? Outcome.UNKNOWN : Outcome.REFUSED;
+            return new Item(name, Optional.empty(), outcome, Optional.of(ProblemResponses.view(problem)));
+        }
+
+        static Item skipped(String name) {
+            return new Item(name, Optional.empty(), Outcome.SKIPPED, Optional.empty());
+        }
+    }
+
+    static BulkResultView of(List<Item> items) {
+        int changed = count(items, Outcome.CHANGED);
+        int unchanged = count(items, Outcome.UNCHANGED);
+        return new BulkResultView(changed, unchanged, items.size() - changed - unchanged, items);
+    }
+
+    private static int count(List<Item> items, Outcome outcome) {
+        return (int) items.stream().filter(item -> item.outcome() == outcome).count();
+    }
+}

@@ -1,0 +1,183 @@
+package dev.covey.master.platform.kinds;
+
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.QueryParameter;
+import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.model.Kind;
+import dev.covey.model.Resource;
+import dev.covey.model.ResourceSpec;
+import dev.covey.model.ResourceStatus;
+import dev.covey.model.Type;
+import dev.covey.model.json.KindDescription;
+import dev.covey.model.json.KindDescription.Column;
+import dev.covey.model.json.KindDescription.Verb;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The declaration of a kind of resource. {@link KindEndpoints} serves it. A kind with {@link #settings} and
+ * {@link #columns} also gets its commands on the command line. Configure it on one thread; afterwards it is
+ * thread-safe.
+ */
+public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus> {
+
+    private final Type<S, T> type;
+    private final Class<? extends Record> view;
+    private final Map<String, KindWrite> writes = new LinkedHashMap<>();
+    private boolean live;
+    private String summary = "";
+    private List<Column> columns = List.of();
+    private Optional<Class<? extends Record>> settings = Optional.empty();
+    private Optional<BiFunction<Resource<S, T>, ViewContext, JsonNode>> deletionPlan = Optional.empty();
+
+    /** Plans a write to a resource that exists. */
+    @FunctionalInterface
+    public interface Edit<S extends ResourceSpec, T extends ResourceStatus> {
+        /** Adds the write to the change and returns its plan. */
+        CommandPlan plan(Resource<S, T> resource, ResourceChange change);
+    }
+
+    private ResourceKind(Type<S, T> type, Class<? extends Record> view) {
+        this.type = type;
+        this.view = view;
+    }
+
+    /** Declares a kind that can be listed, watched and read. {@code view} is what the API returns. */
+    public static <S extends ResourceSpec, T extends ResourceStatus> ResourceKind<S, T> of(
+            Type<S, T> type, Class<? extends Record> view) {
+        return new ResourceKind<>(type, view);
+    }
+
+    /** Has the active master answer reads, because the view holds metrics. */
+    public ResourceKind<S, T> live() {
+        live = true;
+        return this;
+    }
+
+    /** Describes its commands in a sentence, and says what {@code list} and {@code show} print after the name. */
+    public ResourceKind<S, T> columns(String sentence, Column... all) {
+        summary = sentence;
+        columns = List.of(all);
+        return this;
+    }
+
+    /** Derives {@code create} and {@code update} from a record of settings. */
+    public ResourceKind<S, T> settings(ResourceSettings<S, ?> rules) {
+        Kind kind = type.kind();
+        settings = Optional.of(rules.record());
+        // Creations take turns, because they may choose the same number or range.
+        Optional<String> lane = Optional.of("create " + kind.word());
+        add(
+                new Verb(KindWrite.CREATE, "Creates a %s.".formatted(kind.word()), "created", "", false),
+                EndpointDoc.Payload.of(rules.record(), EndpointDoc.Shape.NEW_SETTINGS),
+                write -> new KindCommand(kind, KindWrite.CREATE, lane, context -> rules.create(kind, write.json(), context)));
+        return add(
+                new Verb(KindWrite.UPDATE, "Updates a %s.".formatted(kind.word()), "is updated", "", false),
+                EndpointDoc.Payload.of(rules.record(), EndpointDoc.Shape.CHANGED_SETTINGS),
+                write -> edit(KindWrite.UPDATE, write, (old, change) -> rules.update(old, write.json(), change)));
+    }
+
+    /** Declares a write that a command of its own makes: {@code create}, {@code update} or an action. */
+    public ResourceKind<S, T> write(
+            String verb,
+            String sentence,
+            Class<? extends Record> request,
+            Function<WriteRequest, Command> command,
+            QueryParameter... flags) {
+        return add(new Verb(verb, sentence, "", "", false), EndpointDoc.Payload.of(request), command, flags);
+    }
+
+    /** Declares a write without a body that a command of its own makes: {@code delete} or an action. */
+    public ResourceKind<S, T> write(
+            String verb, String sentence, Function<WriteRequest, Command> command, QueryParameter... flags) {
+        boolean deletes = verb.equals(KindWrite.DELETE);
+        return add(new Verb(verb, sentence, deletes ? "deleted" : "", "", deletes), EndpointDoc.Payload.NONE, command, flags);
+    }
+
+    /** Declares what deleting a resource does. */
+    public ResourceKind<S, T> delete(String sentence, Edit<S, T> edit) {
+        return write(KindWrite.DELETE, sentence, write -> edit(KindWrite.DELETE, write, edit));
+    }
+
+    /** Declares an action without a body, at {@code POST …/{name}:verb}. */
+    public ResourceKind<S, T> action(Verb verb, Edit<S, T> edit) {
+        return add(verb, EndpointDoc.Payload.NONE, write -> edit(verb.name(), write, edit));
+    }
+
+    /** Has the command line say what to do after a creation. {@code %s} stands for the name. */
+    public ResourceKind<S, T> afterCreation(String hint) {
+        writes.computeIfPresent(KindWrite.CREATE, (name, write) -> new KindWrite(
+                new Verb(name, write.verb().summary(), write.verb().done(), hint, false), write.doc(), write.command()));
+        return this;
+    }
+
+    /** Answers the dry run of a deletion with its consequences, instead of with the rows that it changes. */
+    public ResourceKind<S, T> deletionPlan(BiFunction<Resource<S, T>, ViewContext, JsonNode> plan) {
+        deletionPlan = Optional.of(plan);
+        return this;
+    }
+
+    /** Returns the command for one of its writes. The verb must be declared. */
+    public Command command(String verb, WriteRequest request) {
+        return Objects.requireNonNull(writes.get(verb), verb).command().apply(request);
+    }
+
+    /** Returns the kind that it declares. */
+    public Kind kind() {
+        return type.kind();
+    }
+
+    private Command edit(String verb, WriteRequest write, Edit<S, T> edit) {
+        return new KindCommand(type.kind(), verb, Optional.empty(), context -> {
+            Resource<S, T> resource = context.resources().find(type, write.target());
+            return edit.plan(resource, ResourceChange.of(resource.key(), context));
+        });
+    }
+
+    private ResourceKind<S, T> add(
+            Verb verb, EndpointDoc.Payload request, Function<WriteRequest, Command> command, QueryParameter... flags) {
+        boolean deletes = verb.name().equals(KindWrite.DELETE);
+        int status = verb.name().equals(KindWrite.CREATE) ? 201 : deletes ? 204 : 200;
+        var response = deletes ? EndpointDoc.Payload.NONE : EndpointDoc.Payload.of(view);
+        var doc = new EndpointDoc(type.kind().plural(), verb.summary(), request, status, response).with(flags);
+        writes.put(verb.name(), new KindWrite(verb, doc, command));
+        return this;
+    }
+
+    Type<S, T> type() {
+        return type;
+    }
+
+    Class<? extends Record> view() {
+        return view;
+    }
+
+    boolean isLive() {
+        return live;
+    }
+
+    List<KindWrite> writes() {
+        return List.copyOf(writes.values());
+    }
+
+    Optional<BiFunction<Resource<S, T>, ViewContext, JsonNode>> deletionPlan() {
+        return deletionPlan;
+    }
+
+    Optional<Class<? extends Record>> settings() {
+        return settings;
+    }
+
+    /** Returns its description for the command line, without the options that its settings add. */
+    KindDescription description() {
+        return new KindDescription(summary, columns, List.of(), writes().stream().map(KindWrite::verb).toList());
+    }
+}

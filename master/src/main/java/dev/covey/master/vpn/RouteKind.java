@@ -1,0 +1,91 @@
+package dev.covey.master.vpn;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.membership.DeletionPlanner;
+import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.kinds.ResourceChange;
+import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.master.platform.kinds.ResourceSettings;
+import dev.covey.model.ElasticSpec;
+import dev.covey.model.InboundSpec;
+import dev.covey.model.InboundStatus;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.Resource;
+import dev.covey.model.RouteSpec;
+import dev.covey.model.RouteStatus;
+import dev.covey.model.Type;
+import dev.covey.model.json.KindDescription.Column;
+import dev.covey.runtime.resource.Resources;
+import java.util.List;
+
+/** Routes, the named pools of inbounds. */
+public final class RouteKind {
+
+    /** With the route's own rows and the audit entry, this many inbounds fit into one transaction. */
+    private static final int MAX_AT_ONCE = 100;
+
+    private RouteKind() {}
+
+    /** Returns the declaration. */
+    public static ResourceKind<RouteSpec, RouteStatus> declare() {
+        return ResourceKind.of(Type.ROUTE, RouteView.class)
+                .settings(ResourceSettings.of(RouteSpec.class)
+                        .check((_, change) -> CommandPreconditions.unlocked(change.resources())))
+                .delete("Deletes a route. Its inbounds are kept, without a route.", RouteKind::delete)
+                .deletionPlan((route, views) -> new DeletionPlanner(views.resources(), views.live()).route(route))
+                .columns(
+                        "Manages routes (pools of inbounds).",
+                        Column.of("Algorithm", "algorithm"),
+                        Column.of("Inbounds", "status.inbounds"),
+                        Column.of("Live", "status.live"));
+    }
+
+    /** A route as the API returns it. */
+    public record RouteView(
+            @JsonUnwrapped ResourceHeader header, @JsonUnwrapped RouteSpec spec, List<String> inbounds, RouteStatus status) {
+
+        /** Builds the view of a stored resource. */
+        public static RouteView of(Resource<?, ?> resource, RouteSpec spec, ViewContext context) {
+            var inbounds = members(context.resources(), resource);
+            long active = inbounds.stream()
+                    .flatMap(each -> each.status().stream())
+                    .filter(status -> status.state() == InboundStatus.State.ACTIVE)
+                    .count();
+            return new RouteView(
+                    ResourceHeader.of(resource),
+                    spec,
+                    inbounds.stream().map(Resource::id).toList(),
+                    resource.status().map(RouteStatus.class::cast).orElse(new RouteStatus(inbounds.size(), (int) active)));
+        }
+    }
+
+    private static List<Resource<InboundSpec, InboundStatus>> members(Resources resources, Resource<?, ?> route) {
+        return resources.list(Type.INBOUND).stream()
+                .filter(inbound -> inbound.spec().route().equals(route.id()))
+                .toList();
+    }
+
+    /** Users who may use only this route keep that restriction, so they get nothing rather than everything. */
+    private static CommandPlan delete(Resource<RouteSpec, RouteStatus> route, ResourceChange change) {
+        CommandPreconditions.unlocked(change.resources());
+        for (var cluster : change.resources().list(Type.CLUSTER)) {
+            if (cluster.spec().elastic().flatMap(ElasticSpec::vpn).filter(vpn -> vpn.route().equals(route.id())).isPresent()) {
+                throw CommandPreconditions.conflict(
+                        "in_use",
+                        "Cluster '%s' serves route '%s'. Delete that cluster first.".formatted(cluster.name(), route.name()));
+            }
+        }
+        var members = members(change.resources(), route);
+        members.stream().limit(MAX_AT_ONCE).forEach(each -> change.builder().update(each, each.spec().inRoute("")));
+        CommandPlan plan = change.plan("name " + route.name() + ", inbounds " + members.size());
+        if (members.size() > MAX_AT_ONCE) {
+            return plan.partial();
+        }
+        change.builder().delete(route).expectUnchanged(Key.specPrefix(Kind.INBOUND));
+        return plan;
+    }
+}

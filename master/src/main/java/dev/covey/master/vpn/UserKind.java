@@ -1,0 +1,142 @@
+package dev.covey.master.vpn;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.auth.SecretIndex;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.kinds.ResourceChange;
+import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.master.platform.kinds.ResourceSettings;
+import dev.covey.master.vpn.limits.UsageCounter;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.UserSettings;
+import dev.covey.model.UserSpec;
+import dev.covey.model.UserStatus;
+import dev.covey.model.json.Json;
+import dev.covey.model.json.KindDescription.Column;
+import dev.covey.model.json.KindDescription.Verb;
+import dev.covey.model.json.ValueFormat;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+/** VPN users. What an administrator may set is in {@link UserSettings}. */
+public final class UserKind {
+
+    private static final String LAST_NUMBER = "x/number/user";
+
+    /** More than the number of users any cluster creates between two backups. */
+    private static final long LEAP = 1_000_000;
+
+    private static final String LINK_HINT = "Get their link with: covey user link %s";
+
+    private UserKind() {}
+
+    /** Returns the declaration. */
+    public static ResourceKind<UserSpec, UserStatus> declare(StoreSealer seals) {
+        return ResourceKind.of(Type.USER, UserView.class)
+                .live()
+                .settings(ResourceSettings.within(
+                        UserSettings.class,
+                        UserSpec::settings,
+                        UserSpec::withSettings,
+                        (settings, change) -> create(settings, change, seals)))
+                .afterCreation(LINK_HINT)
+                .delete("Deletes a user and closes their connections.", UserKind::delete)
+                .action(
+                        new Verb("reset", "Resets a user's traffic usage to zero.", "had their data usage reset", "", false),
+                        UserKind::reset)
+                .action(
+                        new Verb("revoke", "Replaces a user's link and credential.", "has a new link", LINK_HINT, true),
+                        (user, change) -> revoke(user, change, seals))
+                .columns(
+                        "Manages VPN users and their subscription links.",
+                        Column.of("State", "status.state"),
+                        Column.of("Used", "usedBytes", ValueFormat.TRAFFIC),
+                        Column.of("Limit", "dataLimitBytes", ValueFormat.TRAFFIC).orElse("none"),
+                        Column.of("Expires", "expiresAt", ValueFormat.DATE).orElse("never"),
+                        Column.of("Online", "online"),
+                        Column.of("Routes", "routeNames").orElse("all").detail(),
+                        Column.of("Note", "note"));
+    }
+
+    /** A VPN user as the API returns it. */
+    public record UserView(
+            @JsonUnwrapped ResourceHeader header,
+            long number,
+            @JsonUnwrapped UserSettings settings,
+            long usedBytes,
+            long upBytes,
+            long downBytes,
+            List<String> routeNames,
+            int online,
+            UserStatus status) {
+
+        /** Builds the view of a stored resource. */
+        public static UserView of(Resource<?, ?> resource, UserSpec spec, ViewContext context) {
+            UsageCounter counter = UsageCounter.of(context.resources().view(), spec.number());
+            var initial = spec.settings().enabled() ? UserStatus.State.ACTIVE : UserStatus.State.DISABLED;
+            return new UserView(
+                    ResourceHeader.of(resource),
+                    spec.number(),
+                    spec.settings(),
+                    counter.used(spec.usedOffsetBytes()),
+                    counter.up(),
+                    counter.down(),
+                    spec.settings().routes().stream().map(route -> context.name(Type.ROUTE, route)).toList(),
+                    context.onlineUsers().contains(spec.number()) ? 1 : 0,
+                    resource.status().map(UserStatus.class::cast).orElse(new UserStatus(initial, resource.meta().createdAt())));
+        }
+    }
+
+    /**
+     * Skips user numbers that may have been assigned after the restored state. Workers may still report traffic for
+     * them, which must not be charged to new users.
+     */
+    public static void skipUserNumbers(StoreView view, TransactionBuilder builder) {
+        builder.put(LAST_NUMBER, Json.utf8(Long.toString(number(view.get(LAST_NUMBER)) + LEAP)));
+    }
+
+    private static long number(Optional<StoreRow> row) {
+        return row.map(last -> Long.parseLong(new String(last.value(), StandardCharsets.UTF_8))).orElse(0L);
+    }
+
+    private static UserSpec create(UserSettings settings, ResourceChange change, StoreSealer seals) {
+        Optional<StoreRow> last = change.resources().view().get(LAST_NUMBER);
+        long number = number(last) + 1;
+        UserSecrets secrets = UserSecrets.make(change.key(), seals, change.context().ids());
+        change.builder()
+                .expect(LAST_NUMBER, last.map(StoreRow::modRevision).orElse(0L))
+                .put(LAST_NUMBER, Json.utf8(Long.toString(number)))
+                .put(SecretIndex.SUBSCRIPTION.put(secrets.hash(), change.key().id()));
+        return new UserSpec(number, settings, 0, secrets.credential(), secrets.token(), secrets.hash());
+    }
+
+    private static CommandPlan delete(Resource<UserSpec, UserStatus> user, ResourceChange change) {
+        change.builder().delete(user).delete(SecretIndex.SUBSCRIPTION.row(user.spec().subscriptionHash()));
+        return change.plan("name " + user.name());
+    }
+
+    private static CommandPlan reset(Resource<UserSpec, UserStatus> user, ResourceChange change) {
+        long counted = UsageCounter.of(change.resources().view(), user.spec().number()).weighted();
+        if (counted != user.spec().usedOffsetBytes()) {
+            change.builder().update(user, user.spec().withUsageOffset(counted));
+        }
+        return change.plan("usage at " + counted + " bytes");
+    }
+
+    private static CommandPlan revoke(Resource<UserSpec, UserStatus> user, ResourceChange change, StoreSealer seals) {
+        UserSecrets secrets = UserSecrets.make(user.key(), seals, change.context().ids());
+        change.builder()
+                .update(user, user.spec().withSecrets(secrets.credential(), secrets.token(), secrets.hash()))
+                .delete(SecretIndex.SUBSCRIPTION.row(user.spec().subscriptionHash()))
+                .put(SecretIndex.SUBSCRIPTION.put(secrets.hash(), user.id()));
+        return change.plan("name " + user.name());
+    }
+}

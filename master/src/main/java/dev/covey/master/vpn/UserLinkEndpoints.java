@@ -1,0 +1,79 @@
+package dev.covey.master.vpn;
+
+import static dev.covey.master.platform.api.ApiEndpoint.SELF;
+
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.QueryParameter;
+import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.master.vpn.subscription.SubscriptionService;
+import dev.covey.master.vpn.subscription.UserLinks;
+import dev.covey.master.vpn.subscription.qr.QrSvg;
+import dev.covey.model.Type;
+import dev.covey.model.json.Json;
+import java.util.List;
+
+/** REST endpoints for the links of VPN users and QR codes. */
+public record UserLinkEndpoints(CommandExecutor executor, SubscriptionService subscriptions) {
+
+    private static final String TAG = "users";
+    private static final String ONE = SELF + "/users/{user}";
+    private static final QueryParameter QR_OF =
+            QueryParameter.text("of", "What the code holds: 'subscription', the default, or 'link'.");
+    private static final QueryParameter REVISION = QueryParameter.number(
+            "revision", "The user's revision. It is ignored, but makes a browser load the image again.");
+
+    /** Returns the endpoints. */
+    public List<ApiEndpoint> endpoints() {
+        return List.of(ApiEndpoint.live(
+                        ONE + "/link",
+                        AccessLevel.ADMIN,
+                        EndpointDoc.reads(TAG, "Returns a user's links. Treat them as secrets.", UserLinks.class),
+                        this::link),
+ApiEndpoint.live(
+                        ONE + "/qr",
+                        AccessLevel.ADMIN,
+                        EndpointDoc.reads(
+                                        TAG,
+                                        "Returns a user's link as a QR code. Treat it as a secret.",
+                                        "image/svg+xml")
+                                .with(QR_OF, REVISION),
+                        this::qr));
+    }
+
+    private ApiResponse link(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        return result.mark(ApiResponse.json(links(call, result)));
+    }
+
+    private UserLinks links(ApiCall call, ReadResult result) {
+        return subscriptions.links(result.resources().find(Type.USER, call.variable("user")));
+    }
+
+    private ApiResponse qr(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        UserLinks links = links(call, result);
+        String of = QR_OF.of(call).orElse("subscription");
+        String text = switch (of) {
+            case "subscription" -> links.subscriptionUrl();
+            case "link" ->
+                links.links().stream().findFirst().map(UserLinks.Link::link).orElseThrow(UserLinkEndpoints::noLink);
+            default -> throw HttpErrors.malformed("unknown_qr", "Expected 'of' to be subscription or link.");
+        };
+        String svg = QrSvg.of(text).orElseThrow(UserLinkEndpoints::noLink);
+        return result.mark(ApiResponse.of(200, "image/svg+xml", Json.utf8(svg)));
+    }
+
+    private static RuntimeException noLink() {
+        return CommandPreconditions.conflict(
+                "no_link",
+                "Expected a route with a healthy inbound, but this user has none. Add one, or check"
+                        + " the inbounds.");
+    }
+}

@@ -1,0 +1,93 @@
+package dev.covey.master.platform.api;
+
+import static dev.covey.master.platform.api.ApiEndpoint.SELF;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.TestApiClient;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class ListFilterTest {
+
+    private final ApiFixture fixture = new ApiFixture();
+    private final TestApiClient root = fixture.start().root();
+
+    @BeforeAll
+    void createUsers() {
+        root.post(SELF + "/routes", "{\"name\":\"eu\"}");
+        for (String user : List.of(
+                "'anna','dataLimitBytes':900,'labels':{'example.org/plan':'trial'},'note':'a, b'",
+                "'ben','dataLimitBytes':1000,'expiresAt':'2031-01-31T00:00:00.500Z','routes':['eu']",
+                "'cleo','dataLimitBytes':1000,'expiresAt':'2031-01-31T00:00:00Z','enabled':false",
+                "'dan'")) {
+            root.post(SELF + "/users", "{'name':%s}".formatted(user).replace('\'', '"'));
+        }
+    }
+
+    @AfterAll
+    void stop() {
+        fixture.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            labels.example.org/plan=trial         | anna
+            labels.example.org/plan!=trial        | ben cleo dan
+            status.state=disabled                 | cleo
+            dataLimitBytes>900                    | ben cleo
+            dataLimitBytes>0,dataLimitBytes<=900  | anna
+            expiresAt>2031-01-31                  | ben
+            expiresAt<2032-01-01                  | ben cleo
+            expiresAt=                            | anna dan
+            routeNames=eu                         | ben
+            name~AN                               | anna dan
+            note=a\\, b                           | anna
+            """)
+    void aFilterSelectsByLabelsAndFields(String filter, String names) {
+        assertThat(list("filter", filter).json().findValuesAsString("name")).containsExactly(names.split(" "));
+    }
+
+    @Test
+    void pagesOfASortedListHoldEachItemOnce() {
+        List<JsonNode> items = new ArrayList<>();
+        String query = SELF + "/users?limit=1&sort=-dataLimitBytes";
+        JsonNode page = root.get(query).json();
+        for (int i = 0; i < 4; i++) {
+            items.add(page.at("/items/0"));
+            assertThat(page.has("continue")).isEqualTo(i < 3);
+            page = root.get(query + "&continue=" + page.path("continue").asString("")).json();
+        }
+        assertThat(items).extracting(item -> item.path("dataLimitBytes").asInt()).containsExactly(1000, 1000, 900, 0);
+        assertThat(items).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void datesAreSortedByTime() {
+        assertThat(list("sort", "expiresAt").json().findValuesAsString("name")).endsWith("cleo", "ben");
+    }
+
+    @Test
+    void mistakesAreRefused() {
+        assertThat(list("filter", "name=nobody,status.stat=active").text()).contains("Did you mean 'status.state'?");
+        assertThat(list("sort", "usedByte").text()).contains("Did you mean 'usedBytes'?");
+        for (String filter : List.of("", "name", "name==anna", "usedBytes>1GB", "name=anna,", "credential=x", "name.x=y")) {
+            assertThat(list("filter", filter).status()).as(filter).isEqualTo(400);
+        }
+        assertThat(root.get(SELF + "/users?watch=true&sort=name").status()).isEqualTo(400);
+    }
+
+    private TestApiClient.Answer list(String parameter, String value) {
+        return root.get(SELF + "/users?" + parameter + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,38 @@
+package dev.covey.model.json;
+
+import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.covey.model.Kind;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+
+/**
+ * Marks a record component that users set. The API's requests, its document and the command line's options are derived
+ * from it. The description is the component's {@code @param} tag, without the unit.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+@JacksonAnnotationsInside
+@JsonInclude(JsonInclude.Include.NON_ABSENT)
+public @interface Setting {
+
+    /** The default value, as JSON. Without one the setting is required, unless it is optional or computed. */
+    String byDefault() default "";
+
+    /** True if the master chooses a value when the user gives none. */
+    boolean computed() default false;
+
+    /** True if it cannot change once the resource exists. */
+    boolean fixed() default false;
+
+    /** The kind whose ids it holds, if any. Users may give names instead. */
+    Kind[] refersTo() default {};
+
+    /** How people read and write it. */
+    ValueFormat format() default ValueFormat.PLAIN;
+
+    /** Its option on the command line, such as {@code --limit}. Default: its name, with dashes. */
+    String option() default "";
+
+    /** The option's value if the user leaves it out. */
+    String optionDefault() default "";
+}
