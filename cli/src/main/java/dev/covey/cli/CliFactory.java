@@ -19,18 +19,16 @@ import dev.covey.cli.command.InstanceBackupCommands;
 import dev.covey.cli.command.InstanceCommands;
 import dev.covey.cli.command.InstanceConsoleCommand;
 import dev.covey.cli.command.InstanceCopyCommands;
-import dev.covey.cli.command.KeypairCommands;
+import dev.covey.cli.command.KindCommands;
 import dev.covey.cli.command.LoadBalancerCommands;
 import dev.covey.cli.command.MailCommands;
 import dev.covey.cli.command.MasterCommands;
-import dev.covey.cli.command.NetworkCommands;
 import dev.covey.cli.command.NodeCommands;
 import dev.covey.cli.command.OperationCommands;
 import dev.covey.cli.command.PoolCommands;
 import dev.covey.cli.command.QuorumCommands;
 import dev.covey.cli.command.RepositoryCommands;
 import dev.covey.cli.command.RootCommand;
-import dev.covey.cli.command.RouteCommands;
 import dev.covey.cli.command.StandbyCommands;
 import dev.covey.cli.command.TimeCommands;
 import dev.covey.cli.command.UpgradeCommands;
@@ -88,13 +86,11 @@ public final class CliFactory {
         commands.put("time", () -> new CommandLine(new TimeCommands()));
         commands.put("standby", () -> new CommandLine(new StandbyCommands()));
         commands.put("inbound", () -> new CommandLine(new InboundCommands()));
-        commands.put("route", () -> new CommandLine(new RouteCommands()));
-        commands.put("user", () -> new CommandLine(new UserCommands()));
+        for (String kind : KindCommands.names()) {
+            commands.put(kind, () -> KindCommands.of(kind, handWritten(kind)));
+        }
         commands.put("image", () -> new CommandLine(new ImageCommands(clock)));
         commands.put("cloud", () -> new CommandLine(new CloudCommands()));
-        commands.put("flavor", () -> new CommandLine(new FlavorCommands()));
-        commands.put("keypair", () -> new CommandLine(new KeypairCommands()));
-        commands.put("network", () -> new CommandLine(new NetworkCommands()));
         commands.put("loadbalancer", () -> new CommandLine(new LoadBalancerCommands()));
         commands.put(
                 "instance",
@@ -115,6 +111,15 @@ public final class CliFactory {
         commands.put("audit", () -> new CommandLine(new AccountCommands.Audit()));
         commands.put(COMPLETION, () -> new CommandLine(new CompletionCommand()));
         return commands;
+    }
+
+    /** Returns the classes with further commands for a kind whose usual ones are derived. */
+    private static List<Class<?>> handWritten(String kind) {
+        return switch (kind) {
+            case "user" -> List.of(UserCommands.class);
+            case "flavor" -> List.of(FlavorCommands.class);
+            default -> List.of();
+        };
     }
 
     /** Moves a leading {@code --cluster NAME} to the end, because it is an option of each subcommand. */

@@ -19,14 +19,14 @@ public final class CloudCommands {
     private static final String ALL = "clouds";
 
     @Command(name = "list", description = "Lists clouds.")
-    void list(@Mixin GlobalOptions options) {
+    void list(@Mixin GlobalOptions options, @Mixin ListOptions selection) {
         TextTable table = new TextTable(
                 TableColumn.at("NAME", "/name"),
                 TableColumn.at("AT", "/authUrl"),
                 TableColumn.at("REGION", "/region"),
                 TableColumn.at("PROJECT", "/project"),
                 TableColumn.at("NETWORK", "/network"));
-        options.output().list(options.client().list(ApiRequests.of(ALL)), table, "There are no clouds.");
+        selection.print(options, ALL, table);
     }
 
     @Command(

@@ -238,7 +238,7 @@ public final class ClusterCommands {
         }
         String path = of + "?unlink=true&forget=" + forget;
         if (plan) {
-            options.output().show(options.client().delete(path + "&plan=true").json());
+            options.output().plan(options.client().delete(path + "&plan=true").json());
             return;
         }
 

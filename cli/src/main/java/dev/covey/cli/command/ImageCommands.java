@@ -31,14 +31,14 @@ public final class ImageCommands {
     }
 
     @Command(name = "list", description = "Lists images.")
-    void list(@Mixin GlobalOptions options) {
+    void list(@Mixin GlobalOptions options, @Mixin ListOptions selection) {
         TextTable table = new TextTable(
                 TableColumn.at("NAME", "/name"),
                 TableColumn.at("FORMAT", "/layout"),
                 TableColumn.bytes("SIZE", "/bytes"),
                 new TableColumn("STATE", i -> i.path("whole").asBoolean(false) ? "ready" : "incomplete"),
                 new TableColumn("DIGEST", i -> i.path("digest").asString("").substring(0, 12)));
-        options.output().list(options.client().list(ApiRequests.of(ALL)), table, "There are no images.");
+        selection.print(options, ALL, table);
     }
 
     @Command(

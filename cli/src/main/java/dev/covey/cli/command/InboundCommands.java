@@ -44,7 +44,7 @@ public final class InboundCommands {
     }
 
     @Command(name = "list", description = "Lists inbounds.")
-    void list(@Mixin GlobalOptions options) {
+    void list(@Mixin GlobalOptions options, @Mixin ListOptions selection) {
         TextTable table = new TextTable(
                 TableColumn.at("NAME", "/name"),
                 TableColumn.at("NODE", "/nodeName"),
@@ -54,7 +54,7 @@ public final class InboundCommands {
                 TableColumn.at("STATE", "/status/state"),
                 TableColumn.at("ONLINE", "/online"),
                 TableColumn.at("WHY", "/status/why"));
-        options.output().list(options.client().list(ApiRequests.of(ALL)), table, "There are no inbounds.");
+        selection.print(options, ALL, table);
     }
 
     @Command(name = "show", description = "Shows one inbound.")
@@ -181,8 +181,7 @@ public final class InboundCommands {
                     boolean plan) {
         if (plan) {
             options.output()
-                    .show(options.client()
-                            .delete(ApiRequests.of(ALL, name) + "?plan=true")
+                    .plan(options.client().delete(ApiRequests.of(ALL, name) + "?plan=true")
                             .json());
             return;
         }

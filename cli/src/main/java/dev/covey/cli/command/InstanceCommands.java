@@ -29,7 +29,7 @@ public final class InstanceCommands {
     }
 
     @Command(name = "list", description = "Lists instances.")
-    void list(@Mixin GlobalOptions globalOptions) {
+    void list(@Mixin GlobalOptions globalOptions, @Mixin ListOptions selection) {
         TextTable table = new TextTable(
                 TableColumn.at("NAME", "/name"),
                 new TableColumn("TYPE", InstanceCommands::type),
@@ -41,7 +41,7 @@ public final class InstanceCommands {
                 new TableColumn("PORTS", InstanceCommands::ports),
                 new TableColumn("LAST EXIT", InstanceCommands::lastExit),
                 new TableColumn("WHY", InstanceCommands::why));
-        globalOptions.output().list(globalOptions.client().list(ApiRequests.of(ALL)), table, "There are no instances.");
+        selection.print(globalOptions, ALL, table);
     }
 
     private static String type(JsonNode instance) {
@@ -56,7 +56,7 @@ public final class InstanceCommands {
         return flavor.isEmpty()
                 ? "%s CPU, %s"
                         .formatted(
-                                FlavorCommands.cpus(
+                                CellFormatter.cores(
                                         instance.at("/guest/cpuMillis").asLong(0)),
                                 CellFormatter.capacity(instance.at("/guest/memoryBytes")))
                 : flavor;

@@ -69,7 +69,7 @@ public final class MasterCommands {
         OutputPrinter output = options.output();
         String path = ApiRequests.of(ALL, node);
         if (plan) {
-            output.show(client.delete(path + "?plan=true").json());
+            output.plan(client.delete(path + "?plan=true").json());
             return;
         }
         confirm.ask("Demote master '" + node + "'");

@@ -225,9 +225,7 @@ public final class NodeCommands {
         if (plan) {
             globalOptions
                     .output()
-                    .show(globalOptions
-                            .client()
-                            .delete(ApiRequests.of(ALL, node) + "?plan=true")
+                    .plan(globalOptions.client().delete(ApiRequests.of(ALL, node) + "?plan=true")
                             .json());
             return;
         }

@@ -25,17 +25,13 @@ public final class PoolCommands {
     }
 
     @Command(name = "list", description = "Lists storage pools.")
-    void list(@Mixin GlobalOptions options) {
+    void list(@Mixin GlobalOptions options, @Mixin ListOptions selection) {
         TextTable table = new TextTable(
                 TableColumn.at("NAME", "/name"),
                 TableColumn.at("DRIVER", "/driver"),
                 TableColumn.at("SOURCE", "/source"),
                 TableColumn.at("WORKERS", "/nodes"));
-        options.output()
-                .list(
-                        options.client().list(ApiRequests.of(ALL)),
-                        table,
-                        "There are no pools. Volumes are in each worker's data directory.");
+        selection.print(options, ALL, table, "There are no pools. Volumes are in each worker's data directory.");
     }
 
     @Command(name = "create", description = "Creates a pool on storage that the workers have.")

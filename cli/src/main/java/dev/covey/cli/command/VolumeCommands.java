@@ -34,7 +34,7 @@ public final class VolumeCommands {
     }
 
     @Command(name = "list", description = "Lists volumes.")
-    void list(@Mixin GlobalOptions options) {
+    void list(@Mixin GlobalOptions options, @Mixin ListOptions selection) {
         TextTable table = new TextTable(
                 TableColumn.at("NAME", "/name"),
                 TableColumn.at("STATE", "/status/state"),
@@ -44,7 +44,7 @@ public final class VolumeCommands {
                 TableColumn.at("INSTANCE", "/instanceName"),
                 new TableColumn("REPLICA", this::replica),
                 TableColumn.at("WHY", "/status/why"));
-        options.output().list(options.client().list(ApiRequests.of(ALL)), table, "There are no volumes.");
+        selection.print(options, ALL, table);
     }
 
     private String replica(JsonNode volume) {

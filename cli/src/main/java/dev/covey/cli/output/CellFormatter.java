@@ -1,6 +1,8 @@
 package dev.covey.cli.output;
 
 import dev.covey.model.DisplayNames;
+import dev.covey.model.json.ValueFormat;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -25,6 +27,22 @@ public final class CellFormatter {
         }
         String text = node.isValueNode() ? node.asString() : node.toString();
         return safe(text).replace('\n', '?');
+    }
+
+    /** Formats a value that the API holds in a base unit. */
+    public static String of(ValueFormat format, JsonNode node) {
+        return switch (format) {
+            case TRAFFIC -> bytes(node);
+            case CAPACITY -> capacity(node);
+            case CORES -> cores(node.asLong(0));
+            case DATE -> time(node);
+            case PLAIN, FILE -> text(node);
+        };
+    }
+
+    /** Formats thousandths of a core as cores, such as {@code 0.5}. */
+    public static String cores(long millis) {
+        return BigDecimal.valueOf(millis, 3).stripTrailingZeros().toPlainString();
     }
 
     /** Replaces terminal control and bidirectional override characters. */

@@ -1,0 +1,47 @@
+package dev.covey.cli.command;
+
+import dev.covey.model.json.Json;
+import dev.covey.model.json.KindDescription;
+import dev.covey.model.json.KindDescription.Column;
+import dev.covey.model.json.KindDescription.Option;
+import dev.covey.model.json.KindDescription.Verb;
+import dev.covey.model.json.ValueFormat;
+import java.util.Locale;
+import tools.jackson.databind.JsonNode;
+
+/** Reads a kind's description from a JSON tree. Starting Jackson's mapper would take longer than the whole command. */
+final class KindDescriptionReader {
+
+    private KindDescriptionReader() {}
+
+    static KindDescription read(byte[] json) {
+        JsonNode kind = Json.readTree(json);
+        return new KindDescription(
+                text(kind, "summary"),
+                kind.path("columns").valueStream().map(KindDescriptionReader::column).toList(),
+                kind.path("options").valueStream().map(KindDescriptionReader::option).toList(),
+                kind.path("verbs").valueStream().map(KindDescriptionReader::verb).toList());
+    }
+
+    private static Column column(JsonNode node) {
+        return new Column(text(node, "heading"), text(node, "field"), format(node), text(node, "whenEmpty"), node.path("inList").asBoolean());
+    }
+
+    private static Option option(JsonNode node) {
+        return new Option(
+                text(node, "name"), text(node, "field"), text(node, "label"), text(node, "description"), text(node, "type"), format(node),
+                text(node, "whenOmitted"), node.path("required").asBoolean(), node.path("fixed").asBoolean());
+    }
+
+    private static Verb verb(JsonNode node) {
+        return new Verb(text(node, "name"), text(node, "summary"), text(node, "done"), text(node, "hint"), node.path("destructive").asBoolean());
+    }
+
+    private static ValueFormat format(JsonNode node) {
+        return ValueFormat.valueOf(text(node, "format").toUpperCase(Locale.ROOT));
+    }
+
+    private static String text(JsonNode node, String field) {
+        return node.path(field).asString();
+    }
+}

@@ -1,0 +1,115 @@
+package dev.covey.cli.command;
+
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.ApiReply;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.model.Kind;
+import dev.covey.model.PluralForms;
+import dev.covey.model.ShellWords;
+import dev.covey.model.json.Json;
+import dev.covey.model.json.KindDescription.Verb;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Sends the write of a derived command, to one resource or in bulk, and reports the result.
+ *
+ * @param plan true for a dry run
+ */
+record KindWriter(GlobalOptions options, Kind kind, Verb verb, ObjectNode body, boolean plan) {
+
+    private static final int ITEMS_PER_REQUEST = 1000;
+    private static final int NAMES_SHOWN = 5;
+
+    void one(String name, ConfirmOption confirm) {
+        if (verb.destructive() && !plan) {
+            confirm.ask("%s %s '%s'".formatted(capitalized(verb.name()), kind.word(), name));
+        }
+        String query = plan ? "?plan=true" : "";
+        String path = ApiRequests.of(kind.plural(), name);
+        ApiClient client = options.client();
+        ApiReply reply = switch (verb.name()) {
+            case "create" -> client.post(ApiRequests.of(kind.plural()) + query, body.put("name", name));
+            case "update" -> client.patch(path + query, body);
+            case "delete" -> client.delete(path + query);
+            default -> client.post(path + ":" + verb.name() + query, body);
+        };
+        String sentence = "%s '%s' %s. %s"
+                .formatted(capitalized(kind.word()), name, verb.done(), verb.hint().replace("%s", ShellWords.lastArgument(name)))
+                .strip();
+        if (plan) {
+            options.output().plan(reply.json());
+        } else if (verb.name().equals("delete")) {
+            options.output().deleted(name, sentence);
+        } else {
+            options.output().done(reply.json(), sentence);
+        }
+    }
+
+    /** Writes the resources that match now, and that the user has confirmed, unless they change meanwhile. */
+    void matching(String filter, ConfirmOption confirm) {
+        List<JsonNode> selected = options.client()
+                .list(ApiRequests.of(kind.plural()) + ApiRequests.query("filter", filter))
+                .path("items")
+                .valueStream()
+                .<JsonNode>map(item -> Json.object().put("name", item.path("name").asString()).put("revision", item.path("revision").asLong()))
+                .toList();
+        if (!plan && !selected.isEmpty()) {
+            confirm.ask("%s %s (%s%s)".formatted(
+                    capitalized(verb.name()),
+                    count(selected.size()),
+                    selected.stream().limit(NAMES_SHOWN).map(item -> CellFormatter.text(item.path("name"))).collect(Collectors.joining(", ")),
+                    selected.size() > NAMES_SHOWN ? ", …" : ""));
+        }
+        List<JsonNode> results = new ArrayList<>();
+        while (results.size() < selected.size()) {
+            results.addAll(send(selected.subList(results.size(), Math.min(selected.size(), results.size() + ITEMS_PER_REQUEST))));
+        }
+        report(results);
+    }
+
+    /** Returns the results of a first part of the items. The rest was skipped, and can be sent again. */
+    private List<JsonNode> send(List<JsonNode> items) {
+        ObjectNode request = Json.object().put("action", verb.name()).set("body", body);
+        request.putArray("items").addAll(items);
+        JsonNode all = options.client().post(ApiRequests.of(kind.plural()) + ":bulk" + (plan ? "?plan=true" : ""), request).json().path("items");
+        List<JsonNode> tried = all.valueStream().takeWhile(item -> !outcome(item).equals("skipped")).toList();
+        return tried.isEmpty() ? all.valueStream().toList() : tried;
+    }
+
+    private void report(List<JsonNode> results) {
+        long changed = results.stream().filter(item -> outcome(item).equals("changed")).count();
+        List<JsonNode> failed = results.stream().filter(item -> !outcome(item).endsWith("changed")).toList();
+        ObjectNode document = Json.object();
+        document.putArray("items").addAll(results);
+        if (!options.output().isMachineReadable()) {
+            options.output().lines((plan ? results : failed).stream()
+                    .map(item -> "%s: %s".formatted(
+                            CellFormatter.text(item.path("name")), CellFormatter.text(item.has("problem") ? item.at("/problem/detail") : item.path("outcome"))))
+                    .toList());
+        }
+        options.output().done(document, "%s matched; %d %s.".formatted(count(results.size()), changed, plan ? "would change" : "changed"));
+        if (!failed.isEmpty()) {
+            boolean unknown = failed.stream().anyMatch(item -> outcome(item).equals("unknown"));
+            throw new CliException(unknown ? ExitCode.UNKNOWN : ExitCode.FAILED, "It failed for %s.".formatted(count(failed.size())));
+        }
+    }
+
+    private String count(int resources) {
+        return PluralForms.count(resources, kind.word(), kind.plural());
+    }
+
+    private static String outcome(JsonNode item) {
+        return item.path("outcome").asString();
+    }
+
+    private static String capitalized(String word) {
+        return word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1);
+    }
+}
