@@ -56,11 +56,6 @@ public final class Bytes implements Comparable<Bytes> {
         return array.clone();
     }
 
-    /** Copies all bytes into another array. */
-    public void copyInto(byte[] target, int offset) {
-        System.arraycopy(array, 0, target, offset, array.length);
-    }
-
     /** Decodes the bytes as UTF-8; malformed sequences become the replacement character. */
     public String utf8() {
         return new String(array, StandardCharsets.UTF_8);

@@ -1,4 +1,10 @@
-/** The suites of the store, on the store in memory, and what only it can show. */
+/**
+ * A deterministic in-memory store on a simulated replicated log, for tests and simulations.
+ *
+ * <p>Tests use {@link dev.covey.runtime.store.memory.MemoryCluster} to control elections, partitions, commits and lost
+ * responses. Each {@link dev.covey.runtime.store.memory.MemoryStore} gives access to one member. There are no threads,
+ * clocks or randomness.
+ */
 @NullMarked
 package dev.covey.runtime.store.memory;
 
