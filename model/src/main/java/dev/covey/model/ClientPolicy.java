@@ -1,7 +1,5 @@
 package dev.covey.model;
 
-import java.net.Inet4Address;
-import java.net.InetAddress;
 import java.util.List;
 
 /**
@@ -20,12 +18,6 @@ public record ClientPolicy(int requestTimeoutSeconds, int maxConnectionsPerClien
 
     private static final int MAX_TRUSTED_PROXIES = 100;
 
-    /** No leading zeros: programs disagree on whether they mean octal. */
-    private static final String NUMBER = "(0|[1-9][0-9]{0,2})";
-
-    private static final String RANGE =
-            "((%1$s\\.){3}%1$s|[0-9a-fA-F]{0,4}(:[0-9a-fA-F]{0,4}){2,7})(/%1$s)?".formatted(NUMBER);
-
     public ClientPolicy {
         FieldChecks.range("requestTimeoutSeconds", requestTimeoutSeconds, 1, 3600);
         FieldChecks.range("maxConnectionsPerClient", maxConnectionsPerClient, 0, 1_000_000);
@@ -38,15 +30,7 @@ public record ClientPolicy(int requestTimeoutSeconds, int maxConnectionsPerClien
     }
 
     private static boolean isRange(String text) {
-        if (!text.matches(RANGE)) {
-            return false;
-        }
-        String[] parts = text.split("/", -1);
-        try {
-            int bits = InetAddress.ofLiteral(parts[0]) instanceof Inet4Address ? 32 : 128;
-            return parts.length == 1 || Integer.parseInt(parts[1]) <= bits;
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
+        return CidrBlock.tryParse(text).isPresent()
+                && (!text.contains(".") || HostLiterals.isCanonicalIpv4(text.split("/", 2)[0]));
     }
 }

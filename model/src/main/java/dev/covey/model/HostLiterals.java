@@ -1,15 +1,15 @@
 package dev.covey.model;
 
+import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Classifies and formats hosts without DNS lookups. A host name belongs to no class. */
+/** Parses, classifies and formats hosts without DNS lookups. A host name belongs to no class. */
 public final class HostLiterals {
 
-    private static final Pattern LITERAL = Pattern.compile("[0-9]+(\\.[0-9]+){3}|.*:.*");
+    private static final Pattern LITERAL = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|.*:.*");
     private static final Pattern ZERO_GROUPS = Pattern.compile("(^|:)0(:0)+(:|$)");
 
     private HostLiterals() {}
@@ -21,6 +21,22 @@ public final class HostLiterals {
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
+    }
+
+    /** Returns whether the text is an IP address without brackets or a scope. */
+    public static boolean isAddress(String text) {
+        return !text.contains("%") && !text.contains("[") && parse(text).isPresent();
+    }
+
+    /** Returns whether the text is an IPv4 address without leading zeros, which some programs read as octal. */
+    public static boolean isCanonicalIpv4(String text) {
+        return !isIpv6(text) && parse(text).map(InetAddress::getHostAddress).equals(Optional.of(text));
+    }
+
+    /** Parses an IP address without brackets or a scope, reporting errors for the given field. */
+    public static InetAddress require(String field, String text) {
+        FieldChecks.that(isAddress(text), field, "an IPv4 or IPv6 address", text);
+        return InetAddress.ofLiteral(text);
     }
 
     /** Formats an address as people write it (RFC 5952), without a scope. */
@@ -63,9 +79,8 @@ public final class HostLiterals {
 
     /** Returns whether two addresses are in the same /24, or the same /64 for IPv6. */
     public static boolean areNeighbours(String a, String b) {
-        byte[] one = parse(a).map(InetAddress::getAddress).orElse(new byte[0]);
-        byte[] other = parse(b).map(InetAddress::getAddress).orElse(new byte[0]);
-        int prefix = one.length == 16 ? 8 : 3;
-        return one.length > 0 && one.length == other.length && Arrays.equals(one, 0, prefix, other, 0, prefix);
+        return parse(a).map(address -> new CidrBlock(address, address instanceof Inet4Address ? 24 : 64))
+                .flatMap(network -> parse(b).filter(network::contains))
+                .isPresent();
     }
 }

@@ -29,8 +29,6 @@ public record MailSettings(
     private static final Pattern ADDRESS =
             Pattern.compile("[A-Za-z0-9.!#$%&'*+/=?^_`{|}~-]{1,64}@[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?");
 
-    private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.[0-9]{1,3}){3}|::1");
-
     /** How the connection to the SMTP server is encrypted. */
     public enum Security {
         STARTTLS(587),
@@ -53,7 +51,7 @@ public record MailSettings(
         FieldChecks.host("server", server);
         FieldChecks.port("port", port);
         FieldChecks.that(
-                security != Security.NONE || LOOPBACK.matcher(server).matches(),
+                security != Security.NONE || HostLiterals.isLoopback(server),
                 "security",
                 "starttls or tls, unless the server is a loopback address such as 127.0.0.1",
                 "none");

@@ -1,6 +1,8 @@
 package dev.covey.model;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -31,23 +33,11 @@ public record PrivateSubnet(int first, int bits) {
 
     /** Parses CIDR notation, such as {@code 10.200.0.0/16}. */
     public static PrivateSubnet parse(String text) {
-        FieldChecks.that(
-                text.matches("([0-9]{1,3}\\.){3}[0-9]{1,3}/[0-9]{1,2}"),
-                "range",
-                "a range such as 10.200.0.0/16",
-                text);
-        int slash = text.indexOf('/');
-        return new PrivateSubnet(number(text.substring(0, slash)), Integer.parseInt(text.substring(slash + 1)));
-    }
-
-    private static int number(String address) {
-        int number = 0;
-        for (String part : address.split("\\.")) {
-            int value = Integer.parseInt(part);
-            FieldChecks.that(value < 256, "range", "numbers up to 255", address);
-            number = number << 8 | value;
-        }
-        return number;
+        Optional<CidrBlock> range =
+                CidrBlock.tryParse(text).filter(_ -> text.contains("/") && !HostLiterals.isIpv6(text));
+        FieldChecks.that(range.isPresent(), "range", "a range such as 10.200.0.0/16", text);
+        CidrBlock block = range.orElseThrow();
+        return new PrivateSubnet(ByteBuffer.wrap(block.address().getAddress()).getInt(), block.bits());
     }
 
     private static String text(int address) {

@@ -10,15 +10,12 @@ import java.util.regex.Pattern;
  */
 public record VirtualIp(String address, String networkInterface) {
 
-    private static final Pattern IPV4 =
-            Pattern.compile("((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])(\\.(?!$)|$)){4}");
-
     /** Linux interface names: at most 15 bytes, without spaces or slashes. */
     private static final Pattern INTERFACE = Pattern.compile("[A-Za-z0-9_.@:-]{0,15}");
 
     public VirtualIp {
         FieldChecks.that(
-                IPV4.matcher(address).matches()
+                HostLiterals.isCanonicalIpv4(address)
                         && !address.startsWith("0.")
                         && !address.startsWith("127.")
                         && Integer.parseInt(address.substring(0, address.indexOf('.'))) < 224,

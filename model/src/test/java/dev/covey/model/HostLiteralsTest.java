@@ -38,4 +38,19 @@ final class HostLiteralsTest {
         assertThat(HostLiterals.same("2001:db8::1", "2001:DB8:0:0:0:0:0:1")).isTrue();
         assertThat(HostLiterals.same("a.example", "b.example")).isFalse();
     }
+
+    @Test
+    void onlyBareLiteralsAreAddresses() {
+        assertThat(List.of("10.0.0.1", "255.255.255.255", "::1", "2001:db8::1", "::ffff:1.2.3.4"))
+                .allMatch(HostLiterals::isAddress);
+        assertThat(List.of("", "1", "10.1", "256.0.0.1", "a.b", "localhost", "fe80::1%eth0", ":::", "cafe", "[::1]"))
+                .noneMatch(HostLiterals::isAddress);
+    }
+
+    @Test
+    void aCanonicalIpv4AddressHasNoLeadingZeros() {
+        assertThat(HostLiterals.isCanonicalIpv4("10.0.0.1")).isTrue();
+        assertThat(List.of("010.0.0.1", "10.0.0.01", "::ffff:10.0.0.1", "::1", "10.1"))
+                .noneMatch(HostLiterals::isCanonicalIpv4);
+    }
 }

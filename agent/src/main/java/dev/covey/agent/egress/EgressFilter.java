@@ -3,8 +3,8 @@ package dev.covey.agent.egress;
 import dev.covey.agent.network.HostPrograms;
 import dev.covey.agent.network.TunnelException;
 import dev.covey.agent.process.ManagedDaemon;
-import dev.covey.pki.join.CidrBlock;
-import dev.covey.pki.x509.IpAddress;
+import dev.covey.model.CidrBlock;
+import dev.covey.model.HostLiterals;
 import dev.covey.wire.v1.NodeAddress;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -70,7 +70,7 @@ public final class EgressFilter {
     public Map<InetAddress, Set<Integer>> nodes() {
         Map<InetAddress, Set<Integer>> nodes = new LinkedHashMap<>();
         for (NodeAddress node : nodeAddresses()) {
-            List<InetAddress> addresses = IpAddress.is(node.getHost())
+            List<InetAddress> addresses = HostLiterals.isAddress(node.getHost())
                     ? List.of(InetAddress.ofLiteral(node.getHost()))
                     : resolved.getOrDefault(node.getHost(), List.of());
             addresses.forEach(address ->
@@ -90,7 +90,7 @@ public final class EgressFilter {
     public void resolveNames() {
         List<String> names = nodeAddresses().stream()
                 .map(NodeAddress::getHost)
-                .filter(host -> !IpAddress.is(host))
+                .filter(host -> !HostLiterals.isAddress(host))
                 .toList();
         resolved.keySet().retainAll(names);
         for (String name : names) {

@@ -1,7 +1,7 @@
 package dev.covey.agent.egress;
 
+import dev.covey.model.CidrBlock;
 import dev.covey.model.FieldChecks;
-import dev.covey.pki.join.CidrBlock;
 import dev.covey.wire.v1.EgressItem;
 import dev.covey.wire.v1.NodeAddress;
 import java.util.List;

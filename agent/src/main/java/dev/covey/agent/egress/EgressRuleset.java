@@ -1,6 +1,6 @@
 package dev.covey.agent.egress;
 
-import dev.covey.pki.join.CidrBlock;
+import dev.covey.model.CidrBlock;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.covey.agent.firewall;
 
+import dev.covey.model.CidrBlock;
 import dev.covey.model.FieldChecks;
-import dev.covey.pki.join.CidrBlock;
 import dev.covey.wire.v1.FirewallAddressSet;
 import dev.covey.wire.v1.FirewallChain;
 import dev.covey.wire.v1.FirewallRule;

@@ -10,13 +10,13 @@ import dev.covey.dist.preflight.AddressDetector;
 import dev.covey.dist.preflight.KernelHostName;
 import dev.covey.dist.preflight.PreflightChecks;
 import dev.covey.model.DisplayNames;
+import dev.covey.model.HostLiterals;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.ShellWords;
 import dev.covey.model.json.Json;
-import dev.covey.pki.x509.IpAddress;
 import dev.covey.runtime.time.Clock;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -157,7 +157,7 @@ final class NodeOptions {
     /** Returns the plan for a replacement machine. Keeps the former public address if it is a host name. */
     NodePlan plan(String formerAddress) {
         NodePlan plan = plan();
-        return publicAddress != null || IpAddress.is(formerAddress) ? plan : plan.withPublicAddress(formerAddress);
+        return publicAddress != null || HostLiterals.isAddress(formerAddress) ? plan : plan.withPublicAddress(formerAddress);
     }
 
     private static <T> T or(@Nullable T asked, T there) {

@@ -2,6 +2,7 @@ package dev.covey.dist.node;
 
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
+import dev.covey.model.HostLiterals;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.ca.CertificateAuthority;
@@ -13,7 +14,6 @@ import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.identity.RenewalSchedule;
 import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.tls.ReloadableCredentials;
-import dev.covey.pki.x509.IpAddress;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.pki.x509.TrustBundle;
@@ -225,7 +225,7 @@ final class NodeKeyStore {
         P256Key serverKey = directory.serverKey();
         Set<String> names = new HashSet<>(Set.of("localhost"));
         Set<String> addresses = new HashSet<>(Set.of("127.0.0.1", "::1"));
-        hosts.forEach(host -> (IpAddress.is(host) ? addresses : names).add(host));
+        hosts.forEach(host -> (HostLiterals.isAddress(host) ? addresses : names).add(host));
         CertificateTemplate order = new CertificateTemplate(
                 PeerName.server(node.clusterId(), node.nodeId()), serverKey.publicKey(), names, addresses, life);
         return new TlsCredentials(

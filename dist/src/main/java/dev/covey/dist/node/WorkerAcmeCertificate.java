@@ -4,6 +4,7 @@ import dev.covey.master.certificates.PublicCertificate;
 import dev.covey.master.certificates.StandaloneOrder;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.model.AcmeSettings;
+import dev.covey.model.HostLiterals;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.identity.CertificateFiles;
 import dev.covey.pki.identity.RenewalSchedule;
@@ -11,7 +12,6 @@ import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.seal.SecretSealer;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.pki.x509.HostNames;
-import dev.covey.pki.x509.IpAddress;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PemCodec;
 import java.io.UncheckedIOException;
@@ -75,7 +75,7 @@ final class WorkerAcmeCertificate {
 
     /** Orders a certificate if one is due, which may block for minutes. */
     void renew(Optional<AcmeSettings> settings, String name) throws InterruptedException {
-        if (settings.isEmpty() || IpAddress.is(name)) {
+        if (settings.isEmpty() || HostLiterals.isAddress(name)) {
             Stream.of(inherited, own).filter(Files::exists).forEach(SecretFile::delete);
             warning = Optional.empty();
         } else if (isDue(name) && context.clock().nanos() - notBefore >= 0) {

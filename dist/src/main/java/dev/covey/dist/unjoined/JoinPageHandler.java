@@ -6,6 +6,7 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.ProblemResponses;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.model.HostLiterals;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
@@ -139,9 +140,7 @@ final class JoinPageHandler implements Function<ApiRequest, ApiResponse> {
 
     private boolean own(String host) {
         String bare = host.replaceFirst(":[0-9]{1,5}$", "");
-        return bare.matches("[0-9]{1,3}(\\.[0-9]{1,3}){3}")
-                || bare.matches("\\[[0-9a-f:.]{2,45}]")
-                || machine.names().contains(bare);
+        return HostLiterals.parse(bare).isPresent() || machine.names().contains(bare);
     }
 
     private static ProblemException foreign(String expected) {

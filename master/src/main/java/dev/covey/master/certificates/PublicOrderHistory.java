@@ -2,12 +2,12 @@ package dev.covey.master.certificates;
 
 import dev.covey.master.platform.operations.OperationHistory;
 import dev.covey.model.AcmeSettings;
+import dev.covey.model.HostLiterals;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.StableAddress;
 import dev.covey.model.Type;
-import dev.covey.pki.x509.IpAddress;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,7 +54,7 @@ public record PublicOrderHistory(
                 .filter(NodeSpec::master)
                 .map(NodeSpec::publicAddress);
         return Stream.concat(masters, reached.direct().stream())
-                .filter(host -> host.contains(".") && !IpAddress.is(host))
+                .filter(host -> host.contains(".") && !HostLiterals.isAddress(host))
                 .distinct()
                 .sorted()
                 .toList();

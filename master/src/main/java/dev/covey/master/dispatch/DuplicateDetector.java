@@ -2,10 +2,10 @@ package dev.covey.master.dispatch;
 
 import dev.covey.master.membership.ObservedNode;
 import dev.covey.model.EventSpec;
+import dev.covey.model.HostLiterals;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.pki.x509.IpAddress;
 import dev.covey.wire.RefusalCodes;
 import dev.covey.wire.v1.Register;
 import java.net.InetAddress;
@@ -63,7 +63,7 @@ final class DuplicateDetector {
     }
 
     private static String canonical(String host) {
-        return IpAddress.is(host) ? InetAddress.ofLiteral(host).getHostAddress() : host;
+        return HostLiterals.isAddress(host) ? InetAddress.ofLiteral(host).getHostAddress() : host;
     }
 
     private void refuseCopy(AgentSession copy, Resource<NodeSpec, NodeStatus> node, String address) {

@@ -6,8 +6,8 @@ import dev.covey.master.firewall.rules.IpProtocols;
 import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.IntRange;
+import dev.covey.model.HostLiterals;
 import dev.covey.model.Type;
-import dev.covey.pki.x509.IpAddress;
 import dev.covey.runtime.resource.Resources;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -67,8 +67,8 @@ record AdministratorSession(String protocol, String node, FirewallEvaluator.Pack
 
     private static Optional<AdministratorSession> ofSsh(
             SshSessionRequest login, FirewallInventory inventory, long now) {
-        InetAddress client = IpAddress.read("ssh.client", login.client());
-        InetAddress server = IpAddress.read("ssh.server", login.server());
+        InetAddress client = HostLiterals.require("ssh.client", login.client());
+        InetAddress server = HostLiterals.require("ssh.server", login.server());
         var packet = tcp(client, server, login.port());
         long openedAt = now - Duration.ofMillis(login.ageMillis()).toNanos();
         return inventory

@@ -17,10 +17,10 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpRoute;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.HostLiterals;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
-import dev.covey.pki.x509.IpAddress;
 import dev.covey.wire.v1.FirewallAction;
 import dev.covey.wire.v1.FirewallReport;
 import dev.covey.wire.v1.FirewallRule;
@@ -191,7 +191,7 @@ record FirewallDiagnosticEndpoints(CommandExecutor executor, FirewallInspector i
     }
 
     private static List<InetAddress> addresses(String field, String host, FirewallInventory inventory) {
-        List<String> addresses = IpAddress.is(host)
+        List<String> addresses = HostLiterals.isAddress(host)
                 ? List.of(host)
                 : inventory
                         .find(host.matches("(node|instance):.+") ? host : "node:" + host)

@@ -1,7 +1,7 @@
 package dev.covey.master.membership;
 
+import dev.covey.model.HostLiterals;
 import dev.covey.model.json.Json;
-import dev.covey.pki.x509.IpAddress;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreView;
 import java.net.InetAddress;
@@ -29,7 +29,7 @@ public record ObservedAddresses(List<String> addresses) {
     /** Returns the change that stores what an agent reports, without anything malformed. */
     public static RowMutation update(String node, List<String> reported) {
         List<String> addresses = reported.stream()
-                .filter(IpAddress::is)
+                .filter(HostLiterals::isAddress)
                 .map(InetAddress::ofLiteral)
                 .limit(MAX_ADDRESSES)
                 .map(InetAddress::getHostAddress)

@@ -1,13 +1,13 @@
 package dev.covey.master.notifications;
 
 import dev.covey.model.FieldChecks;
+import dev.covey.model.HostLiterals;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -20,7 +20,6 @@ public record WebhookTarget(URI url, byte[] key) {
 
     private static final String PREFIX = "whsec_";
     private static final int MAX_URL = 2048;
-    private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.[0-9]{1,3}){3}|\\[::1]");
 
     /**
      * Parses a URL and a signing secret.
@@ -66,7 +65,7 @@ public record WebhookTarget(URI url, byte[] key) {
                 && url.getRawFragment() == null
                 && ("https".equals(url.getScheme())
                         || ("http".equals(url.getScheme())
-                                && LOOPBACK.matcher(url.getHost()).matches()));
+                                && HostLiterals.isLoopback(url.getHost())));
     }
 
     private static byte[] key(String secret) {

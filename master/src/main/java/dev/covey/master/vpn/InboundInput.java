@@ -1,9 +1,9 @@
 package dev.covey.master.vpn;
 
 import dev.covey.master.platform.command.LabelPatch;
+import dev.covey.model.CidrBlock;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Type;
-import dev.covey.pki.join.CidrBlock;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;

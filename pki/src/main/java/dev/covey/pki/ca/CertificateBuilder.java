@@ -1,6 +1,6 @@
 package dev.covey.pki.ca;
 
-import dev.covey.pki.x509.IpAddress;
+import dev.covey.model.HostLiterals;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.pki.x509.PemCodec;
@@ -126,7 +126,7 @@ record CertificateBuilder(BigInteger serial, Instant from, Instant until) {
                 .forEach(names::add);
         order.addresses().stream()
                 .sorted()
-                .map(text -> IpAddress.read("addresses", text).getAddress())
+                .map(text -> HostLiterals.require("addresses", text).getAddress())
                 .map(bytes -> new GeneralName(GeneralName.iPAddress, new DEROctetString(bytes)))
                 .forEach(names::add);
         return new GeneralNames(names.toArray(GeneralName[]::new));

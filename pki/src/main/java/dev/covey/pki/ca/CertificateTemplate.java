@@ -1,7 +1,7 @@
 package dev.covey.pki.ca;
 
 import dev.covey.model.FieldChecks;
-import dev.covey.pki.x509.IpAddress;
+import dev.covey.model.HostLiterals;
 import dev.covey.pki.x509.PeerName;
 import java.security.PublicKey;
 import java.time.Duration;
@@ -36,7 +36,7 @@ public record CertificateTemplate(
             FieldChecks.that(each.length() <= 253 && DNS_NAME.matcher(each).matches(), "dnsNames", "a host name", each);
         }
         for (String each : addresses) {
-            FieldChecks.that(IpAddress.is(each), "addresses", "an IPv4 or IPv6 address", each);
+            FieldChecks.that(HostLiterals.isAddress(each), "addresses", "an IPv4 or IPv6 address", each);
         }
         FieldChecks.that(
                 life.compareTo(Duration.ofMinutes(1)) >= 0 && life.compareTo(CertificateAuthority.LIFE) <= 0,

@@ -1,5 +1,6 @@
 package dev.covey.pki.join;
 
+import dev.covey.model.CidrBlock;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.JoinStringStatus;
 import dev.covey.model.NodeRole;

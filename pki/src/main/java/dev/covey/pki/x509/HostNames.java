@@ -1,6 +1,6 @@
 package dev.covey.pki.x509;
 
-import java.net.InetAddress;
+import dev.covey.model.HostLiterals;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
@@ -43,8 +43,8 @@ public final class HostNames {
 
     /** A wildcard matches exactly the first label. */
     private static boolean covers(String name, String address) {
-        if (IpAddress.is(address)) {
-            return IpAddress.is(name) && InetAddress.ofLiteral(name).equals(InetAddress.ofLiteral(address));
+        if (HostLiterals.isAddress(address)) {
+            return HostLiterals.isAddress(name) && HostLiterals.same(name, address);
         }
         String host = address.toLowerCase(Locale.ROOT);
         int dot = host.indexOf('.');

@@ -4,6 +4,7 @@ import static dev.covey.pki.TestTrust.NOW;
 import static dev.covey.pki.TestTrust.RANDOM;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.model.CidrBlock;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.JoinStringStatus;
 import dev.covey.model.NodeRole;

@@ -2,8 +2,8 @@ package dev.covey.agent.driver.xray;
 
 import dev.covey.agent.egress.SpecialNetworks;
 import dev.covey.agent.egress.TrafficClasses;
+import dev.covey.model.CidrBlock;
 import dev.covey.model.json.Json;
-import dev.covey.pki.join.CidrBlock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

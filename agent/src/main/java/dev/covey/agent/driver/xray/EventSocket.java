@@ -1,6 +1,7 @@
 package dev.covey.agent.driver.xray;
 
 import dev.covey.agent.host.TcpFlow;
+import dev.covey.model.HostLiterals;
 import dev.covey.model.HostPort;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
@@ -172,9 +173,7 @@ final class EventSocket implements AutoCloseable {
     // Only literal addresses: nothing is looked up.
     private static InetSocketAddress address(String text) throws IOException {
         HostPort port = HostPort.parse("address", text, 0);
-        if (!port.host().matches("[0-9a-fA-F.:]+")) {
-            throw new IOException("not an IP address");
-        }
-        return new InetSocketAddress(InetAddress.getByName(port.host()), port.port());
+        InetAddress host = HostLiterals.parse(port.host()).orElseThrow(() -> new IOException("not an IP address"));
+        return new InetSocketAddress(host, port.port());
     }
 }

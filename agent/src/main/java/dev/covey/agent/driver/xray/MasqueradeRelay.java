@@ -1,8 +1,8 @@
 package dev.covey.agent.driver.xray;
 
 import dev.covey.agent.driver.DriverException;
+import dev.covey.model.HostLiterals;
 import dev.covey.model.HostPort;
-import dev.covey.pki.x509.IpAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -47,7 +47,7 @@ record MasqueradeRelay(int port, HostPort site) {
 
     /** A client that knows only an address sends no server name (RFC 6066), or the address. */
     List<String> serverNames() {
-        return IpAddress.is(site.host()) ? List.of("", site.host()) : List.of(site.host());
+        return HostLiterals.isAddress(site.host()) ? List.of("", site.host()) : List.of(site.host());
     }
 
     Map<String, Object> config() {

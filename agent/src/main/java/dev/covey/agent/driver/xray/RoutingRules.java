@@ -4,8 +4,8 @@ import dev.covey.agent.driver.InboundConfig;
 import dev.covey.agent.egress.EgressFilter;
 import dev.covey.agent.egress.SpecialNetworks;
 import dev.covey.agent.egress.TrafficClasses;
-import dev.covey.pki.join.CidrBlock;
-import dev.covey.pki.x509.IpAddress;
+import dev.covey.model.CidrBlock;
+import dev.covey.model.HostLiterals;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -43,7 +43,7 @@ final class RoutingRules {
         List<String> tag = List.of(relay.tag());
         List<String> tls = List.of("tls");
         String host = relay.site().host().toLowerCase(Locale.ROOT);
-        if (IpAddress.is(host)) {
+        if (HostLiterals.isAddress(host)) {
             add(Map.of("inboundTag", tag, "domain", List.of("regexp:.")), BaseConfig.BLOCK);
             add(Map.of("inboundTag", tag), BaseConfig.DIRECT);
             return;

@@ -1,5 +1,6 @@
 package dev.covey.agent.instance.qemu;
 
+import dev.covey.model.CidrBlock;
 import dev.covey.model.PrivateSubnet;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
@@ -44,7 +45,7 @@ record GuestAddress(String network, String address, String gateway, String range
 
     /** Returns the range's mask in dotted notation. */
     String netmask() {
-        int mask = -1 << (32 - Integer.parseInt(range.substring(range.indexOf('/') + 1)));
+        int mask = -1 << (32 - CidrBlock.parse(range).bits());
         return "%d.%d.%d.%d".formatted(mask >>> 24, mask >> 16 & 255, mask >> 8 & 255, mask & 255);
     }
 }

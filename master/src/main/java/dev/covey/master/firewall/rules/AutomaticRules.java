@@ -1,5 +1,6 @@
 package dev.covey.master.firewall.rules;
 
+import dev.covey.model.HostLiterals;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.LoadBalancerSpec;
@@ -8,7 +9,6 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.pki.x509.IpAddress;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.FirewallAction;
 import dev.covey.wire.v1.FirewallChain;
@@ -114,7 +114,7 @@ final class AutomaticRules {
         }
         // A former master keeps renewing the certificate for its own name.
         if (inventory.resources().needOwnCluster().spec().acme().isPresent()
-                && (spec.master() || !IpAddress.is(spec.publicAddress()))) {
+                && (spec.master() || !HostLiterals.isAddress(spec.publicAddress()))) {
             rules.add(tcp("ACME challenges", List.of(80)));
         }
         if (spec.master()) {

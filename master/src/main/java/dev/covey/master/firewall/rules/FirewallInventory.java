@@ -1,6 +1,7 @@
 package dev.covey.master.firewall.rules;
 
 import dev.covey.master.membership.ObservedAddresses;
+import dev.covey.model.HostLiterals;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.ProblemException;
@@ -8,7 +9,6 @@ import dev.covey.model.Resource;
 import dev.covey.model.StableAddress;
 import dev.covey.model.Type;
 import dev.covey.model.WorkerInstanceSpec;
-import dev.covey.pki.x509.IpAddress;
 import dev.covey.runtime.resource.Resources;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ public final class FirewallInventory {
             nodeAddresses.put(
                     node.id(),
                     hosts.stream()
-                            .filter(IpAddress::is)
+                            .filter(HostLiterals::isAddress)
                             .map(host -> InetAddress.ofLiteral(host).getHostAddress())
                             .distinct()
                             .toList());

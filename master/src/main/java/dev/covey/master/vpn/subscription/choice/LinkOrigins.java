@@ -1,13 +1,13 @@
 package dev.covey.master.vpn.subscription.choice;
 
 import dev.covey.master.vpn.subscription.profile.InboundEndpoint;
+import dev.covey.model.HostLiterals;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.StableAddress;
 import dev.covey.model.Type;
-import dev.covey.pki.x509.IpAddress;
 import dev.covey.runtime.resource.Resources;
 import java.util.HashMap;
 import java.util.List;
@@ -80,9 +80,9 @@ public record LinkOrigins(String primary, boolean stable, List<String> masters, 
     private static Optional<String> stableOrigin(StableAddress address, NodeSpec master) {
         List<HostPort> all = address.endpoints(master.ports().https());
         return all.stream()
-                .filter(hostPort -> !IpAddress.is(hostPort.host()))
+                .filter(hostPort -> !HostLiterals.isAddress(hostPort.host()))
                 .findFirst()
-                .or(() -> all.stream().findFirst().filter(_ -> IpAddress.is(master.publicAddress())))
+                .or(() -> all.stream().findFirst().filter(_ -> HostLiterals.isAddress(master.publicAddress())))
                 .map(hostPort -> origin(hostPort.host(), hostPort.port()));
     }
 

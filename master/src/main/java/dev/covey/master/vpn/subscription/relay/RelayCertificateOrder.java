@@ -1,11 +1,11 @@
 package dev.covey.master.vpn.subscription.relay;
 
+import dev.covey.model.HostLiterals;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.pki.ca.CertificateTemplate;
-import dev.covey.pki.x509.IpAddress;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.runtime.resource.Resources;
 import java.security.PublicKey;
@@ -30,7 +30,7 @@ public final class RelayCertificateOrder {
     public static CertificateTemplate of(Resources resources, String cluster, String node, PublicKey key) {
         String host = resources.require(Type.NODE, node).spec().publicAddress();
         Set<String> hosts = reserved(resources, node).anyMatch(other -> isSame(host, other)) ? Set.of() : Set.of(host);
-        boolean address = IpAddress.is(host);
+        boolean address = HostLiterals.isAddress(host);
         return new CertificateTemplate(
                 new PeerName(cluster, PeerName.Kind.RELAY, node),
                 key,
@@ -56,8 +56,8 @@ public final class RelayCertificateOrder {
     }
 
     private static boolean isSame(String one, String other) {
-        return (IpAddress.is(one) && IpAddress.is(other))
-                ? IpAddress.read("host", one).equals(IpAddress.read("host", other))
+        return (HostLiterals.isAddress(one) && HostLiterals.isAddress(other))
+                ? HostLiterals.require("host", one).equals(HostLiterals.require("host", other))
                 : one.equalsIgnoreCase(other);
     }
 }

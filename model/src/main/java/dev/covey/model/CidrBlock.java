@@ -1,8 +1,7 @@
-package dev.covey.pki.join;
+package dev.covey.model;
 
-import dev.covey.model.FieldChecks;
-import dev.covey.pki.x509.IpAddress;
 import java.net.InetAddress;
+import java.util.Optional;
 
 /**
  * An IP address range in CIDR notation (RFC 4632, RFC 4291 2.3), such as {@code 10.0.0.0/8} or {@code 2001:db8::/32}. A
@@ -26,20 +25,21 @@ public record CidrBlock(InetAddress address, int bits) {
     /** Parses a range, reporting errors for the given field. */
     public static CidrBlock parse(String field, String text) {
         FieldChecks.text(field, text, 1, 64);
-        int slash = text.indexOf('/');
-        String head = slash < 0 ? text : text.substring(0, slash);
-        FieldChecks.that(IpAddress.is(head), field, EXPECTED, text);
-        InetAddress address = InetAddress.ofLiteral(head);
-        if (slash < 0) {
-            return new CidrBlock(address, address.getAddress().length * 8);
+        Optional<CidrBlock> range = tryParse(text);
+        FieldChecks.that(range.isPresent(), field, EXPECTED, text);
+        return range.orElseThrow();
+    }
+
+    /** Parses a range; empty if the text is not one. */
+    public static Optional<CidrBlock> tryParse(String text) {
+        String[] parts = text.split("/", 2);
+        if (!HostLiterals.isAddress(parts[0]) || (parts.length == 2 && !parts[1].matches("0|[1-9][0-9]{0,2}"))) {
+            return Optional.empty();
         }
-        String tail = text.substring(slash + 1);
-        FieldChecks.that(
-                tail.matches("0|[1-9][0-9]{0,2}") && Integer.parseInt(tail) <= address.getAddress().length * Byte.SIZE,
-                field,
-                EXPECTED,
-                text);
-        return new CidrBlock(address, Integer.parseInt(tail));
+        InetAddress address = InetAddress.ofLiteral(parts[0]);
+        int maxBits = address.getAddress().length * Byte.SIZE;
+        int bits = parts.length == 2 ? Integer.parseInt(parts[1]) : maxBits;
+        return bits <= maxBits ? Optional.of(new CidrBlock(address, bits)) : Optional.empty();
     }
 
     /** Returns whether the range has exactly one address. */
