@@ -25,10 +25,9 @@ import dev.covey.master.membership.StandInController;
 import dev.covey.master.membership.quorum.QuorumChangeEffect;
 import dev.covey.master.membership.quorum.QuorumController;
 import dev.covey.master.migration.DrainMigrationController;
-import dev.covey.master.notifications.AlarmsController;
 import dev.covey.master.notifications.EmailSender;
 import dev.covey.master.notifications.MailEffect;
-import dev.covey.master.notifications.WebhookController;
+import dev.covey.master.notifications.NotificationController;
 import dev.covey.master.notifications.WebhookEffect;
 import dev.covey.master.notifications.WebhookSender;
 import dev.covey.master.openstack.CloudConnectionMetrics;
@@ -218,8 +217,8 @@ final class LeaderTerm {
                 new CertificateOrderController(),
                 new DomainsController(),
                 new StandInController(),
-                new AlarmsController(),
-                new WebhookController(),
+                NotificationController.mail(),
+                NotificationController.webhook(),
                 new VirtualIpController(context.self()),
                 new DnsNameController(),
                 new PruningController(),

@@ -16,7 +16,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class AlarmsControllerTest {
-    private final EngineFixture bench = new EngineFixture(new AlarmsController());
+    private static final NotificationChannel.Pacing PACING = NotificationChannel.MAIL.pacing();
+
+    private final EngineFixture bench = new EngineFixture(NotificationController.mail());
     private int events;
 
     private void happens(Severity severity, String text) {
@@ -61,13 +63,13 @@ class AlarmsControllerTest {
         happens(Severity.ALARM, "before mail was set up");
         mailIsSetUp();
         happens(Severity.WARNING, "a warning");
-        bench.pass(AlarmsController.BATCH_DELAY.plusSeconds(1));
+        bench.pass(PACING.batchDelay().plusSeconds(1));
         assertThat(bench.started).isEmpty();
 
         for (int i = 0; i < 70; i++) {
             happens(Severity.ALARM, "node %d is lost".formatted(i));
         }
-        bench.pass(AlarmsController.BATCH_DELAY.plusSeconds(1));
+        bench.pass(PACING.batchDelay().plusSeconds(1));
         assertThat(bench.started).hasSize(1);
         assertThat(last().subject()).contains("70 alarms");
         assertThat(last().text())
@@ -77,13 +79,13 @@ class AlarmsControllerTest {
         sent();
 
         happens(Severity.ALARM, "soon after");
-        bench.pass(AlarmsController.MIN_INTERVAL.minusSeconds(5));
+        bench.pass(PACING.minInterval().minusSeconds(5));
         assertThat(bench.started).hasSize(1);
         bench.pass(Duration.ofSeconds(6));
         assertThat(bench.started).hasSize(2);
         assertThat(last().text()).contains("under way", "soon after").doesNotContain("node 0");
         sent();
-        bench.pass(AlarmsController.MIN_INTERVAL.multipliedBy(2));
+        bench.pass(PACING.minInterval().multipliedBy(2));
         assertThat(bench.started).hasSize(2);
     }
 
@@ -91,7 +93,7 @@ class AlarmsControllerTest {
     void the_next_leader_sends_a_letter_again_whose_end_is_not_known() {
         mailIsSetUp();
         happens(Severity.ALARM, "node x is lost");
-        bench.pass(AlarmsController.BATCH_DELAY.plusSeconds(1));
+        bench.pass(PACING.batchDelay().plusSeconds(1));
         EmailMessage first = last();
         assertThat(first.subject()).isEqualTo("Covey 'c': node x is lost");
         happens(Severity.ALARM, "another");
@@ -107,11 +109,11 @@ class AlarmsControllerTest {
     void a_server_that_fails_is_tried_again_and_told_of_once() {
         mailIsSetUp();
         happens(Severity.ALARM, "node x is lost");
-        bench.pass(AlarmsController.BATCH_DELAY.plusSeconds(1));
+        bench.pass(PACING.batchDelay().plusSeconds(1));
         for (int i = 1; i <= 3; i++) {
             assertThat(bench.started).hasSize(i);
             failed();
-            bench.pass(AlarmsController.AGAIN_AFTER_FAILURE.plusSeconds(1));
+            bench.pass(PACING.retryDelays().getFirst().plusSeconds(1));
         }
         assertThat(told()).containsExactly("Alarms cannot be mailed. no route");
         assertThat(last().text()).contains("node x is lost");

@@ -20,7 +20,7 @@ class WebhookControllerTest {
     private static final WebhookSettings SETTINGS =
             new WebhookSettings("example.org", new SealedSecret("x"), Severity.WARNING);
 
-    private final EngineFixture bench = new EngineFixture(new WebhookController());
+    private final EngineFixture bench = new EngineFixture(NotificationController.webhook());
     private int events;
 
     private void happens(Severity severity, String text) {
@@ -67,7 +67,7 @@ class WebhookControllerTest {
         happens(Severity.WARNING, "first");
         happens(Severity.ALARM, "second");
         assertThat(bench.started).isEmpty();
-        bench.pass(WebhookController.SETTLED.plusSeconds(1));
+        bench.pass(NotificationController.SETTLED.plusSeconds(1));
         assertThat(texts()).containsExactly("first");
         taken();
         bench.pass(Duration.ofSeconds(1));
@@ -81,7 +81,7 @@ class WebhookControllerTest {
     void whatIsRefusedIsToldAgainLessAndLessOften() {
         isSetUp();
         happens(Severity.ALARM, "node x is lost");
-        bench.pass(WebhookController.SETTLED.plusSeconds(1));
+        bench.pass(NotificationController.SETTLED.plusSeconds(1));
         failed();
         bench.pass(Duration.ofSeconds(11));
         assertThat(bench.started).hasSize(2);
@@ -102,7 +102,7 @@ class WebhookControllerTest {
     void theNextLeaderTellsAgainWhatMayNotHaveBeenTold() {
         isSetUp();
         happens(Severity.ALARM, "node x is lost");
-        bench.pass(WebhookController.SETTLED.plusSeconds(1));
+        bench.pass(NotificationController.SETTLED.plusSeconds(1));
         WebhookMessage first = last();
         bench.reign();
         assertThat(bench.started).hasSize(2);

@@ -77,7 +77,7 @@ final class TimeApiTest {
                 .commit(new TransactionBuilder(fixture.store.view())
                         .put(
                                 "e/alarms",
-                                Json.bytes(Json.object().put("mailed", newest).put("restsUntil", note))));
+                                Json.bytes(Json.object().put("delivered", newest).put("notBefore", note))));
         int audited = stored().list(Type.AUDIT).size();
 
         fixture.time.step(YEAR.negated());
@@ -107,8 +107,8 @@ final class TimeApiTest {
         assertThat(stored().list(Type.EVENT).stream().map(event -> event.key().specRow()))
                 .as("the cursor still names the old event, and the new one follows it")
                 .containsExactly(
-                        cursor.path("mailed").asString(),
+                        cursor.path("delivered").asString(),
                         stored().list(Type.EVENT).getLast().key().specRow());
-        assertThat(Instant.parse(cursor.path("restsUntil").asString())).isBefore(now);
+        assertThat(Instant.parse(cursor.path("notBefore").asString())).isBefore(now);
     }
 }
