@@ -43,6 +43,7 @@
     <!-- The compiler must not be newer than the run-time library that grpc-protobuf brings. -->
     <protoc.version>3.25.8</protoc.version>
     <bouncycastle.version>1.86</bouncycastle.version>
+    <tink.version>1.24.0</tink.version>
     <sshd.version>2.20.0</sshd.version>
     <picocli.version>4.7.7</picocli.version>
     <httpcore.version>5.4.4</httpcore.version>
@@ -87,6 +88,10 @@
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcutil-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
+      <!-- Only streaming AEAD on a raw key is used, which needs none of Tink's dependencies (decision 46). -->
+      <dependency><groupId>com.google.crypto.tink</groupId><artifactId>tink</artifactId><version>${tink.version}</version>
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
       <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-core</artifactId><version>${sshd.version}</version></dependency>
       <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-sftp</artifactId><version>${sshd.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>

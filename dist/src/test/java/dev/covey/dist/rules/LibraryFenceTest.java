@@ -38,6 +38,7 @@ final class LibraryFenceTest {
                 fence("org.eclipse.jetty.", 1, "master.platform.server"),
                 fence("org.apache.sshd.", 1, "master.membership.ssh"),
                 fence("org.bouncycastle.", ANY, "pki"),
+                fence("com.google.crypto.tink.", 1, "pki.passphrase"),
                 fence("org.eclipse.angus.", 1, "master"),
                 fence("jakarta.mail.", 1, "master"),
                 fence("org.xbill.DNS.", 1, "master"),

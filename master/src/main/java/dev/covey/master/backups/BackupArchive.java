@@ -7,8 +7,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import dev.covey.pki.RandomSource;
 import dev.covey.pki.identity.MasterKeys;
-import dev.covey.pki.passphrase.PassphraseInput;
-import dev.covey.pki.passphrase.PassphraseOutput;
+import dev.covey.pki.passphrase.PassphraseCipher;
 import dev.covey.pki.x509.TrustBundle;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -24,7 +23,7 @@ import java.time.Instant;
 import java.util.Arrays;
 
 /**
- * The contents and file format of a cluster backup. The file is the line {@code covey backup 2}, then, encrypted: who
+ * The contents and file format of a cluster backup. The file is the line {@code covey backup 3}, then, encrypted: who
  * wrote it (JSON), the masters' keys (PEM), both behind their length, and a snapshot of the database. Prints without
  * the keys.
  *
@@ -35,7 +34,7 @@ import java.util.Arrays;
  */
 public record BackupArchive(Origin origin, TrustBundle authorities, MasterKeys keys, KeySpace state) {
 
-    private static final byte[] MAGIC = "covey backup 2\n".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] MAGIC = "covey backup 3\n".getBytes(StandardCharsets.US_ASCII);
     private static final int LARGEST_PART = 1 << 20;
     private static final int BUFFER = 1 << 16;
 
@@ -53,14 +52,13 @@ public record BackupArchive(Origin origin, TrustBundle authorities, MasterKeys k
     public void write(Path file, String passphrase, RandomSource random) throws IOException {
         try (OutputStream raw = new BufferedOutputStream(Files.newOutputStream(file), BUFFER)) {
             raw.write(MAGIC);
-            PassphraseOutput locked = new PassphraseOutput(raw, passphrase, random);
-            DataOutputStream out = new DataOutputStream(locked);
+            DataOutputStream out = new DataOutputStream(PassphraseCipher.encrypt(raw, passphrase, random));
             part(out, Json.text(origin));
             part(out, authorities.pem());
             part(out, keys.pem());
             SnapshotCodec.write(state, out);
-            out.flush();
-            locked.finish();
+            // Marks the backup as complete, so it must not run after a failure.
+            out.close();
         }
     }
 
@@ -80,7 +78,7 @@ public record BackupArchive(Origin origin, TrustBundle authorities, MasterKeys k
             if (!Arrays.equals(raw.readNBytes(MAGIC.length), MAGIC)) {
                 throw refused("backup_foreign", file, "it is not a backup, or comes from another version of Covey");
             }
-            return read(new DataInputStream(new PassphraseInput(raw, passphrase)));
+            return read(new DataInputStream(PassphraseCipher.decrypt(raw, passphrase)));
         } catch (IOException e) {
             throw refused("backup_damaged", file, String.valueOf(e.getMessage()));
         }

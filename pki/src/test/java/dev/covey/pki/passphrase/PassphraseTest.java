@@ -8,6 +8,7 @@ import dev.covey.pki.RandomSource;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Random;
@@ -20,20 +21,20 @@ class PassphraseTest {
 
     private static final RandomSource RANDOM = RandomSource.of(new SecureRandom());
     private static final String PHRASE = "öfters ein Bügeleisen";
-    private static final int LOCKED = PassphraseKey.CHUNK + PassphraseKey.TAG;
+    private static final int SEGMENT = PassphraseCipher.SEGMENT;
 
     private static byte[] written(byte[] plain, boolean whole) throws IOException {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
-        PassphraseOutput out = new PassphraseOutput(file, PHRASE, RANDOM);
+        OutputStream out = PassphraseCipher.encrypt(file, PHRASE, RANDOM);
         out.write(plain);
         if (whole) {
-            out.finish();
+            out.close();
         }
         return file.toByteArray();
     }
 
     private static byte[] read(byte[] file, String phrase) throws IOException {
-        return new PassphraseInput(new ByteArrayInputStream(file), phrase).readAllBytes();
+        return PassphraseCipher.decrypt(new ByteArrayInputStream(file), phrase).readAllBytes();
     }
 
     private static byte[] content(int length) {
@@ -43,7 +44,7 @@ class PassphraseTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 65_535, 65_536, 65_537, 200_000})
+    @ValueSource(ints = {0, 1, 65_479, 65_480, 65_481, 65_535, 65_536, 65_537, 200_000})
     void whatIsWrittenIsRead(int length) throws IOException {
         byte[] content = content(length);
         byte[] file = written(content, true);
@@ -73,25 +74,25 @@ class PassphraseTest {
     /** Also exactly between two chunks, where each that is left is sound. */
     @Test
     void aMissingEndIsNoticed() throws IOException {
-        byte[] file = written(content(3 * PassphraseKey.CHUNK), true);
-        int head = PassphraseKey.HEAD;
-        for (int length : new int[] {0, head - 1, head, head + LOCKED, file.length - 1}) {
+        byte[] file = written(content(3 * SEGMENT), true);
+        int head = PassphraseCipher.HEAD;
+        for (int length : new int[] {0, head - 1, head, head + 40, head + SEGMENT, head + 3 * SEGMENT, file.length - 1}) {
             byte[] cut = Arrays.copyOf(file, length);
             assertThatThrownBy(() -> read(cut, PHRASE))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("cut short");
         }
-        byte[] unfinished = written(content(3 * PassphraseKey.CHUNK), false);
+        byte[] unfinished = written(content(3 * SEGMENT), false);
         assertThatThrownBy(() -> read(unfinished, PHRASE)).hasMessageContaining("cut short");
     }
 
     @Test
     void chunksThatChangedPlacesAreNoticed() throws IOException {
-        byte[] file = written(content(3 * PassphraseKey.CHUNK), true);
+        byte[] file = written(content(3 * SEGMENT), true);
         byte[] swapped = file.clone();
-        int head = PassphraseKey.HEAD;
-        System.arraycopy(file, head, swapped, head + LOCKED, LOCKED);
-        System.arraycopy(file, head + LOCKED, swapped, head, LOCKED);
+        int head = PassphraseCipher.HEAD + SEGMENT;
+        System.arraycopy(file, head, swapped, head + SEGMENT, SEGMENT);
+        System.arraycopy(file, head + SEGMENT, swapped, head, SEGMENT);
         assertThatThrownBy(() -> read(swapped, PHRASE)).isInstanceOf(IOException.class);
     }
 
