@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import dev.covey.master.platform.operations.RecurringOperation;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.Effect;
 import java.nio.file.Path;
@@ -72,6 +73,7 @@ final class ArchitectureTest {
     /** Returns the controllers and the package-private classes that they use, at any depth. */
     private static Set<JavaClass> planningCode() {
         Set<JavaClass> found = new HashSet<>(implementations(Controller.class));
+        found.addAll(implementations(RecurringOperation.class));
         Deque<JavaClass> open = new ArrayDeque<>(found);
         while (!open.isEmpty()) {
             for (Dependency use : open.pop().getDirectDependenciesFromSelf()) {

@@ -180,7 +180,7 @@ record BackupRepository(
         return history(
                 resources,
                 each -> each.spec().type().equals(action.type)
-                        && each.spec().parameters().containsKey(RepositoryController.SCHEDULED));
+                        && each.spec().parameters().containsKey(ScheduledRepositoryJobs.SCHEDULED));
     }
 
     /** Returns why the latest backup or check failed; empty if it did not. */

@@ -6,10 +6,10 @@ import dev.covey.master.addresses.DnsPublisher;
 import dev.covey.master.addresses.HoldVirtualIpEffect;
 import dev.covey.master.addresses.VirtualIpController;
 import dev.covey.master.addresses.VirtualIpHolder;
-import dev.covey.master.backups.BackupsController;
-import dev.covey.master.certificates.CertificateOrderController;
+import dev.covey.master.backups.ScheduledBackups;
 import dev.covey.master.certificates.CertificatesController;
-import dev.covey.master.certificates.DomainsController;
+import dev.covey.master.certificates.DomainCertificateOrders;
+import dev.covey.master.certificates.PublicCertificateOrders;
 import dev.covey.master.cluster.ClusterController;
 import dev.covey.master.cluster.LeaderHealth;
 import dev.covey.master.cluster.PruningController;
@@ -40,7 +40,8 @@ import dev.covey.master.operations.OperationsController;
 import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.master.platform.operations.OperationEffect;
-import dev.covey.master.repositories.RepositoryController;
+import dev.covey.master.platform.operations.OperationScheduler;
+import dev.covey.master.repositories.ScheduledRepositoryJobs;
 import dev.covey.master.vpn.InboundStatusController;
 import dev.covey.master.vpn.RoutesController;
 import dev.covey.master.vpn.limits.UserLimitController;
@@ -211,11 +212,11 @@ final class LeaderTerm {
                 new NetworkController(),
                 new FirewallExpiryController(),
                 new OperationsController(context.jobs()),
-                new BackupsController(),
-                new RepositoryController(),
+                new OperationScheduler(new ScheduledBackups()),
+                new OperationScheduler(new ScheduledRepositoryJobs()),
                 new CertificatesController(),
-                new CertificateOrderController(),
-                new DomainsController(),
+                new OperationScheduler(new PublicCertificateOrders()),
+                new OperationScheduler(new DomainCertificateOrders()),
                 new StandInController(),
                 NotificationController.mail(),
                 NotificationController.webhook(),

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.covey.master.operations.OperationsController;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobRegistry;
+import dev.covey.master.platform.operations.OperationScheduler;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.NodeRole;
 import dev.covey.model.OperationSpec;
@@ -54,7 +55,7 @@ class BackupsTest {
         MasterKeys keys = MasterKeys.generate(CLUSTER, bench.clock.instant(), IDS::secret);
         jobs = new JobRegistry(List.of(new BackupJob(new BackupJob.Dependencies(
                 () -> contents(keys), disk, new BackupTargetResolver(bench.clock), new OpenSeals(), IDS::secret))));
-        bench = new EngineFixture(new BackupsController(), new OperationsController(jobs));
+        bench = new EngineFixture(new OperationScheduler(new ScheduledBackups()), new OperationsController(jobs));
         bench.seed.cluster(CLUSTER).node("m1", NodeRole.MASTER).user("anna", 1);
         bench.settle();
     }

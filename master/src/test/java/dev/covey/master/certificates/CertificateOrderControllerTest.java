@@ -2,6 +2,7 @@ package dev.covey.master.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.platform.operations.OperationScheduler;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeRole;
@@ -36,7 +37,7 @@ final class CertificateOrderControllerTest {
     private static final String ISSUER = "019a0000-0000-7000-8000-000000000001";
 
     private final RandomSource chance = new SeededIdGenerator(1)::secret;
-    private final EngineFixture bench = new EngineFixture(new CertificateOrderController());
+    private final EngineFixture bench = new EngineFixture(new OperationScheduler(new PublicCertificateOrders()));
 
     @BeforeEach
     void begin() {

@@ -2,6 +2,7 @@ package dev.covey.master.repositories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.platform.operations.OperationScheduler;
 import dev.covey.model.Kind;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
@@ -24,7 +25,7 @@ final class RepositoryControllerTest {
     private static final String BACKUP = RepositoryJob.Action.SAVE.type;
     private static final String CHECK = RepositoryJob.Action.VERIFY.type;
 
-    private final EngineFixture engine = new EngineFixture(new RepositoryController());
+    private final EngineFixture engine = new EngineFixture(new OperationScheduler(new ScheduledRepositoryJobs()));
 
     private void schedule(int everyHours, int verifyEveryHours) {
         var repository = new BackupRepository(
