@@ -53,15 +53,15 @@ public final class LoadBalancerReconciler implements StepLoop.Step {
                 ItemStatus.newBuilder().setKey(PREFIX + balancer.getId()).setGeneration(balancer.getGeneration());
         try {
             if (balancer.getClosing()) {
-                return status.setState(driver.drain(balancer.getId()) ? "stopped" : "draining")
+                return status.setState(driver.drain(balancer.getId()) ? ItemStatus.State.STOPPED : ItemStatus.State.DRAINING)
                         .build();
             }
-            return status.setState("active")
+            return status.setState(ItemStatus.State.ACTIVE)
                     .addAllMembers(driver.serve(balancer))
                     .build();
         } catch (LoadBalancerException e) {
             LOG.debug("the load balancer on port {} is not serving", balancer.getPort(), e);
-            return status.setState("failed")
+            return status.setState(ItemStatus.State.FAILED)
                     .setWhy(String.valueOf(e.getMessage()))
                     .build();
         }

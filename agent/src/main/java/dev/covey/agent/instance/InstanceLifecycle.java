@@ -34,7 +34,7 @@ final class InstanceLifecycle {
     private Optional<InstanceExit> lastExit = Optional.empty();
     private boolean firstStep = true;
     private String refusal = "";
-    private String lastState = "preparing";
+    private ItemStatus.State lastState = ItemStatus.State.PREPARING;
 
     /** Whether it was running at the last step, and nobody has stopped it since. */
     private boolean started;
@@ -52,7 +52,7 @@ final class InstanceLifecycle {
     private record RetryState(String why, Duration pause, long retryAt, long generation) {}
 
     /** A shutdown or rebuild in progress, and the state to report meanwhile. */
-    private record BackgroundWork(CompletableFuture<Optional<InstanceException>> result, String state, String why) {}
+    private record BackgroundWork(CompletableFuture<Optional<InstanceException>> result, ItemStatus.State state, String why) {}
 
     @FunctionalInterface
     private interface EngineCall {
@@ -169,7 +169,7 @@ final class InstanceLifecycle {
             if (running) {
                 return begin(
                         one,
-                        "active",
+                        ItemStatus.State.ACTIVE,
                         "Shutting down.",
                         () -> engine.stop(one.getId(), one.getShutdownSeconds()),
                         neighbours,
@@ -207,7 +207,7 @@ final class InstanceLifecycle {
         ports.boot().settled(one, now);
         started = true;
         boolean changesIso = one.hasMachine() && details.afterRestart().contains("image");
-        return report(one, "active", changesIso ? "Changing its ISO." : "");
+        return report(one, ItemStatus.State.ACTIVE, changesIso ? "Changing its ISO." : "");
     }
 
     private ItemStatus bringUp(
@@ -223,25 +223,25 @@ final class InstanceLifecycle {
             ports.boot().settled(one, now);
             return report(
                     one,
-                    "stopped",
+                    ItemStatus.State.STOPPED,
                     lastExit.map(InstanceExit::message).orElse("It has ended.")
                             + " Its restart policy leaves it stopped.");
         }
         if (container.isPresent() && !one.getRunning()) {
-            return report(one, "stopped", "");
+            return report(one, ItemStatus.State.STOPPED, "");
         }
         neverStarted |= container.isEmpty() && !engine.hasFiles(one.getId());
         awaitsImage = !loadImage(one);
         Optional<String> unready = awaitsImage ? Optional.of("Downloading the image.") : engine.whyNotReady(one);
         if (unready.isPresent()) {
-            return report(one, "preparing", unready.get());
+            return report(one, ItemStatus.State.PREPARING, unready.get());
         }
         if (container.isEmpty()) {
             engine.create(one);
         } else if (engine.isOutdated(one)) {
-            return begin(one, "preparing", "Applying its new settings.", () -> engine.rebuild(one), neighbours, now);
+            return begin(one, ItemStatus.State.PREPARING, "Applying its new settings.", () -> engine.rebuild(one), neighbours, now);
         }
-        return one.getRunning() ? start(one, container, neighbours, now) : report(one, "stopped", "");
+        return one.getRunning() ? start(one, container, neighbours, now) : report(one, ItemStatus.State.STOPPED, "");
     }
 
     private ItemStatus start(
@@ -256,7 +256,7 @@ final class InstanceLifecycle {
             awaitsPredecessor = true;
             return report(
                     one,
-                    "preparing",
+                    ItemStatus.State.PREPARING,
                     "Waiting for instance '%s', which has a lower boot order."
                             .formatted(predecessor.get().getName()));
         }
@@ -268,7 +268,7 @@ final class InstanceLifecycle {
         if (marks.hasExited(one.getId())) {
             marks.clear(one.getId());
         }
-        return report(one, "active", "");
+        return report(one, ItemStatus.State.ACTIVE, "");
     }
 
     private void noteExit(InstanceItem one, Optional<InstanceEngine.Container> container) throws InstanceException {
@@ -295,7 +295,7 @@ final class InstanceLifecycle {
         if (marks.has(one, InstanceMarks.Mark.RECEIVED_STOPPED)) {
             boolean exited = one.getRunning() && restartsOnlyOnRequest(one);
             marks.set(one, exited ? InstanceMarks.Mark.EXITED : InstanceMarks.Mark.TAKEN_OVER);
-            return report(one, "stopped", "");
+            return report(one, ItemStatus.State.STOPPED, "");
         }
         // A virtual machine waits paused in its process, which holds the only copy of its memory
         // here.
@@ -304,7 +304,7 @@ final class InstanceLifecycle {
                         .filter(found -> found.running() || !one.hasMachine())
                         .isEmpty()) {
             marks.set(one, InstanceMarks.Mark.REFUSED);
-            return report(one, "refused", refusal.isEmpty() ? "What it had received was lost." : refusal);
+            return report(one, ItemStatus.State.REFUSED, refusal.isEmpty() ? "What it had received was lost." : refusal);
         }
         if (!mayRun(one, container)) {
             return waitingForLease(one);
@@ -319,11 +319,11 @@ final class InstanceLifecycle {
             }
             refusal = String.valueOf(e.getMessage());
             marks.set(one, InstanceMarks.Mark.REFUSED);
-            return report(one, "refused", refusal);
+            return report(one, ItemStatus.State.REFUSED, refusal);
         }
         started = true;
         ports.boot().settled(one, now);
-        return report(one, "active", "");
+        return report(one, ItemStatus.State.ACTIVE, "");
     }
 
     /** Returns whether the engine has what it needs of the instance's image. */
@@ -339,7 +339,7 @@ final class InstanceLifecycle {
     }
 
     private ItemStatus begin(
-            InstanceItem one, String state, String why, EngineCall call, List<InstanceItem> neighbours, long now)
+            InstanceItem one, ItemStatus.State state, String why, EngineCall call, List<InstanceItem> neighbours, long now)
             throws InstanceException {
         CompletableFuture<Optional<InstanceException>> result = new CompletableFuture<>();
         work = Optional.of(new BackgroundWork(result, state, why));
@@ -388,14 +388,14 @@ final class InstanceLifecycle {
     }
 
     private ItemStatus waitingForLease(InstanceItem one) {
-        return report(one, "waiting", "Waiting for the masters to confirm that the instance runs nowhere else.");
+        return report(one, ItemStatus.State.WAITING, "Waiting for the masters to confirm that the instance runs nowhere else.");
     }
 
     private ItemStatus failed(InstanceItem one, String why) {
-        return report(one, neverStarted ? "unstartable" : "failed", why);
+        return report(one, neverStarted ? ItemStatus.State.UNSTARTABLE : ItemStatus.State.FAILED, why);
     }
 
-    private ItemStatus report(InstanceItem one, String state, String why) {
+    private ItemStatus report(InstanceItem one, ItemStatus.State state, String why) {
         lastState = state;
         ItemStatus.Builder status = status(one, state, why).toBuilder();
         lastExit.map(ExitInspector::report).ifPresent(status::setExit);
@@ -408,7 +408,7 @@ final class InstanceLifecycle {
                 .build();
     }
 
-    static ItemStatus status(InstanceItem one, String state, String why) {
+    static ItemStatus status(InstanceItem one, ItemStatus.State state, String why) {
         return ItemStatus.newBuilder()
                 .setKey(InstanceReconciler.PREFIX + one.getId())
                 .setGeneration(one.getGeneration())

@@ -128,7 +128,7 @@ public final class InstanceReconciler implements StepLoop.Step {
             wanted.values()
                     .forEach(one -> statuses.put(
                             PREFIX + one.getId(),
-                            InstanceLifecycle.status(one, "failed", String.valueOf(e.getMessage()))));
+                            InstanceLifecycle.status(one, ItemStatus.State.FAILED, String.valueOf(e.getMessage()))));
         }
         report.items(source, statuses);
         return lifecycles.values().stream().anyMatch(InstanceLifecycle::isBusy) ? BUSY_POLL_INTERVAL : POLL_INTERVAL;

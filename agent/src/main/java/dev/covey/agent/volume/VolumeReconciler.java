@@ -212,20 +212,20 @@ public final class VolumeReconciler implements StepLoop.Step {
                 .setGeneration(volume.getGeneration())
                 .setCopy(volume.getCopy());
         if (volume.getDelete()) {
-            return status.setState(deleted.contains(volume.getCopy()) ? "deleted" : "preparing")
+            return status.setState(deleted.contains(volume.getCopy()) ? ItemStatus.State.DELETED : ItemStatus.State.PREPARING)
                     .setWhy(deletionFailures.getOrDefault(volume.getCopy(), ""))
                     .build();
         }
         Optional<String> failure = store.failure(volume);
         if (failure.isPresent() || !store.isReady(volume)) {
-            return status.setState(failure.isPresent() ? "failed" : "preparing")
+            return status.setState(failure.isPresent() ? ItemStatus.State.FAILED : ItemStatus.State.PREPARING)
                     .setWhy(failure.orElse(""))
                     .build();
         }
         if (!volume.getPrimaryNode().isEmpty()) {
             status.setReplicatedMillis(store.records(volume.getCopy()).replicatedMillis());
         }
-        return status.setState("active")
+        return status.setState(ItemStatus.State.ACTIVE)
                 .setWhy(replicator.failure(volume))
                 .setOpen(mayBeOpen(volume))
                 .build();

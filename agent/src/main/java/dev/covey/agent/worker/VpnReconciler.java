@@ -266,7 +266,7 @@ public final class VpnReconciler implements StepLoop.Step {
         return ItemStatus.newBuilder()
                 .setKey(key)
                 .setGeneration(assignedInbound.generation())
-                .setState(why.isEmpty() ? "active" : "failed")
+                .setState(why.isEmpty() ? ItemStatus.State.ACTIVE : ItemStatus.State.FAILED)
                 .setWhy(why)
                 .build();
     }

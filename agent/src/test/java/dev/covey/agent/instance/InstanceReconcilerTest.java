@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -207,7 +208,7 @@ final class InstanceReconcilerTest {
         now += later.toNanos();
         reconciler.step(now);
         List<ItemStatus> items = report.current().getItemsList();
-        return items.isEmpty() ? "" : items.getFirst().getState();
+        return items.isEmpty() ? "" : items.getFirst().getState().name().toLowerCase(Locale.ROOT);
     }
 
     private String step() {

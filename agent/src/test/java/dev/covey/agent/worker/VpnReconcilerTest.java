@@ -49,7 +49,7 @@ final class VpnReconcilerTest {
                         "a", Map.of(1L, "c1", 2L, "c2"),
                         "b", Map.of(1L, "c1", 3L, "c3"),
                         "c", Map.of(1L, "c1")));
-        assertThat(states()).containsValues("active").doesNotContainValue("failed");
+        assertThat(states()).containsValues(ItemStatus.State.ACTIVE).doesNotContainValue(ItemStatus.State.FAILED);
     }
 
     @Test
@@ -188,7 +188,7 @@ final class VpnReconcilerTest {
         vpn.miss("There is no core. Install one.");
         assertThat(step()).isLessThan(Duration.ofSeconds(1));
         assertThat(status("inbound/a").getWhy()).isEqualTo("There is no core. Install one.");
-        assertThat(status("inbound/a").getState()).isEqualTo("failed");
+        assertThat(status("inbound/a").getState()).isEqualTo(ItemStatus.State.FAILED);
     }
 
     @Test
@@ -203,7 +203,7 @@ final class VpnReconcilerTest {
                         .build());
         step();
         assertThat(vpn.takeCalls()).containsExactly("open b []");
-        assertThat(states()).isEqualTo(Map.of("inbound/a", "failed", "inbound/b", "active", "inbound/c", "failed"));
+        assertThat(states()).isEqualTo(Map.of("inbound/a", ItemStatus.State.FAILED, "inbound/b", ItemStatus.State.ACTIVE, "inbound/c", ItemStatus.State.FAILED));
         assertThat(status("inbound/a").getWhy()).contains("carrierPigeon");
         assertThat(status("inbound/c").getWhy()).doesNotContain("short");
     }
@@ -214,7 +214,7 @@ final class VpnReconcilerTest {
         want(inbound("a", 443, ""), inbound("b", 444, ""), user(1));
         step();
         assertThat(status("inbound/a").getWhy()).isEqualTo("Port 443 is taken.");
-        assertThat(status("inbound/b").getState()).isEqualTo("active");
+        assertThat(status("inbound/b").getState()).isEqualTo(ItemStatus.State.ACTIVE);
         for (int i = 0; i < 1_000; i++) {
             clock.advance(Duration.ofMillis(100));
             step();
@@ -224,7 +224,7 @@ final class VpnReconcilerTest {
         vpn.takenPorts.clear();
         clock.advance(Duration.ofSeconds(30));
         step();
-        assertThat(status("inbound/a").getState()).isEqualTo("active");
+        assertThat(status("inbound/a").getState()).isEqualTo(ItemStatus.State.ACTIVE);
     }
 
     @Test
@@ -275,8 +275,8 @@ final class VpnReconcilerTest {
         assertThat(desired.replace(items, hash)).isTrue();
     }
 
-    private Map<String, String> states() {
-        Map<String, String> states = new HashMap<>();
+    private Map<String, ItemStatus.State> states() {
+        Map<String, ItemStatus.State> states = new HashMap<>();
         report.current().getItemsList().forEach(s -> states.put(s.getKey(), s.getState()));
         return states;
     }

@@ -11,6 +11,7 @@ import dev.covey.master.vpn.ObservedInbound;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.InstanceExit;
 import dev.covey.model.InstanceStatus;
+import dev.covey.model.ReportedState;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.wire.v1.ExitReport;
@@ -58,7 +59,7 @@ final class ObservedStatusRows {
         String why = ObservedNode.cut(said.getWhy());
         Record report = switch (row.substring(0, row.lastIndexOf('/') + 1)) {
             case ObservedInbound.PREFIX ->
-                new ObservedInbound(node, said.getGeneration(), said.getState().equals("active"), why);
+                new ObservedInbound(node, said.getGeneration(), said.getState() == ItemStatus.State.ACTIVE, why);
             case ObservedBalancer.PREFIX -> balancer(node, said, why);
             case ObservedInstance.PREFIX -> instance(node, said, why);
             default -> volume(node, said, why);
@@ -71,11 +72,25 @@ final class ObservedStatusRows {
                 said.getGeneration(), bounded(said.getAfterRestartList()), bounded(said.getAddressesList()));
         return new ObservedInstance(
                 node,
-                said.getState(),
+                state(said),
                 why,
                 Optional.of(applied),
                 Optional.of(said.getMigration().getNumber()).filter(number -> number > 0),
                 Optional.of(said.getExit()).flatMap(ObservedStatusRows::exit));
+    }
+
+    private static ReportedState state(ItemStatus said) {
+        return switch (said.getState()) {
+            case FAILED, UNRECOGNIZED -> ReportedState.FAILED;
+            case ACTIVE -> ReportedState.ACTIVE;
+            case PREPARING -> ReportedState.PREPARING;
+            case WAITING -> ReportedState.WAITING;
+            case STOPPED -> ReportedState.STOPPED;
+            case UNSTARTABLE -> ReportedState.UNSTARTABLE;
+            case REFUSED -> ReportedState.REFUSED;
+            case DRAINING -> ReportedState.DRAINING;
+            case DELETED -> ReportedState.DELETED;
+        };
     }
 
     private static Optional<InstanceExit> exit(ExitReport said) {
@@ -94,7 +109,7 @@ final class ObservedStatusRows {
                 node,
                 ObservedNode.cut(said.getCopy()),
                 said.getGeneration(),
-                ObservedNode.cut(said.getState()),
+                state(said),
                 why,
                 said.getOpen(),
                 Optional.of(said.getReplicatedMillis())
@@ -109,7 +124,7 @@ final class ObservedStatusRows {
     private static ObservedBalancer balancer(String node, ItemStatus said, String why) {
         return new ObservedBalancer(
                 node,
-                said.getState(),
+                state(said),
                 why,
                 said.getMembersList().stream()
                         .limit(MAX_MEMBERS)

@@ -7,6 +7,7 @@ import dev.covey.model.LoadBalancerSpec;
 import dev.covey.model.NoStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
+import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
@@ -55,7 +56,7 @@ record BalancerDrainer(Resources resources, Instant time) {
             }
             case CLOSING -> {
                 boolean finished = observed(balancer)
-                        .filter(o -> o.state().equals("stopped"))
+                        .filter(o -> o.state() == ReportedState.STOPPED)
                         .isPresent();
                 yield finished || hasPassed(since, timeout) ? enter(Phase.STOPPED) : current;
             }

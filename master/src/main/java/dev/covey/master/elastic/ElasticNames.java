@@ -4,6 +4,7 @@ import dev.covey.master.elastic.state.ObservedBalancer;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ElasticSpec;
+import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
@@ -31,7 +32,7 @@ public final class ElasticNames {
                 .filter(balancer -> balancer.spec().cluster().equals(cluster))
                 .filter(balancer -> balancer.spec().drain().isEmpty())
                 .flatMap(b -> ObservedBalancer.of(resources.view(), b.id()).stream())
-                .filter(said -> said.state().equals("active"))
+                .filter(said -> said.state() == ReportedState.ACTIVE)
                 .map(ObservedBalancer::node)
                 .collect(Collectors.toSet());
     }

@@ -7,6 +7,7 @@ import dev.covey.master.platform.api.ViewContext;
 import dev.covey.model.BalancerDrain;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.LoadBalancerSpec;
+import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.EnumNames;
@@ -49,7 +50,7 @@ public record LoadBalancerView(
                 spec.entrance().port().orElseThrow(),
                 spec.entrance().protocol(),
                 spec.drain().isEmpty()
-                        && observed.filter(each -> each.state().equals("active"))
+                        && observed.filter(each -> each.state() == ReportedState.ACTIVE)
                                 .isPresent(),
                 spec.drain()
                         .map(BalancerDrain::describe)

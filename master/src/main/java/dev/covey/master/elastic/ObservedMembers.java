@@ -15,6 +15,7 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
+import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
@@ -49,7 +50,7 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
                         all.balancers().stream()
                                 .filter(b -> b.spec().drain().isEmpty())
                                 .flatMap(b -> ObservedBalancer.of(resources.view(), b.id()).stream())
-                                .filter(b -> b.state().equals("failed"))
+                                .filter(b -> b.state() == ReportedState.FAILED)
                                 .map(ObservedBalancer::why),
                         inCloud().stream()
                                 .filter(stack -> stack.state() == ObservedStack.State.FAILED)
@@ -68,7 +69,7 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
                 .filter(b -> lostSince(b.spec().node()).isEmpty())
                 .flatMap(b -> ObservedBalancer.of(resources.view(), b.id())
                         .filter(o -> o.node().equals(b.spec().node()))
-                        .filter(o -> o.state().equals("active"))
+                        .filter(o -> o.state() == ReportedState.ACTIVE)
                         .stream())
                 .map(ObservedBalancer::members);
     }

@@ -9,6 +9,7 @@ import dev.covey.model.InstanceStatus;
 import dev.covey.model.InstanceStatus.State;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
+import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.WorkerInstanceSpec;
@@ -198,10 +199,10 @@ record InstanceRescheduler(
 
     private static State state(ObservedInstance observed) {
         return switch (observed.state()) {
-            case "active" -> State.RUNNING;
-            case "stopped" -> State.STOPPED;
-            case "preparing", "waiting" -> State.PENDING;
-            default -> State.FAILED;
+            case ACTIVE -> State.RUNNING;
+            case STOPPED -> State.STOPPED;
+            case PREPARING, WAITING -> State.PENDING;
+            case FAILED, UNSTARTABLE, REFUSED, DRAINING, DELETED -> State.FAILED;
         };
     }
 }

@@ -2,6 +2,7 @@ package dev.covey.master.instances;
 
 import dev.covey.master.migration.state.InstanceMigration;
 import dev.covey.model.InstanceStatus;
+import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.WorkerInstanceSpec;
@@ -36,7 +37,7 @@ record MigrationArbiter(Resources resources, InstanceRescheduler rescheduler, In
                 .filter(report -> report.node().equals(migration.target()))
                 .filter(report -> report.migration().equals(Optional.of(migration.number())))
                 .filter(_ -> migration.phase() == InstanceMigration.Phase.SWITCHED);
-        if (target.filter(report -> report.state().equals("refused")).isPresent()) {
+        if (target.filter(report -> report.state() == ReportedState.REFUSED).isPresent()) {
             // The target has promised never to start it, so the source's data is still current.
             String why = "The target could not start it. " + target.get().why();
             return handOver(before, migration.source(), why, migration.in(InstanceMigration.Phase.ABORTED, now, why));
@@ -52,7 +53,7 @@ record MigrationArbiter(Resources resources, InstanceRescheduler rescheduler, In
                     status, migration.in(InstanceMigration.Phase.ABORTED, now, "Its worker was lost."), Map.of());
         }
         if (target.filter(report ->
-                        !report.state().equals("preparing") && !report.state().equals("waiting"))
+                        report.state() != ReportedState.PREPARING && report.state() != ReportedState.WAITING)
                 .isPresent()) {
             return new Decision(status, migration.in(InstanceMigration.Phase.SUCCEEDED, now, ""), Map.of());
         }

@@ -3,6 +3,7 @@ package dev.covey.master.instances;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.covey.model.InstanceExit;
 import dev.covey.model.InstanceStatus;
+import dev.covey.model.ReportedState;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
@@ -12,21 +13,20 @@ import java.util.Optional;
 /**
  * What a worker last reported of an instance, in the row {@code o/instance/ID}.
  *
- * @param state active, preparing, stopped, failed, unstartable, or refused by a migration's target
  * @param why one sentence if it does not run
  * @param migration the number of the latest migration that the worker knew of
  * @param exit the last one since the worker's agent started
  */
 public record ObservedInstance(
         String node,
-        String state,
+        ReportedState state,
         String why,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<InstanceStatus.Applied> applied,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> migration,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<InstanceExit> exit) {
 
     /** Creates a report of the state alone. */
-    public ObservedInstance(String node, String state, String why) {
+    public ObservedInstance(String node, ReportedState state, String why) {
         this(node, state, why, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
@@ -35,7 +35,7 @@ public record ObservedInstance(
 
     /** Whether it failed without ever running on this worker, so that it has no data there. */
     public boolean neverStarted() {
-        return state.equals("unstartable");
+        return state == ReportedState.UNSTARTABLE;
     }
 
     /** The key of an instance's row. */

@@ -3,6 +3,7 @@ package dev.covey.master.instances;
 import dev.covey.master.elastic.state.ElasticWorkerSetup;
 import dev.covey.master.elastic.state.ObservedBalancer;
 import dev.covey.model.InstanceStatus;
+import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.WorkerInstanceSpec;
@@ -49,7 +50,7 @@ record ServingWitnesses(Resources resources, WorkerSilenceTracker silence) {
     private Stream<ObservedBalancer.Health> checks(String cluster, String instance) {
         return balancers(cluster)
                 .flatMap(balancer -> ObservedBalancer.of(resources.view(), balancer).stream())
-                .filter(report -> report.state().equals("active") && !silence.isLeaseRevoked(report.node()))
+                .filter(report -> report.state() == ReportedState.ACTIVE && !silence.isLeaseRevoked(report.node()))
                 .flatMap(report -> Stream.ofNullable(report.members().get(instance)));
     }
 

@@ -12,6 +12,7 @@ import dev.covey.wire.v1.EpochMark;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.FromMaster.MessageCase;
+import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.Register;
 import dev.covey.wire.v1.Renewal;
 import java.time.Duration;
@@ -175,7 +176,7 @@ class DispatchSessionTest {
         bench.seed.route("r").inbound("i1", "w1", "r").inbound("i2", "w2", "r");
         FakeAgent agent = registered("w1");
         bench.cluster.hold();
-        agent.report(5, "i1", 1, "active").report(6, "i2", 1, "active");
+        agent.report(5, "i1", 1, ItemStatus.State.ACTIVE).report(6, "i2", 1, ItemStatus.State.ACTIVE);
         bench.settle();
         assertThat(agent.count(MessageCase.REPORT)).isZero();
 
@@ -193,7 +194,7 @@ class DispatchSessionTest {
         bench.seed.inbound("i1", "w1", "");
         FakeAgent agent = registered("w1");
         bench.cluster.hold();
-        agent.report(1, "i1", 1, "failed");
+        agent.report(1, "i1", 1, ItemStatus.State.FAILED);
         bench.settle();
         bench.cluster.dropPending();
         bench.cluster.release();
@@ -206,7 +207,7 @@ class DispatchSessionTest {
     @Test
     void the_report_on_an_inbound_goes_with_it() {
         bench.seed.inbound("i1", "w1", "");
-        registered("w1").report(1, "i1", 1, "active");
+        registered("w1").report(1, "i1", 1, ItemStatus.State.ACTIVE);
         bench.settle();
         bench.seed.delete(Type.INBOUND, "i1");
         bench.settle();

@@ -11,6 +11,7 @@ import dev.covey.wire.SetHash;
 import dev.covey.wire.v1.AskFull;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster.MessageCase;
+import dev.covey.wire.v1.ItemStatus;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,7 @@ class DispatchTakeoverTest {
         FakeAgent agent = greeted(SetHash.EMPTY);
         someSteps();
         assertThat(agent.count(MessageCase.WELCOME)).isEqualTo(1);
-        agent.beat(1).report(1, "i1", 1, "active");
+        agent.beat(1).report(1, "i1", 1, ItemStatus.State.ACTIVE);
         someSteps();
 
         assertThat(agent.count(MessageCase.HEARTBEAT)).isEqualTo(1);

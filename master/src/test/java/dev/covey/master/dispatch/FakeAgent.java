@@ -133,7 +133,7 @@ final class FakeAgent implements AgentStream {
         return say(FromAgent.newBuilder().setHeartbeat(Heartbeat.newBuilder().setSeq(seq)));
     }
 
-    FakeAgent report(long seq, String inbound, long generation, String state) {
+    FakeAgent report(long seq, String inbound, long generation, ItemStatus.State state) {
         return say(FromAgent.newBuilder()
                 .setReport(StatusReport.newBuilder()
                         .setSeq(seq)

@@ -17,6 +17,7 @@ import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster;
+import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.ProbeOutcome;
 import dev.covey.wire.v1.ProbeReport;
 import dev.covey.wire.v1.ProbeTarget;
@@ -195,7 +196,7 @@ final class ProbeCoordinatorTest {
             bench.seed.inbound("i" + n, "w" + n, "");
         }
         for (int n = 1; n <= count; n++) {
-            connect("w" + n, true).report(1, "i" + n, 1, "active");
+            connect("w" + n, true).report(1, "i" + n, 1, ItemStatus.State.ACTIVE);
         }
         after(2);
     }

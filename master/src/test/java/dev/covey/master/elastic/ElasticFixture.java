@@ -24,6 +24,7 @@ import dev.covey.model.LaunchSettings;
 import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
+import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.ScalingPolicy;
 import dev.covey.model.Type;
@@ -54,7 +55,7 @@ final class ElasticFixture {
     final Set<String> lost = new HashSet<>();
 
     /** What a load balancer reports once it is told to close. */
-    String closingState = "draining";
+    ReportedState closingState = ReportedState.DRAINING;
 
     /** Lost workers whose instances still serve. */
     final Set<String> agentless = new HashSet<>();
@@ -234,7 +235,7 @@ final class ElasticFixture {
         for (Resource<InstanceSpec, InstanceStatus> instance : instances()) {
             String node = instance.status().map(InstanceStatus::node).orElse("");
             if (!node.isEmpty() && !lost.contains(node)) {
-                String state = unstartable.contains(node) ? "unstartable" : "active";
+                ReportedState state = unstartable.contains(node) ? ReportedState.UNSTARTABLE : ReportedState.ACTIVE;
                 put(new ObservedInstance(node, state, "").put(instance.id()));
             }
         }
@@ -244,7 +245,7 @@ final class ElasticFixture {
                 balancer.spec().members().forEach(m -> members.put(m.instance(), health(m.instance(), m.leaving())));
                 put(new ObservedBalancer(
                                 balancer.spec().node(),
-                                balancer.spec().isIn(Phase.CLOSING) ? closingState : "active",
+                                balancer.spec().isIn(Phase.CLOSING) ? closingState : ReportedState.ACTIVE,
                                 "",
                                 members)
                         .put(balancer.id()));

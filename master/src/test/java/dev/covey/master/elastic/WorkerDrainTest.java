@@ -15,6 +15,7 @@ import dev.covey.model.LoadBalancerSpec;
 import dev.covey.model.NetworkSpec;
 import dev.covey.model.NodeSpec.Availability;
 import dev.covey.model.NodeStatus;
+import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
@@ -40,7 +41,7 @@ final class WorkerDrainTest {
         web.pass(15);
         assertThat(on("w1").isIn(Phase.CLOSING)).isTrue();
         assertThatThrownBy(() -> checkRemovable("w1")).hasMessageContaining("still draining");
-        web.closingState = "stopped";
+        web.closingState = ReportedState.STOPPED;
         web.pass(2);
         assertThat(on("w1").isIn(Phase.STOPPED)).isTrue();
         checkRemovable("w1");

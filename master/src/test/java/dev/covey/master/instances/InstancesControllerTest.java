@@ -16,6 +16,7 @@ import dev.covey.model.LaunchSettings;
 import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
+import dev.covey.model.ReportedState;
 import dev.covey.model.Type;
 import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.model.json.EnumNames;
@@ -114,7 +115,7 @@ final class InstancesControllerTest {
         assertThat(status("a").why()).isEqualTo("There is no worker.");
         worker("w");
         assertThat(status("a")).isEqualTo(new InstanceStatus(State.PENDING, "w", ""));
-        put(new ObservedInstance("w", "active", "").put("a"));
+        put(new ObservedInstance("w", ReportedState.ACTIVE, "").put("a"));
         assertThat(status("a").state()).isEqualTo(State.RUNNING);
     }
 
@@ -122,7 +123,7 @@ final class InstancesControllerTest {
     void byDefaultItStaysWhereItsDiskIs() {
         worker("w");
         instance("a");
-        put(new ObservedInstance("w", "active", "").put("a"));
+        put(new ObservedInstance("w", ReportedState.ACTIVE, "").put("a"));
         worker("v");
         node("w", NodeStatus.State.LOST);
         assertThat(status("a").state()).isEqualTo(State.UNREACHABLE);
@@ -135,8 +136,8 @@ final class InstancesControllerTest {
     void whatFailsIsToldOnce() {
         worker("w");
         instance("a");
-        put(new ObservedInstance("w", "failed", "It ended with code 1.").put("a"));
-        put(new ObservedInstance("w", "failed", "It ended with code 2.").put("a"));
+        put(new ObservedInstance("w", ReportedState.FAILED, "It ended with code 1.").put("a"));
+        put(new ObservedInstance("w", ReportedState.FAILED, "It ended with code 2.").put("a"));
         assertThat(bench.resources().list(Type.EVENT))
                 .singleElement()
                 .satisfies(event -> assertThat(event.spec().text()).contains("code 1"));
@@ -148,8 +149,8 @@ final class InstancesControllerTest {
                 Instant.EPOCH, InstanceExit.ExitReason.OUT_OF_MEMORY, Optional.of(137), "It ran out of memory.");
         worker("w");
         instance("a");
-        put(new ObservedInstance("w", "stopped", "", Optional.empty(), Optional.empty(), Optional.of(exit)).put("a"));
-        put(new ObservedInstance("w", "active", "").put("a"));
+        put(new ObservedInstance("w", ReportedState.STOPPED, "", Optional.empty(), Optional.empty(), Optional.of(exit)).put("a"));
+        put(new ObservedInstance("w", ReportedState.ACTIVE, "").put("a"));
 
         assertThat(status("a").state()).isEqualTo(State.RUNNING);
         assertThat(status("a").lastExit()).contains(exit);
@@ -195,7 +196,7 @@ final class InstancesControllerTest {
     void aSingletonIsWithdrawnBeforeItIsPlacedAnew() {
         worker("w");
         instance("a", InstanceClass.SINGLETON);
-        put(new ObservedInstance("w", "active", "").put("a"));
+        put(new ObservedInstance("w", ReportedState.ACTIVE, "").put("a"));
         worker("v");
         pass(20, "w", "v");
         assertThat(status("a")).isEqualTo(new InstanceStatus(State.RUNNING, "w", ""));
@@ -206,7 +207,7 @@ final class InstancesControllerTest {
         assertThat(status("a").node()).isEqualTo("w");
         pass(2, "v");
         assertThat(status("a")).isEqualTo(new InstanceStatus(State.PENDING, "v", "", "w"));
-        put(new ObservedInstance("w", "active", "").put("a"));
+        put(new ObservedInstance("w", ReportedState.ACTIVE, "").put("a"));
         assertThat(status("a").state()).as("what the old one says").isEqualTo(State.PENDING);
     }
 
@@ -221,7 +222,7 @@ final class InstancesControllerTest {
         instance("one", InstanceClass.SINGLETON);
         instance("many", InstanceClass.REPLICA);
         instance("stays", InstanceClass.KEEP);
-        List.of("one", "many", "stays").forEach(id -> put(new ObservedInstance("w", "active", "").put(id)));
+        List.of("one", "many", "stays").forEach(id -> put(new ObservedInstance("w", ReportedState.ACTIVE, "").put(id)));
         availability("w", NodeSpec.Availability.DRAINED);
         assertThat(status("one").state()).as("nobody else can take it").isEqualTo(State.RUNNING);
         worker("v");
@@ -260,8 +261,8 @@ final class InstancesControllerTest {
         List<String> tried = new ArrayList<>();
         for (int i = 0; i < 6; i++) {
             tried.add(status("a").node());
-            put(new ObservedInstance(tried.getLast(), "failed", "It ended.").put("a"));
-            put(new ObservedInstance("u", "failed", "It ended.").put("kept"));
+            put(new ObservedInstance(tried.getLast(), ReportedState.FAILED, "It ended.").put("a"));
+            put(new ObservedInstance("u", ReportedState.FAILED, "It ended.").put("kept"));
             pass(45, "u", "v", "w", "x", "y", "z");
             assertThat(status("a").node()).as("it may run yet").isEqualTo(tried.getLast());
             pass(30, "u", "v", "w", "x", "y", "z");
@@ -281,7 +282,7 @@ final class InstancesControllerTest {
             List<String> tried = new ArrayList<>();
             while (tried.size() < workers.length) {
                 tried.add(status(id).node());
-                put(new ObservedInstance(tried.getLast(), "unstartable", "Port in use.").put(id));
+                put(new ObservedInstance(tried.getLast(), ReportedState.UNSTARTABLE, "Port in use.").put(id));
                 pass(50, workers);
             }
             assertThat(tried).as("%s", kind).containsExactlyInAnyOrder(workers);
@@ -312,9 +313,9 @@ final class InstancesControllerTest {
         instance("a", InstanceClass.REPLICA);
         worker("w");
         for (int i = 0; i < 5; i++) {
-            put(new ObservedInstance("v", "failed", "It ended.").put("a"));
+            put(new ObservedInstance("v", ReportedState.FAILED, "It ended.").put("a"));
             pass(20, "v", "w");
-            put(new ObservedInstance("v", "active", "").put("a"));
+            put(new ObservedInstance("v", ReportedState.ACTIVE, "").put("a"));
             pass(150, "v", "w");
         }
         assertThat(status("a").node()).isEqualTo("v");
@@ -353,7 +354,7 @@ final class InstancesControllerTest {
     void whoIsHeardInTimeKeepsItsSingleton() {
         worker("w");
         instance("a", InstanceClass.SINGLETON);
-        put(new ObservedInstance("w", "active", "").put("a"));
+        put(new ObservedInstance("w", ReportedState.ACTIVE, "").put("a"));
         worker("v");
         pass(20, "w", "v");
         pass(10, "v");

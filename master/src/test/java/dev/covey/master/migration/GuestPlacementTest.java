@@ -25,6 +25,7 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
 import dev.covey.model.PoolSpec;
+import dev.covey.model.ReportedState;
 import dev.covey.model.Type;
 import dev.covey.model.VolumeMount;
 import dev.covey.model.VolumeSpec;
@@ -136,11 +137,11 @@ final class GuestPlacementTest {
                         Optional.empty(),
                         LaunchSettings.NONE,
                         options));
-        put(ObservedVolume.PREFIX + "root", new ObservedVolume("a", "root-0", 1, "active", "", true, Optional.empty()));
-        report("a", "active", 0);
+        put(ObservedVolume.PREFIX + "root", new ObservedVolume("a", "root-0", 1, ReportedState.ACTIVE, "", true, Optional.empty()));
+        report("a", ReportedState.ACTIVE, 0);
     }
 
-    private void report(String node, String state, long migration) {
+    private void report(String node, ReportedState state, long migration) {
         put(
                 ObservedInstance.row("vm"),
                 new ObservedInstance(node, state, "", Optional.empty(), Optional.of(migration), Optional.empty()));
@@ -219,12 +220,12 @@ final class GuestPlacementTest {
         advance(InstanceMigration.Phase.COMMITTED);
         assertOwner("b", "root-m1operatio");
         advance(InstanceMigration.Phase.ABORTED);
-        report("b", "active", 0);
-        report("b", "waiting", 1);
+        report("b", ReportedState.ACTIVE, 0);
+        report("b", ReportedState.WAITING, 1);
         assertThat(phase())
                 .as("after a late abort and reports that prove nothing")
                 .isEqualTo(InstanceMigration.Phase.SWITCHED);
-        report("b", "active", 1);
+        report("b", ReportedState.ACTIVE, 1);
         assertThat(phase()).isEqualTo(InstanceMigration.Phase.SUCCEEDED);
     }
 
@@ -233,7 +234,7 @@ final class GuestPlacementTest {
         createGuest("", Optional.empty());
         advance(InstanceMigration.Phase.COPYING);
         advance(InstanceMigration.Phase.COMMITTED);
-        report("b", "refused", 1);
+        report("b", ReportedState.REFUSED, 1);
         assertOwner("a", "root-0");
         assertThat(phase()).isEqualTo(InstanceMigration.Phase.ABORTED);
     }
@@ -243,7 +244,7 @@ final class GuestPlacementTest {
         createGuest("", Optional.of(new VolumeSpec.Replication("c", 5)));
         put(
                 ObservedVolume.REPLICA_PREFIX + "root",
-                new ObservedVolume("c", "root-r0", 1, "active", "", false, Optional.of(engine.clock.instant())));
+                new ObservedVolume("c", "root-r0", 1, ReportedState.ACTIVE, "", false, Optional.of(engine.clock.instant())));
         advance(InstanceMigration.Phase.COPYING);
         advance(InstanceMigration.Phase.COMMITTED);
         lose("b");
@@ -270,7 +271,7 @@ final class GuestPlacementTest {
         createGuest("", Optional.of(new VolumeSpec.Replication("c", 5)));
         put(
                 ObservedVolume.REPLICA_PREFIX + "root",
-                new ObservedVolume("c", "root-r0", 1, "active", "", false, Optional.empty()));
+                new ObservedVolume("c", "root-r0", 1, ReportedState.ACTIVE, "", false, Optional.empty()));
         lose("a");
         assertOwner("a", "root-0");
         assertThat(resources()
@@ -287,7 +288,7 @@ final class GuestPlacementTest {
         Instant replicated = engine.clock.instant();
         put(
                 ObservedVolume.REPLICA_PREFIX + "root",
-                new ObservedVolume("c", "root-r0", 1, "active", "", false, Optional.of(replicated)));
+                new ObservedVolume("c", "root-r0", 1, ReportedState.ACTIVE, "", false, Optional.of(replicated)));
         advance(InstanceMigration.Phase.COPYING);
         lose("a");
         advance(InstanceMigration.Phase.COMMITTED);
@@ -318,19 +319,19 @@ final class GuestPlacementTest {
                         .attachedTo("gone"));
         put(
                 ObservedVolume.PREFIX + "data",
-                new ObservedVolume("a", "data-0", 1, "active", "", false, Optional.empty()));
+                new ObservedVolume("a", "data-0", 1, ReportedState.ACTIVE, "", false, Optional.empty()));
         engine.seed.change(Type.VOLUME, "data", spec -> spec.attachedTo(""));
         engine.settle();
         assertThat(PlacedVolume.find(resources(), "data").isUsableOn("c"))
                 .as("by an old report")
                 .isFalse();
-        put(ObservedVolume.PREFIX + "data", new ObservedVolume("a", "data-0", 2, "active", "", true, Optional.empty()));
+        put(ObservedVolume.PREFIX + "data", new ObservedVolume("a", "data-0", 2, ReportedState.ACTIVE, "", true, Optional.empty()));
         assertThat(PlacedVolume.find(resources(), "data").isUsableOn("c"))
                 .as("while it is open")
                 .isFalse();
         put(
                 ObservedVolume.PREFIX + "data",
-                new ObservedVolume("a", "data-0", 2, "active", "", false, Optional.empty()));
+                new ObservedVolume("a", "data-0", 2, ReportedState.ACTIVE, "", false, Optional.empty()));
         assertThat(PlacedVolume.find(resources(), "data").isUsableOn("c")).isTrue();
     }
 }

@@ -1,5 +1,6 @@
 package dev.covey.master.elastic.state;
 
+import dev.covey.model.ReportedState;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
@@ -10,11 +11,10 @@ import java.util.Optional;
 /**
  * What a worker last reported of a load balancer, in the row {@code o/load-balancer/ID}.
  *
- * @param state active, failed, draining or stopped
  * @param why one sentence if it does not serve
  * @param members how the instances behind it are, by id
  */
-public record ObservedBalancer(String node, String state, String why, Map<String, Health> members) {
+public record ObservedBalancer(String node, ReportedState state, String why, Map<String, Health> members) {
 
     /** An instance's health as a load balancer reports it. */
     public enum Health {
@@ -49,7 +49,7 @@ public record ObservedBalancer(String node, String state, String why, Map<String
 
     /** Whether it serves and has an instance to send requests to. */
     public boolean hasHealthyMember() {
-        return state.equals("active") && members.containsValue(Health.UP);
+        return state == ReportedState.ACTIVE && members.containsValue(Health.UP);
     }
 
     /** The change that writes it. */

@@ -1,5 +1,6 @@
 package dev.covey.master.volumes.state;
 
+import dev.covey.model.ReportedState;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
@@ -9,12 +10,11 @@ import java.util.Optional;
  * What a worker last reported of a volume or of its replica.
  *
  * @param copy the copy that the report is about
- * @param state active, preparing, failed or deleted
  * @param open whether an instance has it open
  * @param dataFrom of a replica: when its data was current
  */
 public record ObservedVolume(
-        String node, String copy, long generation, String state, String why, boolean open, Optional<Instant> dataFrom) {
+        String node, String copy, long generation, ReportedState state, String why, boolean open, Optional<Instant> dataFrom) {
 
     /** The prefix of the reports on volumes. */
     public static final String PREFIX = "o/volume/";

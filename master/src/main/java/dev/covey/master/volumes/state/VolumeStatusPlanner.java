@@ -4,6 +4,7 @@ import dev.covey.model.DisplayNames;
 import dev.covey.model.EventSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.NodeStatus;
+import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
@@ -92,7 +93,7 @@ public final class VolumeStatusPlanner {
     private boolean isErased(PlacedVolume volume) {
         return resources.get(Type.NODE, volume.location().node()).isEmpty()
                 || report(volume)
-                        .filter(report -> report.state().equals("deleted"))
+                        .filter(report -> report.state() == ReportedState.DELETED)
                         .isPresent();
     }
 
@@ -143,7 +144,7 @@ public final class VolumeStatusPlanner {
         Optional<ObservedVolume> report = report(before);
         VolumeStatus.Location old = before.location();
         boolean provisioned = old.provisioned()
-                || report.filter(each -> each.state().equals("active")).isPresent();
+                || report.filter(each -> each.state() == ReportedState.ACTIVE).isPresent();
         PlacedVolume volume = before.at(new VolumeStatus.Location(
                 old.node(), old.copy(), provisioned, isReleased(before), old.previousNode(), old.failovers()));
         VolumeStatus.State state = state(volume, report);
@@ -161,7 +162,7 @@ public final class VolumeStatusPlanner {
     }
 
     private void warnOfNewProblem(PlacedVolume volume, VolumeStatus now, Optional<ObservedVolume> report) {
-        boolean troubled = report.filter(each -> !each.state().equals("preparing")
+        boolean troubled = report.filter(each -> each.state() != ReportedState.PREPARING
                         && !each.why().isEmpty()
                         && each.why().equals(now.why()))
                 .isPresent();
@@ -195,7 +196,7 @@ public final class VolumeStatusPlanner {
         }
         return resources.get(Type.NODE, volume.location().node()).isEmpty()
                 || report(volume)
-                        .filter(each -> each.state().equals("active")
+                        .filter(each -> each.state() == ReportedState.ACTIVE
                                 && !each.open()
                                 && each.generation() == volume.resource().meta().generation())
                         .isPresent();
@@ -224,10 +225,10 @@ public final class VolumeStatusPlanner {
                 .isEmpty()) {
             return VolumeStatus.State.UNREACHABLE;
         }
-        return switch (report.map(ObservedVolume::state).orElse("preparing")) {
-            case "active" -> VolumeStatus.State.READY;
-            case "preparing" -> VolumeStatus.State.PENDING;
-            default -> VolumeStatus.State.FAILED;
+        return switch (report.map(ObservedVolume::state).orElse(ReportedState.PREPARING)) {
+            case ACTIVE -> VolumeStatus.State.READY;
+            case PREPARING -> VolumeStatus.State.PENDING;
+            case FAILED, WAITING, STOPPED, UNSTARTABLE, REFUSED, DRAINING, DELETED -> VolumeStatus.State.FAILED;
         };
     }
 
