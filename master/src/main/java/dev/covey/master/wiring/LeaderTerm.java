@@ -6,10 +6,10 @@ import dev.covey.master.addresses.DnsPublisher;
 import dev.covey.master.addresses.HoldVirtualIpEffect;
 import dev.covey.master.addresses.VirtualIpController;
 import dev.covey.master.addresses.VirtualIpHolder;
-import dev.covey.master.backups.BackupsController;
-import dev.covey.master.certificates.CertificateOrderController;
+import dev.covey.master.backups.ScheduledBackups;
 import dev.covey.master.certificates.CertificatesController;
-import dev.covey.master.certificates.DomainsController;
+import dev.covey.master.certificates.DomainCertificateOrders;
+import dev.covey.master.certificates.PublicCertificateOrders;
 import dev.covey.master.cluster.ClusterController;
 import dev.covey.master.cluster.LeaderHealth;
 import dev.covey.master.cluster.PruningController;
@@ -25,10 +25,9 @@ import dev.covey.master.membership.StandInController;
 import dev.covey.master.membership.quorum.QuorumChangeEffect;
 import dev.covey.master.membership.quorum.QuorumController;
 import dev.covey.master.migration.DrainMigrationController;
-import dev.covey.master.notifications.AlarmsController;
 import dev.covey.master.notifications.EmailSender;
 import dev.covey.master.notifications.MailEffect;
-import dev.covey.master.notifications.WebhookController;
+import dev.covey.master.notifications.NotificationController;
 import dev.covey.master.notifications.WebhookEffect;
 import dev.covey.master.notifications.WebhookSender;
 import dev.covey.master.openstack.CloudConnectionMetrics;
@@ -41,7 +40,8 @@ import dev.covey.master.operations.OperationsController;
 import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.master.platform.operations.OperationEffect;
-import dev.covey.master.repositories.RepositoryController;
+import dev.covey.master.platform.operations.OperationScheduler;
+import dev.covey.master.repositories.ScheduledRepositoryJobs;
 import dev.covey.master.vpn.InboundStatusController;
 import dev.covey.master.vpn.RoutesController;
 import dev.covey.master.vpn.limits.UserLimitController;
@@ -212,14 +212,14 @@ final class LeaderTerm {
                 new NetworkController(),
                 new FirewallExpiryController(),
                 new OperationsController(context.jobs()),
-                new BackupsController(),
-                new RepositoryController(),
+                new OperationScheduler(new ScheduledBackups()),
+                new OperationScheduler(new ScheduledRepositoryJobs()),
                 new CertificatesController(),
-                new CertificateOrderController(),
-                new DomainsController(),
+                new OperationScheduler(new PublicCertificateOrders()),
+                new OperationScheduler(new DomainCertificateOrders()),
                 new StandInController(),
-                new AlarmsController(),
-                new WebhookController(),
+                NotificationController.mail(),
+                NotificationController.webhook(),
                 new VirtualIpController(context.self()),
                 new DnsNameController(),
                 new PruningController(),
