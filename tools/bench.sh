@@ -25,7 +25,7 @@ dev_bench() {
     done
     if [ ${#missing[@]} != 0 ] && is_root; then
         say "installing what figures are compared with: ${missing[*]}"
-        apt_install "${missing[@]}" || say "Expected apt-get to install them, but it failed."
+        apt_install "${missing[@]}" || say "apt-get could not install them."
     fi
     # Without a name, all benchmarks run.
     if [[ " $* " == *" migration "* || ${1:--} == -* ]]; then

@@ -30,14 +30,14 @@ check_machine() {
     memory=$(awk '/^(MemAvailable|SwapFree):/ { sum += $2 } END { print int(sum / 1024) }' \
         /proc/meminfo)
     [ "$memory" -ge 1000 ] ||
-        die "Expected 1000 MB of free memory to build, but found $memory MB. Free some, or add" \
+        die "The build needs 1000 MB of memory, and $memory MB are free. Free some, or add" \
             "swap: fallocate -l 2G /swap && chmod 600 /swap && mkswap /swap && swapon /swap"
     mkdir -p "$root/build" "$(cache_dir)" ||
-        die "Expected to write to $root/build and $(cache_dir), but could not."
+        die "Cannot write to $root/build and $(cache_dir)."
     for folder in "$root/build" "$(cache_dir)"; do
         disk=$(df -Pm "$folder" | awk 'NR == 2 { print $4 }')
-        [ "$disk" -ge 2000 ] || die "Expected 2000 MB of free disk under $folder to build," \
-            "but found $disk MB. Free some, or set COVEY_CACHE to a folder on another disk."
+        [ "$disk" -ge 2000 ] || die "The build needs 2000 MB of disk under $folder," \
+            "and $disk MB are free. Free some, or set COVEY_CACHE to a folder on another disk."
     done
 }
 
@@ -62,7 +62,7 @@ build_console() {
         npm_install && npm run build
     ) >"$log" 2>&1 </dev/null || {
         tail -n 20 "$log" >&2
-        say "Expected the console to build, but it failed: it is left out. The log is $log."
+        say "The console failed to build and is left out. The log is $log."
     }
 }
 
@@ -92,7 +92,7 @@ publish() {
         "$jdk/bin/java" -XX:TieredStopAtLevel=1 "$root/tools/Lift.java" \
             "$app"/lib/{picocli,bc*-jdk18on}-*.jar &&
         ln -s "$app" "$all/new" && mv -T "$all/new" "$all/current" ||
-        die "Expected to copy the program to $app."
+        die "Cannot copy the program to $app."
     for old in "$all"/*; do
         [ "$old" = "$app" ] || [ "$old" = "$all/current" ] && continue
         grep -qsaF "$old/" /proc/[0-9]*/cmdline || rm -rf "$old"
@@ -115,7 +115,7 @@ build_all() {
     say "building the program"
     run_maven -q -Dquick -pl dist -am package >"$log" 2>&1 || {
         grep -E 'ERROR|BUILD' "$log" | head -n 30 >&2
-        die "Expected the program to build, but it failed. The log is $log."
+        die "The program failed to build. The log is $log."
     }
     jdk=$JAVA_HOME
     ln -sf "$etcd" "$root/dist/target/app/bin/covey-etcd"
@@ -149,5 +149,5 @@ ensure_built() {
     fi
     exec 9>&-
     # Who edits while we build gets what was built; the next start builds again.
-    is_fresh || [ -x "${app:-}/bin/covey" ] || die "Expected a built program in $root/build."
+    is_fresh || [ -x "${app:-}/bin/covey" ] || die "There is no built program in $root/build."
 }

@@ -35,7 +35,7 @@ need_etcd() {
     [ -x "$program" ] || {
         say "building etcd for $arch (Go module proxy; takes two minutes)"
         go_build "$root/tools/etcd" . "$program" "$arch"
-    } || die "Expected to build etcd, which masters need, but that failed. Check that this machine" \
+    } || die "Cannot build etcd, which masters need. Check that this machine" \
         "reaches the Go module proxy (or set GOPROXY), or install a package of Covey instead."
     echo "$program"
 }
@@ -47,7 +47,7 @@ need_fs() {
     [ -x "$program" ] || {
         say "building covey-fs for $arch (Go module proxy)"
         go_build "$root/tools/fs" . "$program" "$arch"
-    } || die "Expected to build covey-fs, but that failed. Check that this machine reaches the" \
+    } || die "Cannot build covey-fs. Check that this machine reaches the" \
         "Go module proxy (or set GOPROXY), or install a package of Covey instead."
     echo "$program"
 }

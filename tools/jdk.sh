@@ -37,7 +37,7 @@ get_jdk() {
         fetch "${COVEY_JDK_URL:-https://github.com/adoptium/temurin25-binaries/releases/download/jdk-${jdk_version//+/%2B}/$name}" \
             "$digest" "$home.tar.gz" && unpack "$home.tar.gz" "$home" && find_jdk && return 0
     fi
-    say "Expected a JDK $java_min or newer, but found none and could not get one." \
+    say "Cannot find or download a JDK $java_min or newer." \
         "Install one and set JAVA_HOME."
     return 1
 }

@@ -53,7 +53,7 @@ download() {
     elif have wget; then
         wget -q --timeout=30 --tries=3 -O "$2.part" "$1"
     else
-        say "Expected curl or wget to download $1, but neither is installed. Install curl."
+        say "Cannot download $1: neither curl nor wget is installed. Install curl."
         return 1
     fi && mv "$2.part" "$2" || {
         rm -f "$2.part"
@@ -69,7 +69,7 @@ fetch() {
     found=$("sha${bits}sum" "$file" | cut -d' ' -f1)
     [ "$found" = "$digest" ] && return 0
     rm -f "$file"
-    say "Expected SHA-$bits $digest of $url, but found $found. Nothing was installed."
+    say "The SHA-$bits of $url is $found, not $digest. Nothing was installed."
     return 1
 }
 

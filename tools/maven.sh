@@ -22,7 +22,7 @@ get_maven() {
     say "getting Maven $maven_version (Maven Central, about 9 MB)"
     fetch "${COVEY_MAVEN_URL:-https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/$maven_version/apache-maven-$maven_version-bin.tar.gz}" \
         "$maven_sha512" "$home.tar.gz" && unpack "$home.tar.gz" "$home" && find_maven && return 0
-    say "Expected Maven $maven_min or newer, but found none and could not get it." \
+    say "Cannot find or download Maven $maven_min or newer." \
         "Install the package maven."
     return 1
 }

@@ -32,7 +32,7 @@ get_node() {
         fetch "${COVEY_NODE_URL:-https://nodejs.org/dist/v$node_version/node-v$node_version-linux-$arch.tar.gz}" \
             "$digest" "$home.tar.gz" && unpack "$home.tar.gz" "$home" && find_node && return 0
     fi
-    say "Expected Node.js $node_min or newer, but found none and could not get it:" \
+    say "Cannot find or download Node.js $node_min or newer:" \
         "the console is left out. Install Node.js and run ./dev build."
     return 1
 }

@@ -17,7 +17,7 @@ dev_package() {
         make_package "$out" arm64 "$version" "$(JAVA_HOME=$jdk runtime_for arm64)" \
             "$(JAVA_HOME=$jdk need_etcd arm64)" "$(JAVA_HOME=$jdk need_fs arm64)" \
             "$(JAVA_HOME=$jdk xray_for arm64)" ||
-            say "Expected a Java runtime, etcd and covey-fs for arm64, but could not get all:" \
+            say "Cannot get all of a Java runtime, etcd and covey-fs for arm64:" \
                 "its package is left out. Install pip3, or run ./dev package on an arm64 machine."
     fi
     index_release "$out" "$version"
@@ -35,7 +35,7 @@ index_release() (
 # xray_for ARCHITECTURE: the core for another kind of machine; without it the package has none.
 xray_for() {
     got_xray "$1" || xray_by_go "$1" || xray_by_zip "$1" ||
-        say "Expected the Xray core for $1, but could not get it: that package has none." \
+        say "Cannot get the Xray core for $1: that package has none." \
             "Install Go, or put an 'xray' into its folder bin."
 }
 
@@ -52,7 +52,7 @@ make_package() {
         say "packing covey_$3_$2.deb"
         make_deb "$1" "$2" "$3" || return 1
     else
-        say "Expected dpkg-deb to make the .deb, but it is not installed: it is left out."
+        say "dpkg-deb is not installed: the .deb is left out."
     fi
 }
 

@@ -5,7 +5,7 @@ test("a wrong password is refused in place, the right one opens the fleet", asyn
   await expect(page.getByLabel("Password")).toBeFocused();
   await page.getByLabel("Password").fill("wrong");
   await page.keyboard.press("Enter");
-  await expect(page.getByRole("alert")).toContainText("do not fit");
+  await expect(page.getByRole("alert")).toContainText("Wrong name or password");
   await page.getByLabel("Password").fill("partridge-42");
   await page.keyboard.press("Enter");
   await expect(page.getByRole("heading", { name: "Fleet", level: 1 })).toBeVisible();

@@ -49,13 +49,13 @@ test("a refused move goes back to where it was and says why", async ({ page, ent
       method: "PATCH",
       path: "/v1/clusters/self/inbounds/",
       status: 423,
-      problem: { code: "locked", detail: "Expected no swap to run, but one does. Wait for it." },
+      problem: { code: "locked", detail: "A swap is running. Wait for it." },
       times: 1,
     },
   });
   await drag(page, "London", ".react-flow__node-route:has-text('Streaming')");
   await expectToast(page, "London was not moved");
-  await expectToast(page, "Expected no swap to run");
+  await expectToast(page, "A swap is running");
   await expect(route(page, "United Kingdom")).toContainText("1 inbound");
 });
 

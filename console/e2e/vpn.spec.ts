@@ -9,7 +9,7 @@ test("an inbound is created and turns active", async ({ page, enter, bend }) => 
   await expect(page.getByText("203.0.113.10:8446")).toBeVisible();
   await page.getByLabel("Masquerade site").fill("old.example.org");
   await page.getByRole("button", { name: "Create inbound" }).click();
-  await expect(page.getByText("to speak TLS 1.3, but it does not")).toBeVisible();
+  await expect(page.getByText("does not support TLS 1.3")).toBeVisible();
   await page.getByRole("button", { name: "Use it anyway" }).click();
   await expect(row(page, "Frankfurt 3")).toContainText("Pending");
   await bend({ paused: false });

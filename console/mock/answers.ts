@@ -45,9 +45,14 @@ export function need(world: World, kind: string, idOrName: string): Row {
   return row;
 }
 
-export function invalid(field: string, expected: string, found: unknown): Refusal {
-  const detail = `Expected ${field} to be ${expected}, but it is '${String(found)}'.`;
-  return new Refusal(400, "invalid", detail, { field });
+/** Refuses a field; `reason` is the rest of a sentence that starts with the field's name. */
+export function refused(field: string, reason: string): Refusal {
+  return new Refusal(400, "invalid", `${field} ${reason}`, { field, reason });
+}
+
+export function invalid(field: string, allowed: string, found: unknown): Refusal {
+  const given = String(found);
+  return refused(field, given === "" ? `must be ${allowed}.` : `must be ${allowed}, not '${given}'.`);
 }
 
 const NAME = /^[\p{L}\p{N}\p{So}][\p{L}\p{N}\p{So} ._@-]{0,62}$/u;
@@ -80,7 +85,7 @@ export function checkMatch(call: Call, row: Row): void {
     throw new Refusal(
       412,
       "moved",
-      `Expected '${row.name}' at revision ${call.ifMatch}, but it is at ${row.revision}. ` +
+      `'${row.name}' has changed: it is at revision ${row.revision}, not ${call.ifMatch}. ` +
         "Read it again and repeat.",
     );
   }

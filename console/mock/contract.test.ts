@@ -150,10 +150,10 @@ describe("the check of shapes", () => {
 
   it("names what is missing, too much, or of another type", () => {
     expect(misfits(schema, { state: "c", more: 1, list: [1.5] }, named)).toEqual([
-      "it.name to be there",
-      "it.state to be one of a, b",
-      "no it.more",
-      "it.list[0] to be integer, but it is number",
+      "it.name is required",
+      "it.state must be one of a, b",
+      "it.more is unknown",
+      "it.list[0] must be integer, not number",
     ]);
   });
 });

@@ -40,7 +40,7 @@ export function checkRequest(method: string, path: string, body: unknown, given:
   }
   const [wrong] = misfits(schema, body, document.components.schemas);
   if (wrong !== undefined) {
-    throw new Refusal(400, "malformed_body", `Expected ${wrong}.`);
+    throw new Refusal(400, "malformed_body", `The body does not match the API: ${wrong}.`);
   }
 }
 

@@ -23,12 +23,12 @@ export function misfits(schema: Schema, value: unknown, named: Named, at = "it")
     return all.some((wrong) => wrong.length === 0) ? [] : (all[0] ?? []);
   }
   if (schema.enum !== undefined) {
-    return schema.enum.includes(value) ? [] : [`${at} to be one of ${schema.enum.join(", ")}`];
+    return schema.enum.includes(value) ? [] : [`${at} must be one of ${schema.enum.join(", ")}`];
   }
   const types = [schema.type ?? []].flat();
   const whole = typeOf(value) === "integer" && types.includes("number");
   if (types.length > 0 && !types.includes(typeOf(value)) && !whole) {
-    return [`${at} to be ${types.join(" or ")}, but it is ${typeOf(value)}`];
+    return [`${at} must be ${types.join(" or ")}, not ${typeOf(value)}`];
   }
   if (Array.isArray(value)) {
     const { items } = schema;
@@ -50,13 +50,13 @@ function inside(
   const { properties = {}, required = [], additionalProperties } = schema;
   const missing = required.filter((name) => value[name] === undefined);
   return [
-    ...missing.map((name) => `${at}.${name} to be there`),
+    ...missing.map((name) => `${at}.${name} is required`),
     ...Object.entries(value)
       .filter(([, field]) => field !== undefined)
       .flatMap(([name, field]) => {
         const known = properties[name] ?? additionalProperties;
         if (known === false) {
-          return [`no ${at}.${name}`];
+          return [`${at}.${name} is unknown`];
         }
         return typeof known === "object" ? misfits(known, field, named, `${at}.${name}`) : [];
       }),

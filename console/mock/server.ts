@@ -60,7 +60,7 @@ function handle(
   if (url.pathname === `${SELF}/watch`) {
     // The figures of a linked cluster come through this console, too.
     if (world.bends.noStreams) {
-      throw new Refusal(503, "unavailable", "Expected a quorum of masters, but too few answer.");
+      throw new Refusal(503, "unavailable", "There is no quorum: too few masters answer.");
     }
     return watch(at, (url.searchParams.get("kinds") ?? "").split(","), req, res);
   }
@@ -114,17 +114,17 @@ function checkWrite(world: World, session: { role: string; csrf: string }, req: 
     throw new Refusal(
       403,
       "csrf",
-      "Expected the header Covey-Csrf of this session, but it is missing or another's.",
+      "The header Covey-Csrf is missing or belongs to another session.",
     );
   }
   if (session.role === "viewer" && req.url !== "/v1/session:password") {
-    throw new Refusal(403, "forbidden", "Expected an administrator, but you are a viewer.");
+    throw new Refusal(403, "forbidden", "You are a viewer, with read-only access.");
   }
   if (world.bends.staleSeconds !== null) {
     throw new Refusal(
       503,
       "unavailable",
-      "Expected a quorum of masters, but too few answer. Start the others.",
+      "There is no quorum: too few masters answer. Start the others.",
     );
   }
 }

@@ -22,7 +22,7 @@ export function startSession(
     throw new Refusal(
       401,
       "unauthenticated",
-      "Expected a known name and its password, but they do not fit. Try again.",
+      "Wrong name or password. Try again.",
     );
   }
   const id = hex(Math.random, 32);
@@ -46,7 +46,7 @@ export function sessionOf(world: World, req: Incoming): Signed {
     throw new Refusal(
       401,
       "unauthenticated",
-      "Expected a session, but there is none or it has ended. Log in.",
+      "There is no session, or it has ended. Log in.",
     );
   }
   const all = shown(world, id);

@@ -9,7 +9,7 @@ const written = header() + Object.keys(document.components.schemas).map(declare)
 
 if (process.argv.includes("--check")) {
   if (readFileSync(target, "utf8") !== written) {
-    console.error("Expected src/api/schema.ts to follow docs/openapi.json. Run npm run openapi.");
+    console.error("src/api/schema.ts does not match docs/openapi.json. Run npm run openapi.");
     process.exit(1);
   }
 } else {

@@ -15,7 +15,7 @@ console.log(
 );
 if (first.total > BUDGET_KILOBYTES * 1000) {
   console.error(
-    `Expected the first page to be at most ${BUDGET_KILOBYTES} kB. Load more of it later.`,
+    `The first page is larger than ${BUDGET_KILOBYTES} kB. Load more of it later.`,
   );
   process.exit(1);
 }

@@ -55,11 +55,11 @@ install_heat_packages() {
     done
     if [ ${#missing[@]} != 0 ] && have apt-get && is_root; then
         say "installing what runs Heat: ${missing[*]} (and 240 that they need; takes minutes)"
-        apt_install "${missing[@]}" || say "Expected apt-get to install them, but it failed."
+        apt_install "${missing[@]}" || say "apt-get could not install them."
     fi
     # Heat has this program, which needs no message broker, up to version 24.
     have heat-all && have uwsgi_python3 && [ -r /etc/heat/api-paste.ini ] && return
-    say "Tests that need Heat are skipped: expected heat-all, uwsgi_python3 and a readable" \
+    say "Tests that need Heat are skipped: they need heat-all, uwsgi_python3 and a readable" \
         "/etc/heat/api-paste.ini, but not all are here. Run this as root, on Debian 12, where" \
         "apt has them: ${heat_packages[*]}"
     return 1
@@ -109,6 +109,6 @@ await_answer() {
         sleep 0.2
     done
     tail -n 20 "$heat_run/$1.log" >&2
-    say "Expected $1 to answer at $2, but it did not. Its log: build/heat/run/$1.log"
+    say "$1 does not answer at $2. Its log: build/heat/run/$1.log"
     return 1
 }

@@ -26,7 +26,7 @@ install_test_packages() {
     [ ${#missing[@]} = 0 ] && return 0
     if is_root; then
         say "installing what the tests use: ${missing[*]}"
-        apt_install "${missing[@]}" || say "Expected apt-get to install them, but it failed." \
+        apt_install "${missing[@]}" || say "apt-get could not install them." \
             "Tests that need them are skipped."
     else
         say "Tests that need a missing package are skipped. Install: ${missing[*]}"
@@ -85,7 +85,7 @@ export_guest_images() {
     fi
     [[ $classes != *.DebianGuestTest* ]] || extra=(debian)
     COVEY_GUEST_IMAGES=$(tools/test/guest/build "${extra[@]}") ||
-        die "Expected tools/test/guest/build to build the guest images, but it failed."
+        die "tools/test/guest/build failed to build the guest images."
     export COVEY_GUEST_IMAGES
 }
 
@@ -95,7 +95,7 @@ previous_package() (
     package=$home/covey-linux-$(machine).tar.gz
     [ ! -e "$package" ] || { echo "$package" && exit; }
     git cat-file -e "$previous_commit" 2>/dev/null ||
-        die "Expected commit $previous_commit in the history. Run 'git fetch --unshallow'."
+        die "Commit $previous_commit is not in the history. Run 'git fetch --unshallow'."
     say "building Covey $previous_version from the history"
     mkdir -p "$home" && tree=$(mktemp -d "$home/source.XXXXXX") || exit 1
     trap 'rm -rf "$tree"' EXIT

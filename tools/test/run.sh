@@ -105,7 +105,7 @@ run_java() {
     ln -sf "$fs" dist/target/app/bin/covey-fs
     if [ ${#changed[@]} != 0 ]; then
         affected=$("$JAVA_HOME/bin/java" tools/test/Affected.java . "${changed[@]}") ||
-            fail_job build/affected "Expected to find the affected tests, but that failed."
+            fail_job build/affected "Cannot find the affected tests."
         mapfile -t -O ${#chosen[@]} chosen <<<"$affected"
         affected=$(test_classes bench | only "${chosen[@]}" |
             grep -vxFf <(test_classes "$excluded_tags") | sed 's/.*\.//' | paste -sd' ')
@@ -146,7 +146,7 @@ parse_test_arguments() {
             --changed) since=origin/main ;;
             --changed=?*) since=${word#*=} ;;
             -D?*) properties+=("$word") ;;
-            -*) die "Expected --long, --heat, --changed or -Dname=value, but found $word." ;;
+            -*) die "Unknown option $word. Use --long, --heat, --changed or -Dname=value." ;;
             *) chosen+=("$word") ;;
         esac
     done
@@ -156,7 +156,7 @@ parse_test_arguments() {
         [ "$word" != console ] || continue
         [ -z "$(test_classes "$excluded_tags" | only "$word")" ] || continue
         [ -z "$(test_classes bench | only "$word")" ] || die "$word needs --long or --heat."
-        die "Expected a test class or a layer (${all_layers[*]}), but found $word."
+        die "$word is neither a test class nor a layer (${all_layers[*]})."
     done
 }
 
@@ -164,7 +164,7 @@ parse_test_arguments() {
 dev_test() {
     local long=no heat=no since='' excluded_tags=bench properties=() chosen=() changed=()
     local files classes etcd fs slots=${COVEY_TEST_SLOTS:-$(job_slots)}
-    [[ $slots =~ ^[1-9][0-9]*$ ]] || die "Expected COVEY_TEST_SLOTS of 1 or more, but found $slots."
+    [[ $slots =~ ^[1-9][0-9]*$ ]] || die "COVEY_TEST_SLOTS must be 1 or more, not $slots."
     parse_test_arguments "$@"
     if [ -n "$since" ]; then
         files=$(changed_files "$since") || exit 1
@@ -176,7 +176,7 @@ dev_test() {
     # A thousand kills alone take most of an hour.
     [ $long = no ] || job_limit_seconds=14400 slow_seconds=14400
     mkdir -p build && exec 8>build/test.lock
-    flock -n 8 || die "Expected no other test run in this checkout. Wait for it, or use a worktree."
+    flock -n 8 || die "Tests are already running in this checkout. Wait, or use a worktree."
     rm -rf "$results" && mkdir -p "$results" "$(cache_dir)" || exit 1
     install_test_packages
     [ -z "$classes" ] || { need_java && export_go_programs; }

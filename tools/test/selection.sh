@@ -46,7 +46,7 @@ slowest_first() {
 changed_files() {
     local base
     base=$(git merge-base HEAD "$1" 2>/dev/null) ||
-        die "Expected to compare with $1, but git does not know it. Run 'git fetch', or name" \
+        die "Cannot compare with $1: git does not know it. Run 'git fetch', or name" \
             "another revision: --changed=HEAD."
     git diff --name-only --no-renames "$base"
     git ls-files --others --exclude-standard

@@ -1,5 +1,5 @@
 import { base64url } from "../chance.ts";
-import { type Handler, Refusal, checkName, invalid, need, ok, page } from "../answers.ts";
+import { type Handler, Refusal, checkName, refused, need, ok, page } from "../answers.ts";
 
 export const listAdmins: Handler = ({ world }) => page(world, world.rows("admins"));
 
@@ -23,7 +23,7 @@ export const changeAdmin: Handler = ({ world, body, actor }, id = "") => {
     throw new Refusal(
       409,
       "own_role",
-      "Expected to change another administrator, but this is you. Ask another administrator.",
+      "You cannot change your own account. Ask another administrator.",
     );
   }
   return ok(world.update("admins", row, { role: body["role"] ?? row["role"] }));
@@ -36,7 +36,7 @@ export const deleteAdmin: Handler = ({ world }, id = "") => {
     throw new Refusal(
       409,
       "last_admin",
-      `Expected to remove '${row.name}', but no other administrator is left. Add one first.`,
+      `'${row.name}' is the last administrator. Add another one first.`,
     );
   }
   world.delete("admins", row);
@@ -80,7 +80,7 @@ export const changePassword: Handler = ({ world, body, actor }) => {
     throw new Refusal(
       401,
       "unauthenticated",
-      "Expected the name and password of an administrator, but they do not fit.",
+      "Wrong name or password.",
     );
   }
   checkPassword("password", String(body["new"] ?? ""));
@@ -92,6 +92,6 @@ export const changePassword: Handler = ({ world, body, actor }) => {
 
 function checkPassword(field: string, password: string): void {
   if (password.length < 10) {
-    throw invalid(field, "at least 10 characters", "…");
+    throw refused(field, "must have at least 10 characters.");
   }
 }

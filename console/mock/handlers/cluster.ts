@@ -1,4 +1,4 @@
-import { type Handler, checkMatch, checkName, invalid, ok, page } from "../answers.ts";
+import { type Handler, checkMatch, checkName, refused, ok, page } from "../answers.ts";
 import { view } from "../views.ts";
 import type { Row, World } from "../world.ts";
 
@@ -50,7 +50,7 @@ export const setWebhook: Handler = ({ world, body }) => {
   const [self] = world.rows("clusters");
   const url = String(body["url"]);
   if (!url.startsWith("https://")) {
-    throw invalid("url", "an address such as https://example.org/hook", "something else");
+    throw refused("url", "must be an address such as https://example.org/hook.");
   }
   const webhook = { host: new URL(url).host, severity: body["severity"] ?? "warning" };
   return self === undefined

@@ -103,12 +103,12 @@ function failureOf(
   if (name === "Connect" && server["password"] === "wrong") {
     const who = String(server["user"]);
     return (
-      `Expected to sign in to ${host} as ${who}, but the server refused the password. ` +
+      `Cannot sign in to ${host} as ${who}: the server refused the password. ` +
       "Check it and retry."
     );
   }
   if (name === "Check" && host.includes("bad")) {
-    return "Expected port 443 to be free, but nginx listens on it. Stop it or choose another port.";
+    return "Cannot open port 443: nginx listens on it. Stop it or choose another port.";
   }
   return null;
 }

@@ -1,4 +1,4 @@
-import { type Handler, checkMatch, checkName, invalid, need, ok } from "../answers.ts";
+import { type Handler, checkMatch, checkName, invalid, refused, need, ok } from "../answers.ts";
 import { addElastic, sized } from "../seed/elastic.ts";
 import { stage } from "../seed/story.ts";
 import { view } from "../views.ts";
@@ -91,10 +91,10 @@ function checkBastion(body: Record<string, unknown>, place: Row | undefined): vo
     return;
   }
   if (!body["keypair"]) {
-    throw invalid("keypair", "one that can log in to the bastion", "none");
+    throw refused("keypair", "is required to log in to the bastion.");
   }
   if (!body["backendNetwork"] && place === undefined) {
-    throw invalid("backendNetwork", "one that the bastion leads to", "none");
+    throw refused("backendNetwork", "is required for the bastion to connect to.");
   }
 }
 

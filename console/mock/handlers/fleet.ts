@@ -1,4 +1,4 @@
-import { type Handler, checkName, invalid, need, ok } from "../answers.ts";
+import { type Handler, checkName, refused, need, ok } from "../answers.ts";
 import { stage } from "../seed/story.ts";
 import { createElastic } from "./elastic.ts";
 import { createNode } from "./nodes.ts";
@@ -14,7 +14,7 @@ export const addCluster: Handler = (call) => {
   }
   const link = body["link"] as { address: string; caDigest: string; token: string } | undefined;
   if (link === undefined || !link.token.startsWith("covey_")) {
-    throw invalid("link.token", "an API token", "something else");
+    throw refused("link.token", "must be an API token.");
   }
   const name = checkName(world, "clusters", body["name"] ?? "lisbon");
   world.create("clusters", {

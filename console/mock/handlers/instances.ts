@@ -131,7 +131,7 @@ export const migrate: Handler = ({ world, body, actor }, id = "") => {
   const target = need(world, "nodes", String(body["node"] ?? "ams-2"));
   if ((target["machines"] as Body | undefined)?.["accelerator"] === "tcg") {
     const why = `worker '${target.name}' does not fit: with accelerator tcg instead of kvm`;
-    throw new Refusal(409, "cannot_migrate", `Expected to migrate '${row.name}', but ${why}.`);
+    throw new Refusal(409, "cannot_migrate", `Cannot migrate '${row.name}': ${why}.`);
   }
   const progress = (state: string, result: string) => ({
     state,

@@ -78,7 +78,7 @@ function decided(
     throw new Refusal(
       409,
       "not_waiting",
-      "Expected a machine that waits to be let in, but it has joined, or waited too long. " +
+      "The join request is no longer pending: the machine has joined, or waited too long. " +
         "'covey join-info --pending' shows who waits.",
     );
   }

@@ -26,7 +26,7 @@ export const remove: Handler = ({ world, query }, id = "") => {
       ? {
           code: "less_tolerant",
           detail:
-            `Expected the cluster to survive as much without master '${row.name}', but it could ` +
+            `Without master '${row.name}' the cluster could ` +
             "lose 0 more instead of 1. Add another master first, or use --force.",
         }
       : undefined;
@@ -81,7 +81,7 @@ export const confirm: Handler = ({ world, body }, id = "") => {
     throw new Refusal(
       403,
       "wrong_code",
-      `Expected the code of operation '${row.name}', but it is another. It may be tried ` +
+      `Wrong code for operation '${row.name}'. It may be tried ` +
         `${triesLeft} more times.`,
     );
   }

@@ -4,7 +4,7 @@ import {
   Refusal,
   checkMatch,
   checkName,
-  invalid,
+  invalid, refused,
   need,
   ok,
   page,
@@ -32,7 +32,7 @@ export const createNode: Handler = (call) => {
     throw new Refusal(
       409,
       "host_key_unconfirmed",
-      `Expected the host key of ${server["host"]} to be confirmed, but nobody did yet. ` +
+      `The host key of ${server["host"]} is not confirmed. ` +
         "Compare it with the server's own and send it along.",
       { hostKey: "SHA256:Jq0cU0wL3Tn2bT7n6m9yqk1ZyYH2rV5v4mW8d1xPzXo", keyType: "ssh-ed25519" },
     );
@@ -52,7 +52,7 @@ export function checkServer(given: unknown): Record<string, unknown> {
     throw invalid("server.host", "a host name or an IP address", server["host"] ?? "");
   }
   if (Boolean(server["password"]) === Boolean(server["privateKey"])) {
-    throw invalid("server", "with either password or privateKey", "neither or both");
+    throw refused("server", "requires either a password or a private key, not both.");
   }
   return server;
 }
@@ -123,7 +123,7 @@ export const deleteNode: Handler = ({ world, query, actor }, id = "") => {
     ? {
         code: "last_master",
         detail:
-          `Expected to remove '${row.name}', but it is the last master. ` +
+          `'${row.name}' is the last master. ` +
           "Add another master first.",
       }
     : undefined;

@@ -83,6 +83,6 @@ function mustBeUnused(world: World, field: Use, name: string): void {
   const user =
     world.rows("instances").find(has) ?? world.rows("clusters").find((row) => has(row["elastic"]));
   if (user !== undefined) {
-    throw new Refusal(409, "in_use", `Expected '${name}' to be unused, but ${user.name} has it.`);
+    throw new Refusal(409, "in_use", `'${name}' is in use by ${user.name}.`);
   }
 }

@@ -1,4 +1,4 @@
-import { invalid } from "../answers.ts";
+import { invalid, refused } from "../answers.ts";
 
 /** What an elastic cluster says of how many instances it has. */
 export interface Scale {
@@ -20,7 +20,7 @@ export function checkScale(scale: Scale): void {
     throw invalid("minSize", "a number from 1 to 100", minSize);
   }
   if (maxSize < minSize) {
-    throw invalid("maxSize", `at least minSize, ${minSize}`, maxSize);
+    throw refused("maxSize", `cannot be less than the minimum size, ${minSize}.`);
   }
   if (!MEASURE.test(scaleBy)) {
     throw invalid(

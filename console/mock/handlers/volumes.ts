@@ -58,7 +58,7 @@ export const change: Handler = ({ world, body }, id = "") => {
 export const remove: Handler = ({ world, query }, id = "") => {
   const row = need(world, "volumes", id);
   if (row["holdsData"] === true && query.get("force") !== "true") {
-    throw new Refusal(409, "holds_data", `Expected volume '${row.name}' to be empty.`);
+    throw new Refusal(409, "holds_data", `Volume '${row.name}' holds data.`);
   }
   world.delete("volumes", row);
   return { status: 204 };

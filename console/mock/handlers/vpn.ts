@@ -119,7 +119,7 @@ function checkPort(world: World, node: Row, port: number): void {
     throw new Refusal(
       409,
       "port_taken",
-      `Expected port ${port} of ${node.name} to be free, but inbound '${taken.name}' has it. ` +
+      `Port ${port} of ${node.name} is in use by inbound '${taken.name}'. ` +
         "Choose another port.",
       { field: "port" },
     );
@@ -134,7 +134,7 @@ function checkSite(site: unknown, query: URLSearchParams): void {
     throw new Refusal(
       409,
       "masquerade_no_tls13",
-      `Expected site '${site}' to speak TLS 1.3, but it does not. ` +
+      `Site '${site}' does not support TLS 1.3. ` +
         "Choose another site, or use force.",
     );
   }

@@ -15,7 +15,7 @@ export const cancelOperation: Handler = ({ world }, id = "") => {
   const row = need(world, "operations", id);
   const status = row["status"] as { state: string };
   if (!["Running", "Pending", "AwaitingCode"].includes(status.state)) {
-    throw new Refusal(409, "ended", "Expected the operation to be running, but it has ended.");
+    throw new Refusal(409, "ended", "The operation has already ended.");
   }
   return ok(
     world.observe("operations", row, {

@@ -147,6 +147,6 @@ export function addShop(world: World): void {
     name: "www.example.org",
     serves: false,
     expiresAt: null,
-    why: "Expected www.example.org to lead to 198.51.100.10, but it leads to 192.0.2.7.",
+    why: "www.example.org resolves to 192.0.2.7, not to 198.51.100.10.",
   });
 }

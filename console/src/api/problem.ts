@@ -50,7 +50,7 @@ export function problemOf(status: number, body: unknown): ApiProblem {
   return new ApiProblem(
     status,
     "unreadable",
-    `Expected an answer of the Covey API, but got HTTP ${status} without a reason. ` +
+    `The answer is not from the Covey API: HTTP ${status} without a reason. ` +
       "Check what stands between this browser and the master.",
   );
 }

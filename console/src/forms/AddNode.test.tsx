@@ -111,7 +111,7 @@ test("a refused decision is told beside its machine", async ({ page, enter, bend
       status: 409,
       problem: {
         code: "not_waiting",
-        detail: "Expected a machine that waits, but it waited too long.",
+        detail: "The machine waited too long.",
       },
       times: 1,
     },

@@ -62,7 +62,11 @@ export function wrongPassword(problem: ApiProblem | undefined): string | undefin
   return problem?.code === "unauthenticated" ? "This is not your current password." : undefined;
 }
 
-/** The problem's text when it is about that field. */
+/** The problem's text when it is about that field. The field's label stands for its API name. */
 export function fieldError(problem: ApiProblem | undefined, field: string): string | undefined {
-  return problem?.field === field ? problem.detail : undefined;
+  if (problem?.field !== field) {
+    return undefined;
+  }
+  const reason = problem.text("reason");
+  return reason === undefined ? problem.detail : `This field ${reason}`;
 }

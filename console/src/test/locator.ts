@@ -101,7 +101,7 @@ export class Locator {
     await until(() => (found = this.all()).length === 1);
     const [element] = found;
     if (element === undefined || found.length > 1) {
-      throw new Error(`Expected one ${this.description}, but found ${summaryOf(found)}`);
+      throw new Error(`Not exactly one ${this.description}: found ${summaryOf(found)}`);
     }
     return element;
   }

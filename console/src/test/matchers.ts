@@ -46,8 +46,8 @@ function onAll<E extends unknown[]>(
     return {
       pass: reached === wanted,
       message: () =>
-        `Expected ${locator.description} ${wanted ? "" : "not "}to match [${expected.join(", ")}]` +
-        `, but found ${summaryOf(locator.all())}`,
+        `${locator.description} must ${wanted ? "" : "not "}match [${expected.join(", ")}]` +
+        `: found ${summaryOf(locator.all())}`,
     };
   };
 }

@@ -27,7 +27,7 @@ download_tiny_packages() {
 unpack_tiny_packages() {
     local package
     download_tiny_packages || { apt-get -qq update && download_tiny_packages; } ||
-        die "Expected apt-get to download the guest's packages, but it failed."
+        die "apt-get could not download the guest's packages."
     mkdir -p packages/usr/{bin,lib} && ln -s usr/bin usr/lib packages
     for package in ./*.deb; do
         dpkg-deb --fsys-tarfile "$package" | tar -x --keep-directory-symlink -C packages
@@ -56,7 +56,7 @@ add_guest_agent() {
     local libraries
     cp packages/usr/sbin/qemu-ga initramfs/bin
     libraries=$(ldd initramfs/bin/qemu-ga)
-    [[ $libraries != *'not found'* ]] || die "Expected all libraries of qemu-ga: $libraries"
+    [[ $libraries != *'not found'* ]] || die "Libraries of qemu-ga are missing: $libraries"
     grep -o '/[^ ]*' <<<"$libraries" | xargs cp -L --parents -t initramfs
 }
 

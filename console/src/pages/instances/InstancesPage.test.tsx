@@ -87,7 +87,7 @@ test("an image and a flavor are got, and an instance is made of them", async ({ 
   await page.getByRole("link", { name: "For instances" }).click();
   await page.getByRole("button", { name: "Remove nginx" }).click();
   await page.getByRole("button", { name: "Delete image" }).click();
-  await expect(dialogOf(page)).toContainText("front has it");
+  await expect(dialogOf(page)).toContainText("in use by front");
   await page.getByRole("button", { name: "Keep it" }).click();
   await page.getByRole("button", { name: "Remove web" }).click();
   await page.getByRole("button", { name: "Delete image" }).click();

@@ -23,7 +23,7 @@ describe("a first password", () => {
     await expect(page.getByText("The passwords do not match.")).toBeVisible();
     await page.getByLabel("New password again").fill("short");
     await page.getByRole("button", { name: "Change password" }).click();
-    await expect(page.getByText("at least 10 characters, but")).toBeVisible();
+    await expect(page.getByText("must have at least 10 characters")).toBeVisible();
     await page.getByLabel("New password", { exact: true }).fill("longer-than-ten");
     await page.getByLabel("New password again").fill("longer-than-ten");
     await page.getByRole("button", { name: "Change password" }).click();

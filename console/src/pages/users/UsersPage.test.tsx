@@ -68,7 +68,7 @@ test("many users are changed at once, and what was refused is told", async ({
       method: "PATCH",
       path: "/v1/clusters/self/users/",
       status: 409,
-      problem: { code: "conflict", detail: "Expected one thing, but it is another." },
+      problem: { code: "conflict", detail: "This is not allowed now." },
       times: 1,
     },
   });

@@ -11,6 +11,7 @@ import dev.covey.cli.command.ClusterCommands;
 import dev.covey.cli.command.CompletionCommand;
 import dev.covey.cli.command.ConfigCommands;
 import dev.covey.cli.command.DomainCommands;
+import dev.covey.cli.command.FieldRefusals;
 import dev.covey.cli.command.FirewallCommands;
 import dev.covey.cli.command.FlavorCommands;
 import dev.covey.cli.command.ImageCommands;
@@ -223,11 +224,12 @@ public final class CliFactory {
         if (parsed.isUsageHelpRequested()) {
             return ExitCode.USAGE.number();
         }
+        CommandSpec command = line.getCommandSpec();
         return switch (e) {
             case CliException exception ->
-                printError(line, String.valueOf(exception.getMessage()).replace('\n', '?'), exception.exit());
+                printError(line, FieldRefusals.message(command, exception).replace('\n', '?'), exception.exit());
             case ProblemException problem ->
-                printError(line, problem.problem().message(), ExitCode.of(problem.problem()));
+                printError(line, FieldRefusals.message(command, problem.problem()), ExitCode.of(problem.problem()));
             default -> printError(line, "Internal error: " + e, ExitCode.FAILED);
         };
     }

@@ -74,7 +74,7 @@ final class AnswersTest {
                 .toList()) {
             CliRunner.Ended ended = CliRunner.run(directory, command);
             assertThat(ended.exit()).as(command.toString()).isEqualTo(exit);
-            assertThat(ended.err()).isEqualTo("covey: Expected better, but no. Do it.\n");
+            assertThat(ended.err()).isEqualTo("covey: That failed. Do it.\n");
             assertThat(ended.out()).isEmpty();
         }
     }
@@ -246,18 +246,18 @@ final class AnswersTest {
 
     @Test
     void anOperationThatIsTriedAgainTellsWhatIsNewAndItsReasonLast() {
-        String before = operation(1, "Failed", List.of("Debian 11", "Expected more."));
+        String before = operation(1, "Failed", List.of("Debian 11", "Too old."));
         answerRetry(
                 before,
                 before,
-                operation(2, "Running", List.of("Debian 11", "Expected more.", "Debian 12")),
-                operation(2, "Failed", List.of("Debian 11", "Expected more.", "Debian 12", "Expected less.")));
+                operation(2, "Running", List.of("Debian 11", "Too old.", "Debian 12")),
+                operation(2, "Failed", List.of("Debian 11", "Too old.", "Debian 12", "Too new.")));
         CliRunner.Ended ended = CliRunner.run(directory, "operation", "retry", "op");
         assertThat(ended.exit()).isEqualTo(1);
         assertThat(ended.err()).isEqualTo("""
                         Check
                           Debian 12
-                        covey: Failed: Expected less. To try again, run 'covey operation retry op'.
+                        covey: Failed: Too new. To try again, run 'covey operation retry op'.
                         """);
     }
 

@@ -54,9 +54,19 @@ final class FakeMaster implements AutoCloseable {
             String body = Json.object()
                     .put("status", status)
                     .put("code", code)
-                    .put("detail", "Expected better, but no. Do it.")
+                    .put("detail", "That failed. Do it.")
                     .toString();
             return new Answer(status, body);
+        }
+
+        static Answer invalid(String field, String reason) {
+            String body = Json.object()
+                    .put("code", "invalid")
+                    .put("detail", field + " " + reason)
+                    .put("field", field)
+                    .put("reason", reason)
+                    .toString();
+            return new Answer(400, body);
         }
     }
 

@@ -155,7 +155,7 @@ final class BenchInstallation {
                 return base;
             }
         }
-        throw new IllegalStateException("Expected twenty free ports in a row.");
+        throw new IllegalStateException("There are no twenty free ports in a row.");
     }
 
     private static boolean free(int from, int to) {

@@ -30,7 +30,7 @@ public final class BenchMain {
         boolean json = words.remove("json") && words.remove("-o");
         BenchReport report = new BenchReport(words.remove("--quick"), json);
         if (!words.stream().allMatch(word -> ALL.contains(word) || word.equals(INSTANCE))) {
-            System.err.println("Expected any of " + ALL + ", --quick, -o json; found " + words);
+            System.err.println("Give any of " + ALL + ", --quick, -o json; not " + words);
 
             System.exit(2);
         }

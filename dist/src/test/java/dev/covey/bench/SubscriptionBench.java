@@ -90,7 +90,7 @@ final class SubscriptionBench {
                 .start();
         String said = new String(wrk.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (said.contains("failed") || said.contains("Non-2xx")) {
-            throw new IllegalStateException("Expected every request to succeed: " + said);
+            throw new IllegalStateException("Some requests failed: " + said);
         }
         return said;
     }
@@ -112,7 +112,7 @@ final class SubscriptionBench {
     private static Matcher match(String said, String pattern) {
         Matcher found = Pattern.compile(pattern).matcher(said);
         if (!found.find()) {
-            throw new IllegalStateException("Expected wrk to say " + pattern + ": " + said);
+            throw new IllegalStateException("wrk did not say " + pattern + ": " + said);
         }
         return found;
     }

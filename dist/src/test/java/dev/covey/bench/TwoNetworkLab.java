@@ -84,7 +84,7 @@ final class TwoNetworkLab implements AutoCloseable {
         long began = System.nanoTime();
         while (!holds.getAsBoolean()) {
             if (System.nanoTime() - began > BOUND.toNanos()) {
-                throw new IllegalStateException("Expected it to be so within " + BOUND);
+                throw new IllegalStateException("The condition did not hold within " + BOUND);
             }
             TaskRunner.pause(Duration.ofMillis(5));
         }

@@ -21,7 +21,7 @@ public record CloudServerSpec(
     }
 
     public CloudServerSpec {
-        FieldChecks.that(setting.runsInCloud(), "cloud", "the id of a cloud", "none");
+        FieldChecks.require(setting.runsInCloud(), "cloud", "is required.");
         FieldChecks.text("image", image, 1, MAX_NAME_LENGTH);
         FieldChecks.text("flavor", flavor, 1, MAX_NAME_LENGTH);
         ports = List.copyOf(ports);

@@ -38,11 +38,10 @@ public record CloudSpec(
             FieldChecks.text("user", user, 1, MAX_LENGTH);
             FieldChecks.text("domain", domain, 0, MAX_LENGTH);
             FieldChecks.text("project", project, 0, MAX_LENGTH);
-            FieldChecks.that(
+            FieldChecks.require(
                     domain.isEmpty() == project.isEmpty(),
                     "project",
-                    "a project with its domain, or neither for an application credential",
-                    project);
+                    "and its domain must be given together. An application credential needs neither.");
         }
     }
 
@@ -54,7 +53,7 @@ public record CloudSpec(
                 "a URL such as https://cloud.example.org:5000/v3",
                 authUrl);
         FieldChecks.text("region", region, 0, MAX_LENGTH);
-        FieldChecks.that(authorities.length() <= MAX_PEM, "caCertificate", "at most 64 KiB", "more");
+        FieldChecks.require(authorities.length() <= MAX_PEM, "caCertificate", "must be at most 64 KiB.");
         FieldChecks.text("network", network, 1, MAX_LENGTH);
         FieldChecks.text("publicNetwork", publicNetwork, 0, MAX_LENGTH);
         FieldChecks.text("dnsZone", dnsZone, 0, MAX_LENGTH);

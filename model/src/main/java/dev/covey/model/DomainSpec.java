@@ -25,7 +25,7 @@ public record DomainSpec(String cluster, Optional<AcmeSettings> acme, Optional<C
      */
     public record Certificate(String chain, SealedSecret key) {
         public Certificate {
-            FieldChecks.that(chain.length() <= MAX_CHAIN, "certificate", "at most 64 KiB", "more");
+            FieldChecks.require(chain.length() <= MAX_CHAIN, "certificate", "must be at most 64 KiB.");
         }
     }
 

@@ -63,29 +63,25 @@ public record ElasticSpec(
 
     public ElasticSpec {
         FieldChecks.range("version", version, 1, Integer.MAX_VALUE);
-        FieldChecks.that(
+        FieldChecks.require(
                 dnsName.isEmpty() || dnsName.matches("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"),
                 "dnsName",
-                "one label, such as shop; for a full domain name, use 'covey cluster domain add'",
-                dnsName);
-        FieldChecks.that(
+                "must be one label, such as shop. For a full domain name, use 'covey cluster domain add'.");
+        FieldChecks.require(
                 bastion.isEmpty() || !member.setting().keypair().isEmpty(),
                 "keypair",
-                "a key pair for logging in to the bastion",
-                "none");
-        FieldChecks.that(
+                "is required to log in to the bastion.");
+        FieldChecks.require(
                 bastion.isEmpty() || !member.setting().network().isEmpty(),
                 "backendNetwork",
-                "a network for the bastion to connect to",
-                "none");
+                "is required for the bastion to connect to.");
         // VPN workers have no load balancer, so only they can omit its ports.
-        FieldChecks.that(
+        FieldChecks.require(
                 vpn.isPresent()
                         || (entrance.port().isPresent() && entrance.inside().isPresent()),
                 "port",
-                "a port",
-                "none");
-        FieldChecks.that(member.ports().isEmpty(), "ports", "none: ports are allocated per instance", "some");
+                "is required.");
+        FieldChecks.require(member.ports().isEmpty(), "ports", "cannot be set: ports are allocated per instance.");
     }
 
     /** Returns whether the instances are cloud servers rather than containers on workers. */
@@ -150,14 +146,13 @@ public record ElasticSpec(
                     "healthPath",
                     "a path such as /health",
                     healthPath);
-            FieldChecks.that(
+            FieldChecks.require(
                     healthPath.isEmpty() || protocol == Protocol.HTTP,
                     "healthPath",
-                    "none with protocol tcp",
-                    healthPath);
+                    "cannot be set with protocol tcp.");
             FieldChecks.port("tlsPort", tlsPort);
-            FieldChecks.that(!port.equals(OptionalInt.of(tlsPort)), "tlsPort", "a port other than " + tlsPort, tlsPort);
-            FieldChecks.that(!onlyTls || protocol == Protocol.HTTP, "onlyTls", "false with protocol tcp", onlyTls);
+            FieldChecks.require(!port.equals(OptionalInt.of(tlsPort)), "tlsPort", "cannot be " + tlsPort + ", which is the cluster's plain port.");
+            FieldChecks.require(!onlyTls || protocol == Protocol.HTTP, "onlyTls", "cannot be used with protocol tcp.");
             FieldChecks.range("drainSeconds", drainSeconds, 0, 3600);
             // Missing in rows that earlier versions wrote.
             clients = Objects.requireNonNullElse(clients, ClientPolicy.DEFAULT);
@@ -202,18 +197,16 @@ public record ElasticSpec(
             rebalance = rebalance == null || rebalance;
             FieldChecks.range("rollout.maxSurge", surge, 0, ScalingPolicy.MAX_MEMBERS);
             FieldChecks.range("rollout.maxUnavailable", unavailable, 0, ScalingPolicy.MAX_MEMBERS);
-            FieldChecks.that(
+            FieldChecks.require(
                     surge > 0 || unavailable > 0,
                     "rollout.maxUnavailable",
-                    "at least 1 when maxSurge is 0",
-                    unavailable);
+                    "must be at least 1 when the maximum surge is 0.");
             FieldChecks.range("rollout.minReady", readySeconds, 0, 3600);
             FieldChecks.range("rollout.canary", canary, 0, ScalingPolicy.MAX_MEMBERS);
-            FieldChecks.that(
+            FieldChecks.require(
                     canary == 0 || mode == Mode.ROLLING,
                     "rollout.canary",
-                    "0 with mode lazy, which replaces no instances",
-                    canary);
+                    "must be 0 with mode lazy, which replaces no instances.");
         }
     }
 }

@@ -15,10 +15,25 @@ public final class FieldChecks {
 
     private FieldChecks() {}
 
-    /** Throws unless the condition holds. */
-    public static void that(boolean holds, String field, String expected, Object found) {
+    /**
+     * Throws unless the condition holds.
+     *
+     * @param reason the rest of a sentence that starts with the field's name, such as "cannot be set in a cloud."
+     */
+    public static void require(boolean holds, String field, String reason) {
         if (!holds) {
-            throw new ProblemException(new Problem.Invalid(field, expected, shown(found)));
+            throw new ProblemException(new Problem.Invalid(field, reason));
+        }
+    }
+
+    /**
+     * Throws "FIELD must be ALLOWED, not 'FOUND'." unless the condition holds.
+     *
+     * @param found the value that was given; use {@link #require} if there is none, or if it may be a secret
+     */
+    public static void that(boolean holds, String field, String allowed, Object found) {
+        if (!holds) {
+            throw new ProblemException(new Problem.Invalid(field, allowed, shown(found)));
         }
     }
 
@@ -35,21 +50,18 @@ public final class FieldChecks {
                 field,
                 "1-" + DisplayNames.MAX_LENGTH + " characters",
                 value);
-        that(
+        require(
                 name.codePoints().allMatch(DisplayNames::isPrintable),
                 field,
-                "printable UTF-8 text, without control characters or direction overrides",
-                value);
-        that(
+                "must be printable UTF-8 text, without control characters or direction overrides.");
+        require(
                 name.codePoints().anyMatch(DisplayNames::isVisible) && name.equals(name.strip()),
                 field,
-                "visible text that neither starts nor ends with a space",
-                value);
-        that(
+                "must be visible text that neither starts nor ends with a space.");
+        require(
                 !name.equals(".") && !name.equals(".."),
                 field,
-                "more than one or two dots, which a URL cannot hold",
-                value);
+                "cannot be '.' or '..', which a URL cannot hold.");
     }
 
     /** Validates that a string has no control characters and a length, in code points. */
@@ -78,7 +90,7 @@ public final class FieldChecks {
 
     /** Validates that a count does not exceed a maximum. */
     public static void maxCount(String field, int count, int most) {
-        that(count <= most, field, "at most " + most + " entries", count);
+        require(count <= most, field, "can have at most " + most + " entries, not " + count + ".");
     }
 
     private static int length(String text) {

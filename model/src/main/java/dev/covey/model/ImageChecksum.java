@@ -43,7 +43,7 @@ public record ImageChecksum(String algorithm, String hex) {
         String found = HexFormat.of().formatHex(filled.digest());
         return found.equals(hex)
                 ? Optional.empty()
-                : Optional.of("Expected the checksum %s, but the image has %s:%s. Nothing was imported."
+                : Optional.of("Checksum mismatch: the image has %2$s:%3$s, not %1$s. Nothing was imported."
                         .formatted(this, algorithm, found));
     }
 

@@ -53,7 +53,7 @@ public record InstanceOptions(
                 .map(VolumeMount::path)
                 .filter(path -> !path.isEmpty())
                 .toList();
-        FieldChecks.that(Set.copyOf(paths).size() == paths.size(), "path", "a path that no other volume uses", paths);
+        FieldChecks.require(Set.copyOf(paths).size() == paths.size(), "path", "is already used by another volume.");
         sshKey = sshKey.isEmpty() ? "" : new KeypairSpec(sshKey).publicKey();
     }
 

@@ -22,7 +22,7 @@ public record JoinStringSpec(
     }
 
     public JoinStringSpec {
-        FieldChecks.that(!roles.isEmpty(), "role", "worker, master or witness", "none");
+        FieldChecks.require(!roles.isEmpty(), "role", "must be worker, master or witness.");
         roles = Set.copyOf(roles);
         FieldChecks.range("uses", uses, 1, 1000);
         FieldChecks.text("cidr", cidr, 0, 64);

@@ -11,10 +11,9 @@ public record KeypairSpec(String publicKey) implements ResourceSpec {
 
     public KeypairSpec {
         FieldChecks.text("publicKey", publicKey, 1, MAX_LENGTH);
-        FieldChecks.that(
+        FieldChecks.require(
                 publicKey.matches("(ssh|ecdsa|sk)-[a-z0-9@.-]+ [A-Za-z0-9+/]{40,}={0,2}( [^\\r\\n]*)?"),
                 "publicKey",
-                "a public key in OpenSSH format, as in a .pub file",
-                publicKey.startsWith("-----") ? "a private key" : publicKey);
+                publicKey.startsWith("-----") ? "is a private key. Use its .pub file." : "must be a public key in OpenSSH format, as in a .pub file.");
     }
 }

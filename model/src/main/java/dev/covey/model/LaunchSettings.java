@@ -49,11 +49,10 @@ public record LaunchSettings(
         FieldChecks.text("cloud", cloud, 0, FieldChecks.MAX_ID);
         FieldChecks.text("backendNetwork", network, cloud.isEmpty() ? 0 : 1, MAX_LENGTH);
         FieldChecks.text("keypair", keypair, 0, MAX_LENGTH);
-        FieldChecks.that(
+        FieldChecks.require(
                 address.isEmpty() || (cloud.isEmpty() && !network.isEmpty()),
                 "address",
-                "empty unless the instance is in a private network on the workers",
-                address);
+                "can be set only for an instance in a private network on the workers.");
     }
 
     /** Returns whether the instance is a cloud server rather than a container on a worker. */

@@ -52,17 +52,15 @@ public record MailSettings(
     public MailSettings {
         FieldChecks.host("server", server);
         FieldChecks.port("port", port);
-        FieldChecks.that(
+        FieldChecks.require(
                 security != Security.NONE || LOOPBACK.matcher(server).matches(),
                 "security",
-                "starttls or tls, unless the server is a loopback address such as 127.0.0.1",
-                "none");
+                "must be starttls or tls, unless the server is a loopback address such as 127.0.0.1.");
         FieldChecks.text("user", user, 0, 255);
-        FieldChecks.that(
+        FieldChecks.require(
                 user.isEmpty() == password.isEmpty(),
                 "password",
-                "set together with a user",
-                user.isEmpty() ? "given" : "missing");
+                "and the user must be given together.");
         address("from", from);
         to = List.copyOf(to);
         FieldChecks.range("to", to.size(), 1, MAX_RECIPIENTS);

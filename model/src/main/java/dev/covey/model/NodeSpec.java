@@ -41,24 +41,22 @@ public record NodeSpec(
     }
 
     public NodeSpec {
-        FieldChecks.that(!roles.isEmpty(), "roles", "at least one of master, worker, witness", "none");
+        FieldChecks.require(!roles.isEmpty(), "roles", "must include at least one of master, worker, witness.");
         roles = Set.copyOf(roles);
-        FieldChecks.that(
+        FieldChecks.require(
                 !roles.contains(NodeRole.OBSERVER) || roles.contains(NodeRole.MASTER),
                 "roles",
-                "master as well if the node is an observer",
-                roles);
+                "must include master if the node is an observer.");
         FieldChecks.text("zone", zone, 0, DisplayNames.MAX_LENGTH);
         links = List.copyOf(links);
-        FieldChecks.that(!links.isEmpty(), "links", "at least one address", "none");
+        FieldChecks.require(!links.isEmpty(), "links", "must include at least one address.");
         FieldChecks.maxCount("links", links.size(), 8);
-        FieldChecks.that(
+        FieldChecks.require(
                 links.stream().map(NodeLink::number).distinct().count() == links.size(),
                 "links",
-                "unique link numbers",
-                links.stream().map(NodeLink::number).toList());
+                "cannot use a link number twice.");
         FieldChecks.host("publicAddress", publicAddress);
-        FieldChecks.that(keyPin.matches("[0-9a-f]{64}"), "keyPin", "64 hexadecimal digits", keyPin.length());
+        FieldChecks.require(keyPin.matches("[0-9a-f]{64}"), "keyPin", "must be 64 hexadecimal digits.");
         FieldChecks.range("coefficientMilli", coefficientMilli, 0, 1_000_000);
         standInSeconds.ifPresent(s -> FieldChecks.range("standInSeconds", s, MIN_STAND_IN, MAX_STAND_IN));
     }

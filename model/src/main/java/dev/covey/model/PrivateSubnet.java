@@ -18,11 +18,10 @@ public record PrivateSubnet(int first, int bits) {
     public PrivateSubnet {
         FieldChecks.range("range", bits, MIN_BITS, MAX_BITS);
         FieldChecks.that(isPrivate(first), "range", "private addresses, such as 10.200.0.0/16", text(first));
-        FieldChecks.that(
+        FieldChecks.require(
                 (first & ((1 << (32 - bits)) - 1)) == 0,
                 "range",
-                "one that begins at %s".formatted(text(first & -(1 << (32 - bits)))),
-                text(first));
+                "must begin at %s, not at %s.".formatted(text(first & -(1 << (32 - bits))), text(first)));
     }
 
     private static boolean isPrivate(int address) {

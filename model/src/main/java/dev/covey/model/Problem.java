@@ -4,8 +4,8 @@ import java.time.Duration;
 
 /**
  * The reason why a request failed, as reported to API clients and CLI users. Exhaustive switches map it to an HTTP
- * response and an exit code; code never matches on the message. The message states what was expected, what was found
- * and what to do.
+ * response and an exit code; code never matches on the message. The message says what is wrong and what to
+ * do.
  */
 public sealed interface Problem {
 
@@ -15,8 +15,20 @@ public sealed interface Problem {
     /** Returns one or two human-readable sentences, which never contain a secret. */
     String message();
 
-    /** A value that is not allowed, whatever the state of the cluster. */
-    record Invalid(String field, String expected, String found) implements Problem {
+    /**
+     * A value that is not allowed, whatever the state of the cluster. The reason does not name the field, so that a
+     * client can put the name of its own option or label in front of it.
+     *
+     * @param field the field's name in the API
+     * @param reason the rest of a sentence that starts with the field's name, such as "is required."
+     */
+    record Invalid(String field, String reason) implements Problem {
+
+        /** Creates the refusal "FIELD must be ALLOWED, not 'FOUND'." */
+        public Invalid(String field, String allowed, String found) {
+            this(field, "must be " + allowed + (found.isEmpty() ? "." : ", not '" + found + "'."));
+        }
+
         @Override
         public String code() {
             return "invalid";
@@ -24,7 +36,7 @@ public sealed interface Problem {
 
         @Override
         public String message() {
-            return "Expected " + field + " to be " + expected + ", but it is '" + found + "'.";
+            return field + " " + reason;
         }
     }
 
@@ -67,7 +79,7 @@ public sealed interface Problem {
 
         @Override
         public String message() {
-            return "Expected %s at revision %d, but it is at %d. Read it again and retry."
+            return "%1$s has changed: it is at revision %3$d, not %2$d. Read it again and retry."
                     .formatted(key, expected, found);
         }
     }

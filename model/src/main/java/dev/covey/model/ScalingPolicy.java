@@ -59,14 +59,13 @@ public record ScalingPolicy(
     public ScalingPolicy {
         FieldChecks.range("minSize", least, 1, MAX_MEMBERS);
         FieldChecks.range("maxSize", most, 1, MAX_MEMBERS);
-        FieldChecks.that(least <= most, "maxSize", "at least minSize, " + least, most);
+        FieldChecks.require(least <= most, "maxSize", "cannot be less than the minimum size, " + least + ".");
         FieldChecks.that(
                 growAbove >= 0.05 && growAbove <= 1, "scaleOutThreshold", "a fraction from 0.05 to 1", growAbove);
-        FieldChecks.that(
+        FieldChecks.require(
                 shrinkBelow >= 0 && shrinkBelow < growAbove,
                 "scaleInThreshold",
-                "a fraction from 0 to less than scaleOutThreshold, " + growAbove,
-                shrinkBelow);
+                "must be a fraction from 0 to less than the scale-out threshold, " + growAbove + ".");
         FieldChecks.range("scaleBy", full, 1, MAX_CAPACITY);
         FieldChecks.that(
                 fixed == 0 || (fixed >= least && fixed <= most),
@@ -79,7 +78,7 @@ public record ScalingPolicy(
                 .toList();
         for (String each : periods) {
             int then = ScalingWindow.parse(each).least();
-            FieldChecks.that(then <= most, "schedules", "no more than maxSize, " + most, then);
+            FieldChecks.require(then <= most, "schedules", "cannot ask for more instances than the maximum size, " + most + ".");
         }
     }
 

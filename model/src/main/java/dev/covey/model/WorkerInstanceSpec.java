@@ -74,7 +74,7 @@ public record WorkerInstanceSpec(
     }
 
     public WorkerInstanceSpec {
-        FieldChecks.that(!setting.runsInCloud(), "cloud", "none for a container", setting.cloud());
+        FieldChecks.require(!setting.runsInCloud(), "cloud", "cannot be set for a container.");
         if (!image.isEmpty() || options.rootVolume().isEmpty()) {
             FieldChecks.id("image", image);
         }
@@ -83,8 +83,8 @@ public record WorkerInstanceSpec(
         }
         command = List.copyOf(command);
         FieldChecks.maxCount("command", command.size(), MAX_ENTRIES);
-        command.forEach(word -> FieldChecks.that(
-                InstanceSpec.isText(word), "command", "arguments of at most 4096 characters without NUL", "another"));
+        command.forEach(word -> FieldChecks.require(
+                InstanceSpec.isText(word), "command", "must have arguments of at most 4096 characters, without NUL."));
         environment = Map.copyOf(environment);
         FieldChecks.maxCount("environment", environment.size(), MAX_ENTRIES);
         for (String name : environment.keySet()) {
@@ -93,11 +93,10 @@ public record WorkerInstanceSpec(
         }
         ports = List.copyOf(ports);
         FieldChecks.maxCount("ports", ports.size(), MAX_PORTS);
-        FieldChecks.that(
+        FieldChecks.require(
                 ports.stream().map(PublishedPort::outside).distinct().count() == ports.size(),
                 "ports",
-                "unique worker ports",
-                "a duplicate");
+                "cannot use a worker port twice.");
     }
 
     @Override

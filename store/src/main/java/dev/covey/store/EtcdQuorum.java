@@ -121,7 +121,7 @@ final class EtcdQuorum implements QuorumMembership {
                 return;
             }
             if (local.members().size() >= MAX_MEMBERS) {
-                throw conflict("quorum_full", "Expected at most " + MAX_MEMBERS + " masters. Remove one first.");
+                throw conflict("quorum_full", "A cluster can have at most " + MAX_MEMBERS + " masters. Remove one first.");
             }
             local.client.addLearner(node).join();
         });
@@ -145,7 +145,7 @@ final class EtcdQuorum implements QuorumMembership {
             if (node.equals(local.node())) {
                 throw conflict(
                         "quorum_unsafe",
-                        "Expected a member other than the leader. Transfer the leadership" + " first.");
+                        "This member is the leader. Transfer the leadership first.");
             }
             if (local.members().containsKey(node)) {
                 requireQuorumWithout(node);
@@ -163,7 +163,7 @@ final class EtcdQuorum implements QuorumMembership {
         if (healthy <= rest.size() / 2) {
             throw conflict(
                     "quorum_unsafe",
-                    "Expected the remaining masters to keep a quorum, but only %d of %d respond. Bring the others back first."
+                    "The remaining masters would have no quorum: only %d of %d respond. Bring the others back first."
                             .formatted(healthy, rest.size()));
         }
     }
@@ -193,7 +193,7 @@ final class EtcdQuorum implements QuorumMembership {
 
     private void handOver(String node) {
         if (entry(node).getLearner() || peers.state(node).status().getWitness()) {
-            throw conflict("not_a_standby", "Expected '" + node + "' to be a voting master.");
+            throw conflict("not_a_standby", "'" + node + "' is not a voting master.");
         }
         requireCaughtUp(node);
         transfer = new CompletableFuture<>();
@@ -205,7 +205,7 @@ final class EtcdQuorum implements QuorumMembership {
                 return leadership.leadershipState().leader().equals(Optional.of(node));
             })) {
                 throw new ProblemException(new Problem.Unavailable(
-                        "Expected '" + node + "' to take over, but it has not. See 'covey masters'.",
+                        "'" + node + "' has not taken over. See 'covey masters'.",
                         Duration.ofSeconds(1)));
             }
         } finally {
@@ -218,7 +218,7 @@ final class EtcdQuorum implements QuorumMembership {
         MemberEntry _ = entry(node);
         if (!eventually(() -> caughtUp(node))) {
             throw conflict(
-                    "not_caught_up", "Expected '" + node + "' to have caught up, but it is lagging or not responding.");
+                    "not_caught_up", "'" + node + "' has not caught up: it is lagging or not responding.");
         }
     }
 
@@ -236,7 +236,7 @@ final class EtcdQuorum implements QuorumMembership {
 
     private MemberEntry entry(String node) {
         return Optional.ofNullable(local.members().get(node))
-                .orElseThrow(() -> conflict("unknown_member", "Expected '" + node + "' to be a member."));
+                .orElseThrow(() -> conflict("unknown_member", "'" + node + "' is not a member."));
     }
 
     private CompletionStage<Void> change(Runnable action) {
@@ -253,12 +253,12 @@ final class EtcdQuorum implements QuorumMembership {
         try {
             local.refresh();
             if (!local.leads()) {
-                throw conflict("not_leader", "Expected this master to be the leader, but it is not.");
+                throw conflict("not_leader", "This master is not the leader.");
             }
             action.run();
         } catch (CompletionException e) {
             throw new ProblemException(new Problem.Unavailable(
-                    "Expected the database to confirm the change, but: "
+                    "The database did not confirm the change: "
                             + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
                     Duration.ofSeconds(1)));
         } finally {

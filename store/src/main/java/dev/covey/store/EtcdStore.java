@@ -126,7 +126,7 @@ public final class EtcdStore implements Store, AutoCloseable {
         if (!damage.isEmpty() && !local.record.knowsPeers() && local.config.mode() == StoreConfig.Mode.ONLY_MASTER) {
             throw new ProblemException(new Problem.Failed(
                     "store_damaged",
-                    "Expected an intact database in %s, but: %s. This is its only copy. Restore the files, or see 'covey backup restore --help'."
+                    "The database in %s is damaged: %s. This is its only copy. Restore the files, or see 'covey backup restore --help'."
                             .formatted(local.config.directory(), damage)));
         }
         try {
@@ -134,7 +134,7 @@ public final class EtcdStore implements Store, AutoCloseable {
         } catch (IOException e) {
             throw new ProblemException(new Problem.Failed(
                     "port_in_use",
-                    "Expected to listen on %s for the other masters, but: %s."
+                    "Cannot listen on %s for the other masters: %s."
                             .formatted(local.config.listen(), e.getMessage())));
         }
         checking.start();

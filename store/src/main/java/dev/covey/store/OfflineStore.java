@@ -85,7 +85,7 @@ public record OfflineStore(Path program, String node) {
         } catch (UncheckedIOException | CompletionException | CorruptValueException e) {
             throw new ProblemException(new Problem.Failed(
                     "store_damaged",
-                    "Expected to read the database in %s, but: %s. Use another master or a backup."
+                    "Cannot read the database in %s: %s. Use another master or a backup."
                             .formatted(directory, e.getMessage())));
         } finally {
             StoreDirectory.deleteTree(copy.root());
@@ -110,7 +110,7 @@ public record OfflineStore(Path program, String node) {
         } catch (IOException | UncheckedIOException | CompletionException e) {
             throw new ProblemException(new Problem.Failed(
                     "store_unusable",
-                    "Expected to write a database to %s, but: %s. Check the disk, then try again."
+                    "Cannot write a database to %s: %s. Check the disk, then try again."
                             .formatted(directory, e.getMessage())));
         } finally {
             StoreDirectory.deleteTree(empty.root());

@@ -75,9 +75,8 @@ final class ReplicaChecker {
                                 + 2
                 ? Optional.of(new Problem.Conflict(
                         "duplicate_member",
-                        "Expected this master to run once, but the original still responds"
-                                + " at its address. To make this copy a separate node, run"
-                                + " 'covey uninstall --yes' here and join again."))
+                        "This master is a copy, and the original still responds at its address. To make"
+                                + " this copy a separate node, run 'covey uninstall --yes' here and join again."))
                 : Optional.empty();
     }
 

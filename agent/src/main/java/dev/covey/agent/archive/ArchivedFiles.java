@@ -66,7 +66,7 @@ record ArchivedFiles(ArchiveRequest.FileSink wanted, ArchiveWorkspace work) {
                 disks.stream().map(disk -> disk.path("name").asString("")).toList();
         if (!names.contains(wanted.getVolume())) {
             throw new IOException(
-                    "Expected one of the backup's volumes %s, but found '%s'.".formatted(names, wanted.getVolume()));
+                    "The backup has no volume '%2$s'. Choose one of %1$s.".formatted(names, wanted.getVolume()));
         }
         return Optional.of(disks.get(names.indexOf(wanted.getVolume())));
     }

@@ -49,7 +49,7 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
                 run("init");
             } else {
                 throw new IOException(
-                        "Expected %s to be empty or a repository, but it has other files.".formatted(directory));
+                        "%s contains other files and is not a repository. Choose an empty directory.".formatted(directory));
             }
             return;
         }

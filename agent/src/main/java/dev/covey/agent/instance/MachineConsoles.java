@@ -91,7 +91,7 @@ public final class MachineConsoles implements NodeTask {
         // The wait lets a displaced viewer give up its place.
         if (!free.tryAcquire(1, TimeUnit.SECONDS)) {
             throw new InstanceException(
-                    "Expected fewer than %d open consoles on the worker. Close one.".formatted(MAX_OPEN));
+                    "The worker already has %d open consoles. Close one.".formatted(MAX_OPEN));
         }
         try (SocketChannel socket = machines.connect(instance, name)) {
             viewer.reply.begun();

@@ -52,7 +52,7 @@ final class LvmThinBackend implements VolumeBackend {
     public void inspect(boolean create) throws IOException {
         if (group.replace("-", "--").length() > MAX_GROUP_LENGTH) {
             throw new IOException(
-                    "Expected a volume group whose name has at most %d characters, where a hyphen counts twice, but found %s."
+                    "The name of volume group %2$s is too long. The limit is %1$d characters, and a hyphen counts twice."
                             .formatted(MAX_GROUP_LENGTH, group));
         }
         LogicalVolume thinPool = Objects.requireNonNull(list("").get(pool));
@@ -63,7 +63,7 @@ final class LvmThinBackend implements VolumeBackend {
         }
         // A guest would write beyond the volume's size, where migrations and replicas don't look.
         if (VolumeSpec.ALIGNMENT % thinPool.extentBytes() != 0) {
-            throw new IOException("Expected volume group %s to have extents of 4 MiB or less, but they have %d KiB."
+            throw new IOException("Volume group %s has extents of %d KiB. Use one with extents of 4 MiB or less."
                     .formatted(group, thinPool.extentBytes() >> 10));
         }
         if (programs.output("lvm", "config", "--typeconfig", "full", "devices/scan_lvs")

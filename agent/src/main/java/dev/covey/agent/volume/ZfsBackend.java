@@ -48,7 +48,7 @@ final class ZfsBackend implements VolumeBackend {
     @Override
     public void inspect(boolean create) throws IOException {
         if (dataset.length() > MAX_DATASET_LENGTH) {
-            throw new IOException("Expected a dataset whose name has at most %d characters, but it has %d."
+            throw new IOException("The dataset's name is too long: it has %2$d characters, and the limit is %1$d."
                     .formatted(MAX_DATASET_LENGTH, dataset.length()));
         }
         if (!property("type", dataset).equals("filesystem")) {

@@ -93,9 +93,8 @@ public final class ApiClient {
         if (!below) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "Expected no --cluster with this command: each cluster keeps its own"
-                            + " administrators, tokens and audit log. Use --server to connect to it"
-                            + " directly.");
+                    "This command does not take --cluster: each cluster keeps its own administrators,"
+                            + " tokens and audit log. Use --server to connect to it directly.");
         }
         return cluster + path.substring(SELF.length());
     }
@@ -297,12 +296,12 @@ public final class ApiClient {
         if (mayBeDone) {
             return new CliException(
                     ExitCode.UNKNOWN,
-                    "Expected %s to answer, but the connection closed: %s. The change may have been applied: check the resource or 'covey operations' before you retry."
+                    "The connection to %s closed before it answered: %s. The change may have been applied: check the resource or 'covey operations' before you retry."
                             .formatted(target.server(), e.getMessage()));
         }
         return new CliException(
                 ExitCode.UNAVAILABLE,
-                "Expected to reach %s, but it failed: %s. Check the address and that the master is running."
+                "Cannot reach %s: %s. Check the address and that the master is running."
                         .formatted(target.server(), e.getMessage()));
     }
 }

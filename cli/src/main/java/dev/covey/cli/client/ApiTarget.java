@@ -31,9 +31,8 @@ public record ApiTarget(String server, String token, Optional<Path> caFile, Opti
         if (!token.matches("[!-~]{0,500}")) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "Expected a token of letters, digits and punctuation, but it has other"
-                            + " characters or is too long. Copy it as 'covey token create' showed"
-                            + " it.");
+                    "The token is too long or has characters other than letters, digits and punctuation."
+                            + " Copy it as 'covey token create' showed it.");
         }
     }
 
@@ -93,8 +92,7 @@ public record ApiTarget(String server, String token, Optional<Path> caFile, Opti
         if (server.length() > 300 || !url.matches() || port(url) > 65_535) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "Expected --server to be an address such as https://10.0.0.1:8443, but it is"
-                            + " '%s'.".formatted(CellFormatter.quoted(server)));
+                    "--server must be an address such as https://10.0.0.1:8443, not '%s'.".formatted(CellFormatter.quoted(server)));
         }
         return url;
     }
@@ -138,14 +136,12 @@ public record ApiTarget(String server, String token, Optional<Path> caFile, Opti
         if (Files.exists(dataDirectory.resolve("node.json"))) {
             return new CliException(
                     ExitCode.UNAVAILABLE,
-                    "Expected a master to talk to, but this node is not a master or is not running."
-                            + " Run the command on a master, or use 'covey login'. 'covey status' and"
-                            + " 'covey doctor' work here.");
+                    "This node is not a master or is not running. Run the command on a master, or use"
+                            + " 'covey login'. 'covey status' and 'covey doctor' work here.");
         }
         return new CliException(
                 ExitCode.UNAVAILABLE,
-                "Expected a master to talk to, but none runs from this data directory and no"
-                        + " context is set. Start one with 'covey up', or give --server and --token, or"
-                        + " use 'covey login'.");
+                "No master runs from this data directory, and no context is set. Start one with 'covey"
+                        + " up', or give --server and --token, or use 'covey login'.");
     }
 }

@@ -107,7 +107,7 @@ final class TlsDialer {
         } catch (IOException | CertificateException e) {
             throw new CliException(
                     ExitCode.FAILED,
-                    "Expected the cluster's certificates in %s, but they cannot be read: %s"
+                    "Cannot read the cluster's certificates in %s: %s"
                             .formatted(caFile, e.getMessage()));
         }
     }

@@ -96,6 +96,7 @@ public final class AccountCommands {
                 @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
                 @Option(names = "--role", paramLabel = "ROLE", required = true, description = "Role: admin or viewer.")
                         String role,
+                @ApiField("expiresAt")
                 @Option(
                                 names = "--expires",
                                 paramLabel = "WHEN",

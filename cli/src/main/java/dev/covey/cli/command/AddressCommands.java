@@ -21,7 +21,7 @@ public final class AddressCommands {
     private static final String BALANCER = "balancer";
     private static final String DNS_ZONE = "dns-zone";
     private static final String NOTHING =
-            "Expected --virtual-ip, --dns-name, --dns-zone or --balancer, but none was given.";
+            "Nothing to set. Give --virtual-ip, --dns-name, --dns-zone or --balancer.";
 
     @Command(name = "show", description = "Shows the stable addresses and their status.")
     void show(@Mixin GlobalOptions options) {
@@ -56,6 +56,7 @@ public final class AddressCommands {
     /** The options of {@code covey address set}. */
     static final class SetOptions {
 
+        @ApiField("address")
         @Option(
                 names = "--virtual-ip",
                 paramLabel = "ADDRESS",
@@ -70,6 +71,7 @@ public final class AddressCommands {
         @Nullable
         String networkInterface;
 
+        @ApiField("name")
         @Option(
                 names = "--dns-name",
                 paramLabel = "NAME",
@@ -77,6 +79,7 @@ public final class AddressCommands {
         @Nullable
         String dnsName;
 
+        @ApiField("server")
         @Option(
                 names = "--dns-server",
                 paramLabel = "HOST[:PORT]",
@@ -84,6 +87,7 @@ public final class AddressCommands {
         @Nullable
         String dnsServer;
 
+        @ApiField({"secret", "keyName", "algorithm"})
         @Option(
                 names = "--tsig-key-file",
                 paramLabel = "FILE",
@@ -91,10 +95,12 @@ public final class AddressCommands {
         @Nullable
         Path keyFile;
 
+        @ApiField("zone")
         @Option(names = "--dns-zone", paramLabel = "NAME", description = "DNS zone for the masters to serve.")
         @Nullable
         String dnsZone;
 
+        @ApiField("port")
         @Option(
                 names = "--dns-port",
                 paramLabel = "PORT",
@@ -118,7 +124,7 @@ public final class AddressCommands {
             if (dnsName != null) {
                 if (dnsServer == null || keyFile == null) {
                     throw new CliException(
-                            ExitCode.USAGE, "Expected --dns-server and --tsig-key-file with --dns-name.");
+                            ExitCode.USAGE, "--dns-name requires --dns-server and --tsig-key-file.");
                 }
                 ObjectNode body = TsigKeyFile.read(keyFile);
                 bodies.put(DNS_NAME, body.put("name", dnsName).put("server", dnsServer));

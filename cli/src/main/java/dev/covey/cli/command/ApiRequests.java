@@ -92,7 +92,7 @@ final class ApiRequests {
     static int milli(String option, BigDecimal number) {
         BigDecimal milli = number.movePointRight(3).setScale(0, RoundingMode.HALF_UP);
         if (milli.signum() < 0 || milli.compareTo(BigDecimal.valueOf(1_000_000)) > 0) {
-            throw usage(option + " to be a number from 0 to 1000", number.toString());
+            throw usage("a number from 0 to 1000, as " + option + " requires", number.toString());
         }
         return milli.intValue();
     }
@@ -142,8 +142,8 @@ final class ApiRequests {
         throw usage("a date such as 2031-01-31, 2031-01-31T12:00:00Z or 30d", text);
     }
 
-    private static CliException usage(String expected, String found) {
+    private static CliException usage(String allowed, String found) {
         return new CliException(
-                ExitCode.USAGE, "Expected %s, but found '%s'.".formatted(expected, CellFormatter.quoted(found)));
+                ExitCode.USAGE, "'%s' is not %s.".formatted(CellFormatter.quoted(found), allowed));
     }
 }

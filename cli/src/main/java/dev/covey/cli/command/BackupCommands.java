@@ -45,6 +45,7 @@ public final class BackupCommands {
                             description = "Destination: a directory on the active master, or" + " s3://BUCKET/PREFIX.")
                     @Nullable
                     String to,
+            @ApiField("everyHours")
             @Option(
                             names = "--every",
                             paramLabel = "TIME",
@@ -73,7 +74,7 @@ public final class BackupCommands {
     static int hours(String every) {
         Duration period = ApiRequests.parseDuration(every);
         if (period.toMinutesPart() != 0 || period.toSecondsPart() != 0) {
-            throw new CliException(ExitCode.USAGE, "Expected an interval of whole hours or days, such as 6h or 1d.");
+            throw new CliException(ExitCode.USAGE, "The interval must be whole hours or days, such as 6h or 1d.");
         }
         return Math.clamp(period.toHours(), 0, Integer.MAX_VALUE);
     }

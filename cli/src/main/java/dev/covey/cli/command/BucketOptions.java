@@ -25,6 +25,7 @@ public final class BucketOptions {
     @Nullable
     String accessKey;
 
+    @ApiField("secretKey")
     @Option(
             names = "--secret-key-file",
             paramLabel = "FILE",

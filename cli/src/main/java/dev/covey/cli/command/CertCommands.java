@@ -69,7 +69,7 @@ public final class CertCommands {
         }
         if (!acme.agree) {
             throw new CliException(
-                    ExitCode.USAGE, "Expected --agree: the ACME server requires you to accept its terms.");
+                    ExitCode.USAGE, "The ACME server requires you to accept its terms. Add --agree to accept them.");
         }
         ObjectNode body = ApiRequests.body("directory", acme.directory, "email", acme.email);
         JsonNode cluster = options.client()
@@ -114,7 +114,7 @@ public final class CertCommands {
         int chosen = (node == null ? 0 : 1) + (all ? 1 : 0) + (authority ? 1 : 0);
         if (chosen != 1) {
             throw new CliException(
-                    ExitCode.USAGE, "Expected one of NODE, --all and --ca, but found %d of them.".formatted(chosen));
+                    ExitCode.USAGE, "Give exactly one of NODE, --all and --ca, not %d of them.".formatted(chosen));
         }
         ObjectNode body = ApiRequests.body("what", authority ? "authority" : "nodes", "node", node);
         JsonNode started =

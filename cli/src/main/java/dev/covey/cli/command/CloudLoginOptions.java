@@ -43,6 +43,7 @@ final class CloudLoginOptions {
     @Nullable
     String domain;
 
+    @ApiField("secret")
     @Option(
             names = "--secret-file",
             paramLabel = "FILE",
@@ -51,6 +52,7 @@ final class CloudLoginOptions {
     @Nullable
     Path secret;
 
+    @ApiField("caCertificate")
     @Option(
             names = "--ca-cert",
             paramLabel = "FILE",
@@ -93,6 +95,6 @@ final class CloudLoginOptions {
     private static String need(Optional<String> value, String option) {
         return value.orElseThrow(() -> new CliException(
                 ExitCode.USAGE,
-                "Expected %s, or the variables of the cloud's openrc file, but there is neither.".formatted(option)));
+                "%s is required unless the variables of the cloud's openrc file are set.".formatted(option)));
     }
 }

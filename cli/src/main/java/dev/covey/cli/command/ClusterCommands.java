@@ -111,6 +111,7 @@ public final class ClusterCommands {
                     String image,
             @Option(names = "--lazy", description = "Keep existing instances; only new ones use the new image.")
                     boolean lazy,
+            @ApiField("rollout.canary")
             @Option(
                             names = "--canary",
                             paramLabel = "N",
@@ -137,7 +138,7 @@ public final class ClusterCommands {
                     String size) {
         if (!size.matches("[1-9][0-9]{0,2}|auto")) {
             throw new CliException(
-                    ExitCode.USAGE, "Expected a number or auto, but found '%s'.".formatted(CellFormatter.quoted(size)));
+                    ExitCode.USAGE, "The size must be a number or auto, not '%s'.".formatted(CellFormatter.quoted(size)));
         }
         int fixed = size.equals("auto") ? 0 : Integer.parseInt(size);
         ApiClient client = options.client();
@@ -193,7 +194,7 @@ public final class ClusterCommands {
         if (!text.matches("[0-9]{1,5}:[0-9]{1,9}(\\.[0-9]{1,6})?")) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "Expected --load to be like 10:2.5, but found '%s'.".formatted(CellFormatter.quoted(text)));
+                    "--load must look like 10:2.5, not '%s'.".formatted(CellFormatter.quoted(text)));
         }
         int colon = text.indexOf(':');
         return Json.object()
@@ -267,6 +268,7 @@ public final class ClusterCommands {
                     String profileTitle,
             @Option(names = "--support-url", paramLabel = "URL", description = "Support URL shown to users.") @Nullable
                     String supportUrl,
+            @ApiField("electionTimeoutMillis")
             @Option(
                             names = "--election-timeout",
                             paramLabel = "TIME",
@@ -274,6 +276,7 @@ public final class ClusterCommands {
                                     + " takes over, up to 30s. Defaults to 2s.")
                     @Nullable
                     String electionTimeout,
+            @ApiField("nodeTimeoutMillis")
             @Option(
                             names = "--node-timeout",
                             paramLabel = "TIME",

@@ -21,6 +21,7 @@ final class ClusterLinkOptions {
                     "URLs of the cluster's masters, such as https://203.0.113.5:8443. They are" + " tried in order.")
     List<String> addresses = List.of();
 
+    @ApiField("link.caDigest")
     @Option(
             names = "--ca-digest",
             paramLabel = "sha256:…",
@@ -28,6 +29,7 @@ final class ClusterLinkOptions {
             description = "The caDigest that 'covey cluster show' prints on that cluster.")
     String caDigest = "";
 
+    @ApiField("link.token")
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
@@ -49,11 +51,9 @@ final class ClusterLinkOptions {
         String secret = SecretSource.read(token, VARIABLE)
                 .orElseThrow(() -> new CliException(
                         ExitCode.USAGE,
-                        "Expected a token of the other cluster in"
-                                + " --token-file or "
+                        "Give a token of the other cluster in --token-file or "
                                 + VARIABLE
-                                + ". Create one there with 'covey token"
-                                + " create'."));
+                                + ". Create one there with 'covey token create'."));
         ObjectNode body = ApiRequests.body("name", name);
         ObjectNode link = body.putObject("link");
         link.put("address", addresses.getFirst());

@@ -30,7 +30,7 @@ public final class CompletionCommand implements Runnable {
     @Override
     public void run() {
         if (!SHELLS.contains(shell)) {
-            throw new CliException(ExitCode.USAGE, "Expected bash, zsh or fish, but found '" + shell + "'.");
+            throw new CliException(ExitCode.USAGE, "Unknown shell '" + shell + "'. Choose bash, zsh or fish.");
         }
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         String file = "completion." + shell;

@@ -65,7 +65,7 @@ public final class ConfigCommands {
         }
         System.out.writeBytes(ConfigFileClient.content(file));
         if (System.out.checkError()) {
-            throw new CliException(ExitCode.FAILED, "Expected to write the file to standard output, but that failed.");
+            throw new CliException(ExitCode.FAILED, "Cannot write the file to standard output.");
         }
     }
 
@@ -113,7 +113,7 @@ public final class ConfigCommands {
         try {
             report(options, file, new ConfigFileTools(file, options.output()).edit() ? "Saved" : "No changes to");
         } catch (IOException e) {
-            throw new CliException(ExitCode.FAILED, "Expected to edit a temporary copy, but: " + e.getMessage());
+            throw new CliException(ExitCode.FAILED, "Cannot edit a temporary copy: " + e.getMessage());
         }
     }
 
@@ -162,7 +162,7 @@ public final class ConfigCommands {
                 output.lines(diff.replaceAll("[\\p{Cc}&&[^\t\n]]", "?").lines().toList());
             }
         } catch (IOException e) {
-            throw new CliException(ExitCode.FAILED, "Expected to run 'diff', but: " + e.getMessage());
+            throw new CliException(ExitCode.FAILED, "Cannot run 'diff': " + e.getMessage());
         }
     }
 

@@ -76,7 +76,7 @@ record ConfigFileClient(ApiClient client, String path) {
         } catch (IOException e) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "Expected '%s' to be a readable file.".formatted(CellFormatter.quoted(file.toString())));
+                    "Cannot read the file '%s'.".formatted(CellFormatter.quoted(file.toString())));
         }
     }
 }

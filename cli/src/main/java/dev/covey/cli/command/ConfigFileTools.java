@@ -74,7 +74,7 @@ record ConfigFileTools(ConfigFileClient file, OutputPrinter output) {
                 .findFirst()
                 .or(() -> UserTerminal.find().map(_ -> "vi"))
                 .orElseThrow(() -> new CliException(
-                        ExitCode.USAGE, "Expected a terminal or $EDITOR. In a script, use 'covey" + " config put'."));
+                        ExitCode.USAGE, "Editing requires a terminal or $EDITOR. In a script, use 'covey config put'."));
     }
 
     private static String runEditor(String editor, Path copy) throws IOException, InterruptedException {
@@ -85,7 +85,7 @@ record ConfigFileTools(ConfigFileClient file, OutputPrinter output) {
         if (exit != 0) {
             throw new CliException(
                     ExitCode.FAILED,
-                    "Expected the editor to succeed, but it exited with %d. Nothing was saved.".formatted(exit));
+                    "The editor exited with status %d. Nothing was saved.".formatted(exit));
         }
         return ConfigFileClient.encode(copy);
     }

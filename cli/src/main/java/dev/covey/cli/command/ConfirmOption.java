@@ -19,7 +19,7 @@ final class ConfirmOption {
             return;
         }
         Console console = UserTerminal.find()
-                .orElseThrow(() -> new CliException(ExitCode.USAGE, "Expected --yes to confirm this: " + what + "."));
+                .orElseThrow(() -> new CliException(ExitCode.USAGE, "Add --yes to confirm this: " + what + "."));
         String answer = console.readLine("%s? [y/N] ", what);
         if (answer == null || !answer.strip().equalsIgnoreCase("y")) {
             throw new CliException(ExitCode.FAILED, "Nothing was done.");

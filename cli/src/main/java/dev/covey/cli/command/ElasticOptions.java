@@ -14,14 +14,17 @@ final class ElasticOptions {
     @Nullable
     String flavor;
 
+    @ApiField("minSize")
     @Option(names = "--min", paramLabel = "N", description = "Minimum number of instances. Defaults to 1.")
     @Nullable
     Integer least;
 
+    @ApiField("maxSize")
     @Option(names = "--max", paramLabel = "N", description = "Maximum number of instances. Defaults to --min.")
     @Nullable
     Integer most;
 
+    @ApiField("scaleOutThreshold")
     @Option(
             names = "--scale-out",
             paramLabel = "SHARE",
@@ -29,6 +32,7 @@ final class ElasticOptions {
     @Nullable
     Double growAbove;
 
+    @ApiField("scaleInThreshold")
     @Option(
             names = "--scale-in",
             paramLabel = "SHARE",
@@ -44,6 +48,7 @@ final class ElasticOptions {
     @Nullable
     String scaleBy;
 
+    @ApiField("schedules")
     @Option(
             names = "--schedule",
             paramLabel = "PERIOD",
@@ -85,6 +90,7 @@ final class ElasticOptions {
     @Nullable
     Boolean onlyTls;
 
+    @ApiField("drainSeconds")
     @Option(
             names = "--drain",
             paramLabel = "SECONDS",
@@ -92,6 +98,7 @@ final class ElasticOptions {
     @Nullable
     Integer drainSeconds;
 
+    @ApiField("requestTimeoutSeconds")
     @Option(
             names = "--request-timeout",
             paramLabel = "SECONDS",
@@ -99,6 +106,7 @@ final class ElasticOptions {
     @Nullable
     Integer requestTimeoutSeconds;
 
+    @ApiField("maxConnectionsPerClient")
     @Option(
             names = "--max-client-connections",
             paramLabel = "N",
@@ -106,6 +114,7 @@ final class ElasticOptions {
     @Nullable
     Integer maxConnectionsPerClient;
 
+    @ApiField("trustedProxies")
     @Option(
             names = "--trusted-proxy",
             paramLabel = "CIDR",
@@ -120,6 +129,7 @@ final class ElasticOptions {
     @Nullable
     String dnsName;
 
+    @ApiField("createBastion")
     @Option(names = "--bastion", negatable = true, description = "Create an SSH bastion for --network.")
     @Nullable
     Boolean bastion;
@@ -156,10 +166,12 @@ final class ElasticOptions {
     @Mixin
     LaunchOptions given = new LaunchOptions();
 
+    @ApiField("environment")
     @Option(names = "--env", paramLabel = "NAME=VALUE", description = "Environment variable for each instance.")
     @Nullable
     Map<String, String> environment;
 
+    @ApiField("rollout.maxSurge")
     @Option(
             names = "--surge",
             paramLabel = "N",
@@ -167,6 +179,7 @@ final class ElasticOptions {
     @Nullable
     Integer surge;
 
+    @ApiField("rollout.maxUnavailable")
     @Option(
             names = "--max-unavailable",
             paramLabel = "N",
@@ -181,6 +194,7 @@ final class ElasticOptions {
     @Nullable
     Boolean rebalance;
 
+    @ApiField("rollout.minReady")
     @Option(
             names = "--min-ready",
             paramLabel = "SECONDS",

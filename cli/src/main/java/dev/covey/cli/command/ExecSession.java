@@ -41,7 +41,7 @@ final class ExecSession {
         } catch (IOException e) {
             throw new CliException(
                     ExitCode.FAILED,
-                    "Expected to control the terminal, but it failed: %s. Run the command in a pipe."
+                    "Cannot control the terminal: %s. Run the command in a pipe."
                             .formatted(e.getMessage()));
         }
     }

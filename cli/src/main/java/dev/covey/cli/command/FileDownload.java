@@ -22,7 +22,7 @@ final class FileDownload {
             return;
         }
         if (Files.exists(file)) {
-            throw new CliException(ExitCode.USAGE, "Expected '%s' to be a new file, but it exists.".formatted(file));
+            throw new CliException(ExitCode.USAGE, "'%s' already exists. Choose another file name.".formatted(file));
         }
         try {
             Path partial = Files.createTempFile(file.toAbsolutePath().resolveSibling("."), ".covey", ".part");

@@ -146,12 +146,14 @@ public final class FirewallCommands {
     @Command(name = "test", description = "Shows which rule decides a connection. Sends no packet.")
     void test(
             @Mixin GlobalOptions options,
+            @ApiField("source")
             @Option(
                             names = "--from",
                             required = true,
                             paramLabel = "HOST",
                             description = "IP address, node or instance:NAME.")
                     String from,
+            @ApiField("destination")
             @Option(
                             names = "--to",
                             required = true,

@@ -34,14 +34,17 @@ public final class FlavorCommands {
     void create(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
+            @ApiField("cpuMillis")
             @Option(
                             names = "--cpu",
                             paramLabel = "N",
                             defaultValue = "1",
                             description = "Number of CPUs, such as 2 or 0.5. Defaults to 1.")
                     BigDecimal cpu,
+            @ApiField("memoryBytes")
             @Option(names = "--memory", required = true, paramLabel = "SIZE", description = "Memory, such as 512MiB.")
                     String memory,
+            @ApiField("diskBytes")
             @Option(names = "--disk", paramLabel = "SIZE", description = "Disk space to reserve, such as 10GB.")
                     @Nullable
                     String disk) {

@@ -62,7 +62,7 @@ public final class ImageCommands {
             @Option(
                             names = "--checksum",
                             paramLabel = "SUM",
-                            description = "Expected checksum, as sha256:HEX or sha512:HEX. Required for" + " a URL.")
+                            description = "Checksum to verify, as sha256:HEX or sha512:HEX. Required for a URL.")
                     @Nullable
                     String checksum) {
         if (!source.matches("(?s)[A-Za-z][A-Za-z0-9+.-]*://.*")) {
@@ -72,8 +72,8 @@ public final class ImageCommands {
         if (checksum == null) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "Expected --checksum with a URL. Copy it from the publisher's SHA256SUMS or"
-                            + " SHA512SUMS, as sha256:HEX or sha512:HEX.");
+                    "A URL requires --checksum. Copy it from the publisher's SHA256SUMS or SHA512SUMS, as"
+                            + " sha256:HEX or sha512:HEX.");
         }
         ObjectNode body = ApiRequests.body("name", name, "url", source, "checksum", checksum);
         JsonNode started =

@@ -22,6 +22,7 @@ public final class InboundCommands {
 
     /** The option that opens private networks to an inbound's users. */
     static final class AllowList {
+        @ApiField("allowedNetworks")
         @Option(
                 names = "--allow-network",
                 paramLabel = "CIDR",

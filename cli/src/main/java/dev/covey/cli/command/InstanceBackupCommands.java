@@ -49,7 +49,7 @@ public final class InstanceBackupCommands {
                         ExitCode.USAGE,
                         names.isEmpty()
                                 ? "There is no repository. Add one with 'covey backup repository" + " add'."
-                                : "Expected --repository with one of %s.".formatted(String.join(", ", names)));
+                                : "Choose a repository with --repository: %s.".formatted(String.join(", ", names)));
             }
             return ApiRequests.of(RepositoryCommands.ALL, names.getFirst());
         }

@@ -282,6 +282,7 @@ public final class InstanceCommands {
                             description = "The target. Defaults to the scheduler's choice.")
                     @Nullable
                     String node,
+            @ApiField("maxBytesPerSecond")
             @Option(
                             names = "--max-rate",
                             paramLabel = "SIZE",

@@ -51,7 +51,7 @@ public final class InstanceConsoleCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw new CliException(
                     ExitCode.FAILED,
-                    "Expected to control the terminal, but it failed: %s. Run the command in a pipe."
+                    "Cannot control the terminal: %s. Run the command in a pipe."
                             .formatted(e.getMessage()));
         } finally {
             System.err.println();

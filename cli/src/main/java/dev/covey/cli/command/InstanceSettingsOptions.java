@@ -27,6 +27,7 @@ final class InstanceSettingsOptions {
     @Nullable
     String flavor;
 
+    @ApiField("cpuMillis")
     @Option(
             names = "--cpu",
             paramLabel = "N",
@@ -34,6 +35,7 @@ final class InstanceSettingsOptions {
     @Nullable
     BigDecimal cpu;
 
+    @ApiField("memoryBytes")
     @Option(
             names = "--memory",
             paramLabel = "SIZE",
@@ -41,6 +43,7 @@ final class InstanceSettingsOptions {
     @Nullable
     String memory;
 
+    @ApiField("diskBytes")
     @Option(
             names = "--disk",
             paramLabel = "SIZE",
@@ -48,6 +51,7 @@ final class InstanceSettingsOptions {
     @Nullable
     String disk;
 
+    @ApiField({"ports", "ports.inside", "ports.outside"})
     @Option(
             names = "--port",
             paramLabel = "OUT:IN",
@@ -55,6 +59,7 @@ final class InstanceSettingsOptions {
     @Nullable
     List<String> ports;
 
+    @ApiField("environment")
     @Option(names = "--env", paramLabel = "NAME=VALUE", description = "Set an environment variable of a container.")
     @Nullable
     Map<String, String> environment;
@@ -83,6 +88,7 @@ final class InstanceSettingsOptions {
     @Nullable
     String restartPolicy;
 
+    @ApiField("shutdownSeconds")
     @Option(
             names = "--shutdown-timeout",
             paramLabel = "DURATION",
@@ -98,6 +104,7 @@ final class InstanceSettingsOptions {
     @Nullable
     Integer bootOrder;
 
+    @ApiField("bootDelaySeconds")
     @Option(
             names = "--boot-delay",
             paramLabel = "DURATION",
@@ -119,6 +126,7 @@ final class InstanceSettingsOptions {
     @Nullable
     String cpuModel;
 
+    @ApiField("bridges")
     @Option(
             names = "--bridge",
             paramLabel = "BRIDGE",
@@ -181,7 +189,7 @@ final class InstanceSettingsOptions {
         if (key.contains("PRIVATE KEY")) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "Expected --ssh-key to be a public key, but it is a private one. Use its .pub" + " file.");
+                    "--ssh-key is a private key. Use its .pub file.");
         }
         return key;
     }
@@ -190,7 +198,7 @@ final class InstanceSettingsOptions {
         if (!text.matches("[0-9]{1,5}:[0-9]{1,5}")) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "Expected --port to be like 8080:80, but found '%s'.".formatted(CellFormatter.quoted(text)));
+                    "--port must look like 8080:80, not '%s'.".formatted(CellFormatter.quoted(text)));
         }
         int colon = text.indexOf(':');
         return Json.object()

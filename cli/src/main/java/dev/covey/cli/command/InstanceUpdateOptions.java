@@ -28,6 +28,7 @@ final class InstanceUpdateOptions {
     @Option(names = "--unset-env", paramLabel = "NAME", description = "Remove an environment variable.")
     List<String> unset = new ArrayList<>();
 
+    @ApiField("labels")
     @Option(names = "--label", paramLabel = "KEY=VALUE", description = "Set a label; an empty value removes it.")
     Map<String, String> labels = new TreeMap<>();
 

@@ -23,6 +23,7 @@ final class JoinCommands {
                         "Role of the new node: worker (default), master, master,worker, witness or" + " observer.")
         String role = "worker";
 
+        @ApiField("ttlSeconds")
         @Option(
                 names = "--ttl",
                 paramLabel = "DURATION",

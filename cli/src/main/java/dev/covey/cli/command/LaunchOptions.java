@@ -9,6 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** The launch options that instances and elastic clusters share, such as network and keypair. */
 final class LaunchOptions {
 
+    @ApiField("backendNetwork")
     @Option(
             names = "--network",
             paramLabel = "NETWORK",
@@ -27,6 +28,7 @@ final class LaunchOptions {
     @Nullable
     Path userData;
 
+    @ApiField("capabilities")
     @Option(
             names = "--cap-add",
             paramLabel = "CAPABILITY",

@@ -18,7 +18,7 @@ final class LoginCommands {
 
     static void login(GlobalOptions options, @Nullable Path authorities) {
         if (options.server == null || options.token == null) {
-            throw new CliException(ExitCode.USAGE, "Expected --server URL and --token T (or COVEY_TOKEN).");
+            throw new CliException(ExitCode.USAGE, "Logging in requires --server URL and --token T (or COVEY_TOKEN).");
         }
         try {
             String server = ApiTarget.base(options.server);
@@ -27,7 +27,7 @@ final class LoginCommands {
             LoginContexts.ofUser().save(target);
             options.output().done(Json.object().put("server", server), "Logged in to " + server + ".");
         } catch (IOException e) {
-            throw new CliException(ExitCode.FAILED, "Expected to save the login, but: " + e.getMessage());
+            throw new CliException(ExitCode.FAILED, "Cannot save the login: " + e.getMessage());
         }
     }
 
@@ -36,7 +36,7 @@ final class LoginCommands {
             LoginContexts.ofUser().clear();
             options.output().deleted("context", "Forgotten.");
         } catch (IOException e) {
-            throw new CliException(ExitCode.FAILED, "Expected to delete the saved login, but: " + e.getMessage());
+            throw new CliException(ExitCode.FAILED, "Cannot delete the saved login: " + e.getMessage());
         }
     }
 }

@@ -130,12 +130,14 @@ public final class NodeCommands {
                             description = "Public address that users and other nodes connect to.")
                     @Nullable
                     String publicAddress,
+            @ApiField("coefficientMilli")
             @Option(
                             names = "--coefficient",
                             paramLabel = "N",
                             description = "Traffic multiplier: 1 counts traffic once, 2 twice, 0 not at" + " all.")
                     @Nullable
                     BigDecimal coefficient,
+            @ApiField("standInSeconds")
             @Option(
                             names = "--stand-in",
                             paramLabel = "DURATION",
@@ -143,6 +145,7 @@ public final class NodeCommands {
                                     + " such as 10m. 0s turns it off.")
                     @Nullable
                     String standIn,
+            @ApiField("labels")
             @Option(names = "--label", paramLabel = "K=V", description = "Label to set; repeatable. K= removes it.")
                     @Nullable
                     Map<String, String> labels) {

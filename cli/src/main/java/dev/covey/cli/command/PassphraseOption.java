@@ -36,7 +36,7 @@ public final class PassphraseOption {
     private static String asked() {
         Console console = UserTerminal.find()
                 .orElseThrow(() -> new CliException(
-                        ExitCode.USAGE, "Expected --passphrase-file or " + VARIABLE + ", but there is neither."));
+                        ExitCode.USAGE, "A passphrase is required. Give --passphrase-file or set " + VARIABLE + "."));
         char[] typed = console.readPassword("Backup passphrase: ");
         return typed == null ? "" : new String(typed);
     }

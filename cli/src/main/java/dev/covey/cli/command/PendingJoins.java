@@ -49,10 +49,10 @@ final class PendingJoins {
         if (named.size() != 1) {
             throw new CliException(
                     named.isEmpty() ? ExitCode.NOT_FOUND : ExitCode.CONFLICT,
-                    "Expected one pending join request to match '%s', but %s. Find its ID with 'covey join-info --pending'."
+                    "Cannot tell which pending join request '%s' means: %s. Find its ID with 'covey join-info --pending'."
                             .formatted(
                                     CellFormatter.quoted(machine),
-                                    named.isEmpty() ? "none does" : named.size() + " do"));
+                                    named.isEmpty() ? "none matches" : named.size() + " match"));
         }
         JsonNode request = named.getFirst();
         String path = ApiRequests.of(JoinCommands.ALL, CellFormatter.text(request.path("joinString")));

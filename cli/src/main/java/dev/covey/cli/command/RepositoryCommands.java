@@ -135,12 +135,14 @@ public final class RepositoryCommands {
             @Mixin GlobalOptions options,
             @Mixin Retention keep,
             @Parameters(paramLabel = "REPOSITORY", description = NAME) String name,
+            @ApiField("everyHours")
             @Option(
                             names = "--every",
                             paramLabel = "TIME",
                             description = "Interval, such as 6h or 1d; 0h disables scheduled backups.")
                     @Nullable
                     String every,
+            @ApiField("verifyEveryHours")
             @Option(
                             names = "--verify-every",
                             paramLabel = "TIME",

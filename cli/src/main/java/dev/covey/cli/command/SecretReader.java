@@ -23,14 +23,14 @@ final class SecretReader {
         } catch (IOException e) {
             // treated as empty input
         }
-        throw new CliException(ExitCode.USAGE, "Expected a password on standard input, but there is none.");
+        throw new CliException(ExitCode.USAGE, "There is no password on standard input.");
     }
 
     /** Reads a whole stream and strips trailing whitespace. */
     static String text(InputStream in) throws IOException {
         byte[] content = in.readNBytes(LONGEST + 1);
         if (content.length > LONGEST) {
-            throw new CliException(ExitCode.USAGE, "Expected a secret of at most 64 KiB, but there is more.");
+            throw new CliException(ExitCode.USAGE, "The secret is larger than 64 KiB.");
         }
         return new String(content, StandardCharsets.UTF_8).stripTrailing();
     }

@@ -35,6 +35,6 @@ final class SecretSource {
             // reported below, like an empty file
         }
         throw new CliException(
-                ExitCode.USAGE, "Expected a secret in the first line of '%s', but there is none.".formatted(file));
+                ExitCode.USAGE, "There is no secret in the first line of '%s'.".formatted(file));
     }
 }

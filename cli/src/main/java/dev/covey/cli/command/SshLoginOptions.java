@@ -49,14 +49,14 @@ final class SshLoginOptions {
         }
         throw new CliException(
                 ExitCode.USAGE,
-                "Expected a file with a private key in OpenSSH or PEM form, but '%s' cannot be read or".formatted(file)
+                "The key must be a private key in OpenSSH or PEM form. '%s' cannot be read or".formatted(file)
                         + " holds something else.");
     }
 
     private static String asked(String target) {
         Console console = UserTerminal.find()
                 .orElseThrow(() -> new CliException(
-                        ExitCode.USAGE, "Expected --key FILE or --password-stdin to log in" + " with."));
+                        ExitCode.USAGE, "Give --key FILE or --password-stdin to log in with."));
         char[] typed = console.readPassword("Password for %s: ", target);
         return typed == null ? "" : new String(typed);
     }

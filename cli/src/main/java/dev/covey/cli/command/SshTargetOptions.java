@@ -29,11 +29,12 @@ final class SshTargetOptions {
     @Mixin
     SshLoginOptions login = new SshLoginOptions();
 
+    @ApiField("server.hostKey")
     @Option(
             names = "--host-key",
             paramLabel = "SHA256:…",
-            description = "Expected SSH host key fingerprint. Without it, you must confirm an unknown key"
-                    + " in a terminal.")
+            description = "Fingerprint of the server's SSH host key. Without it, you must confirm an unknown key in a"
+                    + " terminal.")
     @Nullable
     String hostKey;
 
@@ -42,7 +43,7 @@ final class SshTargetOptions {
         if (!matcher.matches()) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "Expected [USER@]HOST[:PORT], but found '%s'.".formatted(CellFormatter.quoted(target)));
+                    "'%s' is not of the form [USER@]HOST[:PORT].".formatted(CellFormatter.quoted(target)));
         }
         String port = matcher.group(3);
         ObjectNode server = ApiRequests.body(
@@ -90,7 +91,7 @@ final class SshTargetOptions {
         }
         throw new CliException(
                 ExitCode.CONFLICT,
-                "Expected the host key of %s to be known, but it is not; the server shows %s.".formatted(target, key)
+                "The host key of %s is not known yet; the server shows %s.".formatted(target, key)
                         + " Compare it with the server's own ('ssh-keygen -lf"
                         + " /etc/ssh/ssh_host_ed25519_key.pub' there), then add --host-key "
                         + key);

@@ -31,6 +31,6 @@ final class TextFile {
         }
         throw new CliException(
                 ExitCode.USAGE,
-                "Expected '%s' to be a readable text file of at most 256 KiB, but it is not.".formatted(file));
+                "Cannot read '%s'. It must be a text file of at most 256 KiB.".formatted(file));
     }
 }

@@ -29,7 +29,7 @@ final class TsigKeyFile {
                     "secret", find(SECRET, text, file));
         } catch (IOException e) {
             throw new CliException(
-                    ExitCode.FAILED, "Expected to read %s, but it is missing or not readable.".formatted(file));
+                    ExitCode.FAILED, "%s is missing or not readable.".formatted(file));
         }
     }
 
@@ -38,7 +38,7 @@ final class TsigKeyFile {
         if (!found.find()) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "Expected a key as 'tsig-keygen covey' writes it in %s, but there is none.".formatted(file));
+                    "%s contains no TSIG key. Create one with 'tsig-keygen covey'.".formatted(file));
         }
         return found.group(1);
     }

@@ -31,6 +31,7 @@ public final class UpgradeCommands implements Runnable {
     @Mixin
     OperationFollower follower = new OperationFollower();
 
+    @ApiField("source")
     @Option(
             names = "--from",
             paramLabel = "SOURCE",
@@ -39,6 +40,7 @@ public final class UpgradeCommands implements Runnable {
     @Nullable
     String source;
 
+    @ApiField("version")
     @Option(
             names = "--to",
             paramLabel = "VERSION",
@@ -153,7 +155,7 @@ public final class UpgradeCommands implements Runnable {
         if (!next.path("waitingFor").isEmpty()) {
             throw new CliException(
                     ExitCode.CONFLICT,
-                    "Expected all nodes to be upgraded first. Upgrade or remove: %s."
+                    "Not all nodes are upgraded yet. Upgrade or remove: %s."
                             .formatted(join(next.path("waitingFor"), ", ")));
         }
         if (!next.isMissingNode()) {

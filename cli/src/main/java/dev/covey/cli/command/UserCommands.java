@@ -56,15 +56,18 @@ public final class UserCommands {
     void create(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
+            @ApiField("dataLimitBytes")
             @Option(
                             names = "--limit",
                             paramLabel = "SIZE",
                             description = "Data limit, such as 50GB; 0 means unlimited.")
                     @Nullable
                     String limit,
+            @ApiField("expiresAt")
             @Option(names = "--expires", paramLabel = "WHEN", description = "Expiry date, or a duration such as 30d.")
                     @Nullable
                     String expires,
+            @ApiField("routes")
             @Option(
                             names = "--route",
                             paramLabel = "ROUTE",
@@ -86,18 +89,21 @@ public final class UserCommands {
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "USER", description = "The user's name or id.") String name,
             @Option(names = "--name", paramLabel = "NEW", description = "New name.") @Nullable String other,
+            @ApiField("dataLimitBytes")
             @Option(
                             names = "--limit",
                             paramLabel = "SIZE",
                             description = "Data limit, such as 50GB; 0 means unlimited.")
                     @Nullable
                     String limit,
+            @ApiField("expiresAt")
             @Option(
                             names = "--expires",
                             paramLabel = "WHEN",
                             description = "Expiry date, a duration such as 30d, or 'never'.")
                     @Nullable
                     String expires,
+            @ApiField("routes")
             @Option(
                             names = "--route",
                             paramLabel = "ROUTE",

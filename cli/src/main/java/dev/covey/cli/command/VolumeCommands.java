@@ -70,12 +70,14 @@ public final class VolumeCommands {
             @Mixin GlobalOptions options,
             @Mixin WaitOptions patience,
             @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
+            @ApiField("bytes")
             @Option(
                             names = "--size",
                             required = true,
                             paramLabel = "SIZE",
                             description = "Size, such as 20G. A container needs at least 300M.")
                     String size,
+            @ApiField("node")
             @Option(
                             names = "--on",
                             paramLabel = "NODE",
@@ -145,6 +147,7 @@ public final class VolumeCommands {
             @Mixin GlobalOptions options,
             @Mixin WaitOptions patience,
             @Parameters(paramLabel = "VOLUME", description = VOLUME) String name,
+            @ApiField("bytes")
             @Option(names = "--size", paramLabel = "SIZE", description = "Larger size; it grows while in use.")
                     @Nullable
                     String size,
@@ -154,6 +157,7 @@ public final class VolumeCommands {
                             description = "Keep a replica on this worker; '' to delete the replica.")
                     @Nullable
                     String node,
+            @ApiField("replicateEveryMinutes")
             @Option(
                             names = "--every",
                             paramLabel = "DURATION",
@@ -181,7 +185,7 @@ public final class VolumeCommands {
     private static long minutes(String every) {
         Duration interval = ApiRequests.parseDuration(every);
         if (interval.toMinutes() == 0) {
-            throw new CliException(ExitCode.USAGE, "Expected --every to be at least 1m.");
+            throw new CliException(ExitCode.USAGE, "--every must be at least 1m.");
         }
         return interval.toMinutes();
     }

@@ -108,14 +108,14 @@ final class JoinAdmissionPoller {
     private static ProblemException unanswered(HostPort master, String why) {
         return new ProblemException(new Problem.Failed(
                 UNANSWERED,
-                "Expected an answer from %s, but: %s. This machine may have been admitted. Repeat the same command to resume, even if the join string is now used up."
+                "No answer from %s: %s. This machine may have been admitted. Repeat the same command to resume, even if the join string is now used up."
                         .formatted(master, why)));
     }
 
     private static ProblemException undecided() {
         return new ProblemException(new Problem.Failed(
                 UNANSWERED,
-                "Expected an administrator to approve this machine within %d minutes, but the request is still pending. Repeat the same command to ask again."
+                "No administrator approved this machine within %d minutes; the request is still pending. Repeat the same command to ask again."
                         .formatted(MAX_WAIT.toMinutes())));
     }
 }

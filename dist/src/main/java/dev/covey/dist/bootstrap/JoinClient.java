@@ -74,7 +74,7 @@ final class JoinClient {
         List<String> why = masters.stream()
                 .map(master -> master + ": " + failed.getOrDefault(master, "no answer"))
                 .toList();
-        faults.add("Expected to reach a master of the join string, but none answers. %s. Open the port"
+        faults.add("No master of the join string answers. %s. Open the port"
                         .formatted(String.join("; ", why))
                 + " there, or create a new join string."
                 + (masters.stream().map(HostPort::host).allMatch(HostLiterals::isPrivate)
@@ -117,7 +117,7 @@ final class JoinClient {
             return ask(master, path, body);
         } catch (IOException e) {
             throw new ProblemException(new Problem.Failed(
-                    "join_failed", "Expected a response from %s, but: %s. Try again.".formatted(master, reason(e))));
+                    "join_failed", "No response from %s: %s. Try again.".formatted(master, reason(e))));
         }
     }
 

@@ -182,7 +182,7 @@ final class JoinConnectivityCheck {
         Target target = attempts.getFirst().target();
         AdvertisedMember master = target.master();
         return new CheckMessage(
-                "Expected to reach %s '%s' from here on link%d, %s, TCP port %d (%s), but: %s. %s"
+                "Cannot reach %s '%s' from here on link%d, %s, TCP port %d (%s): %s. %s"
                         .formatted(
                                 master.witness() ? "witness" : "master",
                                 master.name(),
@@ -290,7 +290,7 @@ final class JoinConnectivityCheck {
 
     private static CheckMessage unasked(AdvertisedMember master, String why) {
         return new CheckMessage(
-                "Expected master '%s' to connect back to this machine, but it did not: %s"
+                "Master '%s' did not connect back to this machine: %s"
                         .formatted(master.name(), why),
                 true);
     }
@@ -317,7 +317,7 @@ final class JoinConnectivityCheck {
         boolean best = link
                 == plan.links().stream().min(NodeLink.BEST_FIRST).orElseThrow().number();
         return new CheckMessage(
-                "Expected master '%s' to reach this machine on link%d, %s, TCP port %d (%s), but %s. %s"
+                "Master '%s' cannot reach this machine on link%d, %s, TCP port %d (%s): %s. %s"
                         .formatted(
                                 master.name(),
                                 link,

@@ -96,7 +96,7 @@ public record NodePlan(
     }
 
     private String unheard(NodeLink link) {
-        return "Expected --link%d to be where this node listens, but it is %s and --listen is %s: other nodes could not connect. Leave one of the two out."
+        return "--link%d is %s and --listen is %s, so other nodes could not connect. Leave one of the two out."
                 .formatted(link.number(), link.interfaceAddress(), listen);
     }
 
@@ -104,7 +104,7 @@ public record NodePlan(
     public static List<String> certificateFaults(
             Optional<Path> certificate, Optional<Path> key, String publicAddress, Instant now) {
         if (certificate.isPresent() != key.isPresent()) {
-            return List.of("Expected --tls-cert and --tls-key together, but only one is given. Give" + " both.");
+            return List.of("--tls-cert and --tls-key only work together. Give both.");
         }
         return certificate
                 .map(file -> ProvidedCertificate.faults(file, key.orElseThrow(), publicAddress, now))

@@ -240,6 +240,6 @@ public final class PackageBuilder {
 
     private static ProblemException failed(String why) {
         return new ProblemException(
-                new Problem.Failed("package_failed", "Expected to pack the program for other machines, but: " + why));
+                new Problem.Failed("package_failed", "Cannot package the program for other machines: " + why));
     }
 }

@@ -39,7 +39,7 @@ final class ConfigMountCommand implements Callable<Integer> {
         if (!directory.isHeld()) {
             throw new CliException(
                     ExitCode.UNAVAILABLE,
-                    "Expected the node in %s to be running. Start it first.".formatted(directory.root()));
+                    "The node in %s is not running. Start it first.".formatted(directory.root()));
         }
         try (var mount = new ConfigMount(
                 List.of(
@@ -54,7 +54,7 @@ final class ConfigMountCommand implements Callable<Integer> {
             return (mount.await() == 0 ? ExitCode.DONE : ExitCode.FAILED).number();
         } catch (IOException e) {
             throw new CliException(
-                    ExitCode.FAILED, "Expected to mount at %s, but: %s.".formatted(mountPoint, e.getMessage()));
+                    ExitCode.FAILED, "Cannot mount at %s: %s.".formatted(mountPoint, e.getMessage()));
         }
     }
 }

@@ -18,7 +18,7 @@ final class FollowCommand extends JoinCommand {
         if (!string.roles().contains(NodeRole.OBSERVER)) {
             throw new ProblemException(new Problem.Conflict(
                     "not_for_observers",
-                    "Expected a join string for an observer, but this one is for %s. Create one with 'covey join-info --role observer', or use 'covey join'."
+                    "This join string is for %s, not for an observer. Create one with 'covey join-info --role observer', or use 'covey join'."
                             .formatted(new TreeSet<>(string.roles()))));
         }
     }

@@ -166,7 +166,7 @@ class JoinCommand implements Runnable {
             return new String(System.in.readNBytes(LONGEST), StandardCharsets.UTF_8).strip();
         } catch (IOException e) {
             throw new ProblemException(
-                    new Problem.Malformed("join_string_empty", "Expected a join string on standard input."));
+                    new Problem.Malformed("join_string_empty", "There is no join string on standard input."));
         }
     }
 }

@@ -50,7 +50,7 @@ final class LeaveCommand implements Runnable {
         if (!yes) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "Expected --yes, because node '%s' leaves cluster '%s' permanently."
+                    "Node '%s' would leave cluster '%s' permanently. Add --yes to confirm."
                             .formatted(node.name(), node.clusterName()));
         }
         needNoOthers(directory);
@@ -104,7 +104,7 @@ final class LeaveCommand implements Runnable {
         for (DataDirectory other : directory.others()) {
             throw new ProblemException(new Problem.Conflict(
                     "votes_elsewhere",
-                    "Expected this machine to vote in no other cluster, but it votes in '%s', too. Run 'covey leave --yes --data-dir %s' first."
+                    "This machine also votes in cluster '%s'. Run 'covey leave --yes --data-dir %s' first."
                             .formatted(
                                     NodeRunner.requireNode(other).clusterName(),
                                     ShellWords.quote(other.root().toString()))));

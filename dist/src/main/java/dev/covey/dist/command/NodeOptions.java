@@ -191,13 +191,13 @@ final class NodeOptions {
         NodePorts ports = node.ports();
         if (portBase != null && !NodePorts.at(portBase).equals(ports)) {
             refusals.add(
-                    "Expected --port-base %d, which this node was created with, but it is %d. Omit the option: other nodes depend on these ports. To use different ports, create another node with its own --data-dir."
+                    "This node was created with --port-base %d, not %d. Omit the option: other nodes depend on these ports. To use different ports, create another node with its own --data-dir."
                             .formatted(ports.https() - NodePorts.at(1).https() + 1, portBase));
         }
         for (NodeLink link : links.links()) {
             if (!node.links().contains(link) && !node.links().contains(translated(link, ownLink()))) {
                 refusals.add(
-                        "Expected --link%1$d to match the node's original link, but it is %2$s. Omit the option: other nodes depend on these links. To change them, run 'covey node readdress' on a master."
+                        "--link%1$d %2$s differs from the node's original link. Omit the option: other nodes depend on these links. To change them, run 'covey node readdress' on a master."
                                 .formatted(link.number(), link.address()));
             }
         }
@@ -214,7 +214,7 @@ final class NodeOptions {
     private void refuseOnWorker(
             List<String> refusals, String option, @Nullable String asked, String there, String remedy) {
         if (asked != null && !DisplayNames.normalized(asked).equals(there)) {
-            refusals.add("Expected %s '%s', but this worker joined with '%s'. Run 'covey node %s' on a master instead."
+            refusals.add("Cannot set %s '%s' here: this worker joined with '%s'. Run 'covey node %s' on a master instead."
                     .formatted(option, asked, there, remedy.formatted("NODE", ShellWords.quote(asked))));
         }
     }
@@ -223,7 +223,7 @@ final class NodeOptions {
         List<String> faults = new ArrayList<>();
         if (!wanted.listen().equals(node.listen()) && !PreflightChecks.free(wanted.listen(), 0)) {
             faults.add(
-                    "Expected --listen %s to be an address of this machine, but no interface has it. Give one of its addresses, or 0.0.0.0 for all."
+                    "--listen %s is not an address of this machine. Give one of its addresses, or 0.0.0.0 for all."
                             .formatted(wanted.listen()));
         }
         // An expired current certificate must not block unrelated changes.

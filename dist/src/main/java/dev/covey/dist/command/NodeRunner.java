@@ -125,7 +125,7 @@ final class NodeRunner {
             if (holder.isPresent() && !service.installed()) {
                 throw new ProblemException(new Problem.Conflict(
                         "already_running",
-                        "Expected to start %s as a service, but process %s runs from it. Stop that one first."
+                        "Cannot start %s as a service: process %s runs from it. Stop that one first."
                                 .formatted(directory.root(), holder.get())));
             }
             service.install();
@@ -153,7 +153,7 @@ final class NodeRunner {
             if (clock.since(since).compareTo(READY) > 0) {
                 throw new ProblemException(new Problem.Failed(
                         "not_ready",
-                        "Expected the node to be ready in %d s, but it is still starting. See %s or 'journalctl -u covey'."
+                        "The node is still starting after %d s. See %s or 'journalctl -u covey'."
                                 .formatted(READY.toSeconds(), directory.log())));
             }
             TaskRunner.pause(Duration.ofMillis(100));
@@ -178,10 +178,8 @@ final class NodeRunner {
                             .formatted(directory.root())));
         }
         String message = directory.unfinished()
-                ? "Expected a node in %s, but it holds an unfinished join. Repeat 'covey"
-                        + " join' with the same join string."
-                : "Expected a node in %s, but there is none. Create one with 'covey up',"
-                        + " 'covey create' or 'covey join'.";
+                ? "%s holds an unfinished join. Repeat 'covey join' with the same join string."
+                : "There is no node in %s. Create one with 'covey up', 'covey create' or 'covey join'.";
         return new ProblemException(new Problem.Conflict(
                 "no_node", directory.retirementNotice().orElse(message.formatted(directory.root()))));
     }
@@ -191,7 +189,7 @@ final class NodeRunner {
         directory.node().ifPresent(node -> {
             throw new ProblemException(new Problem.Conflict(
                     "already_in_cluster",
-                    "Expected no node on this machine, but %s holds '%s'".formatted(directory.root(), node.name())
+                    "%s already holds node '%s'".formatted(directory.root(), node.name())
                             + " of cluster '%s'. Use --leave-current to put".formatted(node.clusterName())
                             + " it aside and join another."));
         });

@@ -49,7 +49,7 @@ final class OfflineReaddressCommand extends ReaddressCommand {
 
     private void record(DataDirectory directory) {
         List<NodeLink> wanted = links.links();
-        FieldChecks.that(!wanted.isEmpty(), "links", "at least one address", "none");
+        FieldChecks.require(!wanted.isEmpty(), "links", "must include at least one address.");
         List<KnownNode> nodes = directory.isHeld() ? fromApi(directory) : fromDisk(directory);
         KnownNode found = nodes.stream()
                 .filter(each -> each.id().equals(node) || each.name().equals(node))

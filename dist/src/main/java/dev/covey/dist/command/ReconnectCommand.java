@@ -43,7 +43,7 @@ final class ReconnectCommand implements Runnable {
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
         NodeFile node = NodeRunner.requireNode(directory);
         if (node.master()) {
-            throw conflict("is_master", "Expected a worker, but '%s' is a master.".formatted(node.name()));
+            throw conflict("is_master", "This command is for workers, and '%s' is a master.".formatted(node.name()));
         }
         HostPort at = HostPort.parse(
                 "master", master, NodePorts.at(NodePorts.DEFAULT_BASE).agents());
@@ -52,7 +52,7 @@ final class ReconnectCommand implements Runnable {
         if (runs && !service.installed()) {
             throw conflict(
                     "already_running",
-                    "Expected the node to be stopped or to run as a service, but process %s runs from %s. Stop it and try again."
+                    "The node is running outside its service: process %s runs from %s. Stop it and try again."
                             .formatted(directory.holder().orElse("?"), directory.root()));
         }
         if (runs) {

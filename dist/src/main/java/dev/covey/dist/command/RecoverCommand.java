@@ -122,7 +122,7 @@ class RecoverCommand implements Runnable {
         if (!service.installed()) {
             throw new CliException(
                     ExitCode.CONFLICT,
-                    "Expected the node to be stopped or to run as a service, but process %s runs from %s. Stop it and try again."
+                    "The node is running outside its service: process %s runs from %s. Stop it and try again."
                             .formatted(holder.get(), directory.root()));
         }
         service.pause();

@@ -33,7 +33,7 @@ final class RepeatedJoin {
         }
         throw new ProblemException(new Problem.Conflict(
                 "already_in_cluster",
-                "Expected no node on this machine, but it is node '%s' of this cluster already. 'covey doctor' checks it, 'covey up --service' starts it, 'covey master add' on a master changes its role. Only if a recovery left it outside, or it is a copy of another machine's disk: stop it and repeat with --leave-current."
+                "This machine is already node '%s' of this cluster. 'covey doctor' checks it, 'covey up --service' starts it, 'covey master add' on a master changes its role. Only if a recovery left it outside, or it is a copy of another machine's disk: stop it and repeat with --leave-current."
                         .formatted(node.get().name())));
     }
 

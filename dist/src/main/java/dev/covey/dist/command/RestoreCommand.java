@@ -111,7 +111,7 @@ final class RestoreCommand implements Runnable {
 
     private BackupArchive archive(DataDirectory directory, OutputPrinter output) {
         if (from.isEmpty() == (copy == null)) {
-            throw new CliException(ExitCode.USAGE, "Expected a PLACE or --from-dir, and not both.");
+            throw new CliException(ExitCode.USAGE, "Give either a PLACE or --from-dir.");
         }
         if (copy != null) {
             output.note("Reading " + copy);
@@ -138,6 +138,6 @@ final class RestoreCommand implements Runnable {
 
     private static CliException missing(String variable) {
         return new CliException(
-                ExitCode.USAGE, "Expected an access key for the bucket, but " + variable + " is not set.");
+                ExitCode.USAGE, "The bucket requires an access key. Set " + variable + ".");
     }
 }

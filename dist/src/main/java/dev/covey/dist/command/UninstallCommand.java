@@ -35,7 +35,7 @@ final class UninstallCommand implements Runnable {
     @Override
     public void run() {
         if (!yes) {
-            throw new CliException(ExitCode.USAGE, "Expected --yes, because this deletes the node and its keys.");
+            throw new CliException(ExitCode.USAGE, "This deletes the node and its keys. Add --yes to confirm.");
         }
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
         Path home = InstallDirectory.find();
@@ -96,7 +96,7 @@ final class UninstallCommand implements Runnable {
             program.get().remove();
             return "Covey is removed from this machine.";
         } catch (IOException e) {
-            throw new CliException(ExitCode.FAILED, "Expected to remove " + home + ", but: " + e.getMessage());
+            throw new CliException(ExitCode.FAILED, "Cannot remove " + home + ": " + e.getMessage());
         }
     }
 }

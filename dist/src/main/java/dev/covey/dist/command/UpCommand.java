@@ -96,7 +96,7 @@ final class UpCommand implements Runnable {
         if (name != null && !DisplayNames.normalized(name).equals(there)) {
             throw new ProblemException(new Problem.Conflict(
                     "other_cluster",
-                    "Expected cluster '%s' in %s, but it holds cluster '%s'. Leave --name out, or choose another --data-dir."
+                    "Cannot start cluster '%s': %s holds cluster '%s'. Leave --name out, or choose another --data-dir."
                             .formatted(name, directory.root(), there)));
         }
         DefaultVpnSetup.check(site(), inboundPort);

@@ -47,11 +47,10 @@ public record ExclusionCheck(DataDirectory directory, InstantSource clock) {
                 silent.isEmpty()
                         ? new Problem.Conflict(
                                 "not_left_outside",
-                                "Expected a master that 'covey quorum recover' excluded, but the"
-                                        + " others know of no such recovery. This master still belongs"
-                                        + " to its cluster: start it.")
+                                "The other masters know of no 'covey quorum recover' that excluded this"
+                                        + " one. This master still belongs to its cluster: start it.")
                         : new Problem.Unavailable(
-                                "Expected a master to report the state after the recovery, but: %s. Make sure that this machine can reach the master that ran 'covey quorum recover'."
+                                "No master reported the state after the recovery: %s. Make sure that this machine can reach the master that ran 'covey quorum recover'."
                                         .formatted(why),
                                 Duration.ofSeconds(5)));
     }

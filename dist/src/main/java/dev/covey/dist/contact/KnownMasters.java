@@ -100,7 +100,7 @@ public final class KnownMasters {
 
     private static ProblemException missing(Path file) {
         return new ProblemException(new Problem.Failed(
-                "masters_missing", "Expected %s, but it is missing. Join this machine again.".formatted(file)));
+                "masters_missing", "%s is missing. Join this machine again.".formatted(file)));
     }
 
     /** Loads this node's key and certificates from disk. */
@@ -109,10 +109,8 @@ public final class KnownMasters {
                 .load()
                 .orElseThrow(() -> new ProblemException(new Problem.Failed(
                         "identity_missing",
-                        "Expected the node's key and certificate in %s, but".formatted(directory.pki())
-                                + " they are missing. Restore the"
-                                + " directory, or join this machine"
-                                + " again.")));
+                        "The node's key and certificate are missing from %s.".formatted(directory.pki())
+                                + " Restore the directory, or join this machine again.")));
     }
 
     /** Sends a request without a body to one master, under this node's certificate. */

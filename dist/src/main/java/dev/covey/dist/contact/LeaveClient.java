@@ -45,10 +45,9 @@ public final class LeaveClient {
             }
         }
         throw new ProblemException(new Problem.Unavailable(
-                "Expected the active master to remove this node, but none is reachable: "
+                "Cannot reach the active master to remove this node: "
                         + String.join("; ", faults)
-                        + ". Try again, or run 'covey node remove' on a master later and"
-                        + " 'covey uninstall' here.",
+                        + ". Try again, or run 'covey node remove' on a master later and 'covey uninstall' here.",
                 Duration.ofSeconds(5)));
     }
 

@@ -310,7 +310,7 @@ public final class DataDirectory {
         if (!isIncomplete() && !content().isEmpty()) {
             throw new ProblemException(new Problem.Conflict(
                     "data_directory_not_empty",
-                    "Expected %s to be empty, but there are files %s it. Choose another"
+                    "Cannot use %s: there are files %s it. Choose another"
                                     .formatted(root, unfinished() ? UNENDED : "in")
                             + " --data-dir or clear it."));
         }
@@ -369,7 +369,7 @@ public final class DataDirectory {
         } else if (!found.equals(String.valueOf(FORMAT))) {
             throw new ProblemException(new Problem.Conflict(
                     "data_directory_format",
-                    "Expected %s to have format %d, but it has format '%s'%s. Run the version of Covey that wrote it, or choose another --data-dir."
+                    "This version of Covey cannot use %s: it reads format %d, and the directory has format '%s'%s. Run the version of Covey that wrote it, or choose another --data-dir."
                             .formatted(
                                     root,
                                     FORMAT,
@@ -518,7 +518,7 @@ public final class DataDirectory {
         } catch (IOException e) {
             throw new ProblemException(new Problem.Failed(
                     "data_directory",
-                    "Expected to %s in %s, but it failed: %s. %s".formatted(what, root, reason(e), remedy(e))));
+                    "Cannot %s in %s: %s. %s".formatted(what, root, reason(e), remedy(e))));
         }
     }
 

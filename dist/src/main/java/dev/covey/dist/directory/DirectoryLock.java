@@ -45,7 +45,7 @@ public final class DirectoryLock implements AutoCloseable {
         String why = e instanceof AccessDeniedException ? "permission was denied" : "" + e.getMessage();
         return new ProblemException(new Problem.Failed(
                 "data_directory",
-                "Expected to lock %s, but %s. Run as root or choose another --data-dir.".formatted(file, why)));
+                "Cannot lock %s: %s. Run as root or choose another --data-dir.".formatted(file, why)));
     }
 
     /** The process that holds the lock, if one does. */
@@ -71,7 +71,7 @@ public final class DirectoryLock implements AutoCloseable {
         String pid = Files.readString(file).strip();
         return new ProblemException(new Problem.Conflict(
                 "already_running",
-                "Expected %s to be free, but process %s runs from it. Stop that one first."
+                "%s is in use: process %s runs from it. Stop that one first."
                         .formatted(file.getParent(), pid.isEmpty() ? "?" : pid)));
     }
 

@@ -66,8 +66,8 @@ final class AcmeChallengeListener implements AutoCloseable {
             troubled = false;
         } else if (!troubled) {
             troubled = true;
-            LOG.error("Expected port 80 to be free for the ACME challenge, but it is in use or this"
-                    + " user may not open it. Stop the program that uses it.");
+            LOG.error("Cannot open port 80 for the ACME challenge: it is in use or this user may not open it. Stop"
+                    + " the program that uses it.");
         }
     }
 

@@ -73,7 +73,7 @@ final class AgentComponent implements AutoCloseable {
         } catch (IOException e) {
             throw new ProblemException(new Problem.Failed(
                     "agent_start",
-                    "Expected to read this worker's saved state, but: %s. Check its disk.".formatted(e.getMessage())));
+                    "Cannot read this worker's saved state: %s. Check its disk.".formatted(e.getMessage())));
         }
     }
 

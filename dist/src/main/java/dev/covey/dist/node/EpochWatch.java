@@ -63,10 +63,9 @@ final class EpochWatch implements Runnable {
     }
 
     private static String words(ReplicaPosition.ForcedRecovery recovery, String survivor) {
-        return ("Expected to be a member of this cluster, but a recovery on master %s began epoch"
-                        + " %s at %s without this one. Nothing here was changed. 'covey quorum"
-                        + " diverged' lists the changes that only this master has; then run 'covey"
-                        + " leave --yes' and join again.")
+        return ("This master is no longer a member of the cluster: a recovery on master %s began epoch %s at %s"
+                + " without it. Nothing here was changed. 'covey quorum diverged' lists the changes that only this"
+                + " master has; then run 'covey leave --yes' and join again.")
                 .formatted(
                         survivor,
                         Epoch.name(recovery.incarnation()),

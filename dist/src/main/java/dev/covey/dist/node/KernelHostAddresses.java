@@ -28,16 +28,14 @@ record KernelHostAddresses(String listen) implements HostAddresses {
     @Override
     public void check(VirtualIp ip) {
         run(ip, () -> {
-            FieldChecks.that(
+            FieldChecks.require(
                     listen.equals("0.0.0.0") || listen.equals("::"),
                     "--listen of each master",
-                    "0.0.0.0, so that it serves the virtual IP, too",
-                    listen);
-            FieldChecks.that(
+                    "must be 0.0.0.0, so that it serves the virtual IP, too.");
+            FieldChecks.require(
                     findInterface(ip).getInterfaceAddresses().stream().noneMatch(own -> isReserved(own, address(ip))),
                     "address",
-                    "a host's address, not the first or last of its network",
-                    ip.address());
+                    "cannot be the first or last address of its network.");
             Optional<ArpClient> neighbours = ArpClient.of(findInterface(ip));
             Optional<String> owner =
                     neighbours.isEmpty() ? Optional.empty() : neighbours.get().owner(address(ip));
@@ -110,15 +108,14 @@ record KernelHostAddresses(String listen) implements HostAddresses {
         return ip.networkInterface().isEmpty()
                 ? new Problem.Invalid(
                         "address",
-                        "in a network that the active master is in, unless an interface is named",
-                        ip.address())
+                        "is in none of the active master's networks. Choose another, or name an interface.")
                 : new Problem.Invalid("interface", "a network interface of the active master", ip.networkInterface());
     }
 
     private static ProblemException taken(VirtualIp ip, String owner) {
         return new ProblemException(new Problem.Conflict(
                 "address_in_use",
-                "Expected %s to be free, but the machine with hardware address %s has it. Choose another one."
+                "%s is in use by the machine with hardware address %s. Choose another one."
                         .formatted(ip.address(), owner)));
     }
 
@@ -132,12 +129,12 @@ record KernelHostAddresses(String listen) implements HostAddresses {
         } catch (AccessDeniedException e) {
             throw new ProblemException(new Problem.Failed(
                     "no_privilege",
-                    "Expected to assign the address %s to this machine, but permission was denied. Run Covey as root on each master."
+                    "Cannot assign the address %s to this machine: permission was denied. Run Covey as root on each master."
                             .formatted(ip.address())));
         } catch (IOException e) {
             throw new ProblemException(new Problem.Failed(
                     "virtual_ip",
-                    "Expected to give this machine the address %s, but: %s.".formatted(ip.address(), e.getMessage())));
+                    "Cannot assign the address %s to this machine: %s.".formatted(ip.address(), e.getMessage())));
         }
     }
 }

@@ -135,7 +135,7 @@ final class MasterComponent implements MemberComponent {
             return part;
         } catch (IOException e) {
             throw new ProblemException(new Problem.Failed(
-                    "master_start", "Expected to start a master, but: %s.".formatted(e.getMessage())));
+                    "master_start", "Cannot start the master: %s.".formatted(e.getMessage())));
         }
     }
 

@@ -66,7 +66,7 @@ final class NodeKeyStore {
     private static ProblemException missing(DataDirectory data) {
         return new ProblemException(new Problem.Failed(
                 "identity_missing",
-                "Expected the node's key and certificate in %s, but they are not there.".formatted(data.pki())
+                "The node's key and certificate are missing from %s.".formatted(data.pki())
                         + " Restore the directory, or join this machine again."));
     }
 
@@ -89,9 +89,7 @@ final class NodeKeyStore {
     MasterKeys masterKeys() {
         return masterKeys.orElseThrow(() -> new ProblemException(new Problem.Failed(
                 "master_keys_missing",
-                "Expected the master keys in this data directory, but they"
-                        + " are missing. Join this machine again as a"
-                        + " master.")));
+                "The master keys are missing from this data directory. Join this machine again as a master.")));
     }
 
     /** Whether this node holds the keys that only masters have. */

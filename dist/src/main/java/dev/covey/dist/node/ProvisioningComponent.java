@@ -110,11 +110,9 @@ final class ProvisioningComponent implements ServerProvisioner, PackageSource {
                 .map(tarball -> new Archive(tarball.file(), tarball.sha256()))
                 .orElseThrow(() -> new ProblemException(new Problem.Failed(
                         "package_missing",
-                        "Expected a package for "
+                        "This master has no package for "
                                 + architecture
-                                + ", but this master has none. Make it with"
-                                + " './dev package' and put it into the"
-                                + " folder 'package' of the data"
+                                + ". Make it with './dev package' and put it into the folder 'package' of the data"
                                 + " directory.")));
     }
 

@@ -38,9 +38,9 @@ final class StoreInitializer {
             if (context.clock().since(since).compareTo(PATIENCE) > 0) {
                 throw new ProblemException(new Problem.Failed(
                         "founding",
-                        "Expected the database to accept its initial rows within %d s, but it"
+                        "The database did not accept its initial rows within %d s."
                                         .formatted(PATIENCE.toSeconds())
-                                + " does not. Is the disk slow or full?"));
+                                + " Is the disk slow or full?"));
             }
             if (store.leadership().leadershipState().isActive()) {
                 found();
@@ -59,10 +59,9 @@ final class StoreInitializer {
         String password = SecretFile.readText(directory.adminPassword(), MAX_PASSWORD)
                 .orElseThrow(() -> new ProblemException(new Problem.Failed(
                         "founding",
-                        "Expected the first password in "
+                        "The first password is missing from "
                                 + directory.adminPassword()
-                                + ", but it is missing. Create the"
-                                + " cluster again.")))
+                                + ". Create the cluster again.")))
                 .strip();
         String hash = new PasswordHasher(context.ids()::secret).hash(password);
         InitialRows.of(

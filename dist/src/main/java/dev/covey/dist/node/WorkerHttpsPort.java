@@ -75,8 +75,8 @@ final class WorkerHttpsPort implements AutoCloseable {
             return true;
         } catch (UncheckedIOException e) {
             LOG.warn(
-                    "Expected to serve subscriptions and /healthz on {}:{}, but: {}. Free the port"
-                            + " and restart the node.",
+                    "Cannot serve subscriptions and /healthz on {}:{}: {}. Free the port and restart the"
+                            + " node.",
                     host,
                     port(),
                     e.getMessage());

@@ -39,7 +39,7 @@ public final class PreflightChecks {
         }
         List<String> faults = new ArrayList<>();
         wanted.forEach((what, port) -> fault(listen, port)
-                .ifPresent(why -> faults.add("Expected port %d (%s) to be free, but %s.".formatted(port, what, why)
+                .ifPresent(why -> faults.add("Cannot open port %d (%s): %s.".formatted(port, what, why)
                         + " Stop what uses it or choose"
                         + " other ports with"
                         + " --port-base.")));
@@ -73,7 +73,7 @@ public final class PreflightChecks {
         }
         if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
             return List.of(
-                    "Expected to write to %s, but this user may not. Run as root or choose another".formatted(existing)
+                    "This user may not write to %s. Run as root or choose another".formatted(existing)
                             + " --data-dir.");
         }
         return freeSpace(existing, MIN_FREE_BYTES);
@@ -89,7 +89,7 @@ public final class PreflightChecks {
         long free = existing.toFile().getUsableSpace();
         return free >= least
                 ? List.of()
-                : List.of("Expected %d MiB of free space at %s, but there are %d. Free some or"
+                : List.of("Not enough disk space: Covey needs %d MiB at %s, and %d MiB are free. Free some or"
                                 .formatted(least >> 20, existing, free >> 20)
                         + " choose another --data-dir.");
     }
@@ -99,7 +99,7 @@ public final class PreflightChecks {
         List<String> faults = new ArrayList<>();
         for (String address : addresses) {
             if (!AddressDetector.isOwn(address)) {
-                faults.add("Expected link address %s to be on this machine, but no interface has it.".formatted(address)
+                faults.add("No interface of this machine has the link address %s.".formatted(address)
                         + " Give one of this machine's addresses.");
             }
         }

@@ -32,13 +32,13 @@ public final class ProvidedCertificate {
         Instant until = held.getNotAfter().toInstant();
         if (now.isBefore(from) || now.isAfter(until)) {
             faults.add(
-                    "Expected %s to be valid now, but it is valid from %s to %s. Renew it, or set this machine's clock."
+                    "%s is not valid now, only from %s to %s. Renew it, or set this machine's clock."
                             .formatted(certificate, from, until));
         }
         if (!HostNames.cover(held, address)) {
             List<String> names = HostNames.of(held);
             faults.add(
-                    "Expected %s to be for '%s', but it is for %s. Give --public-address one of its names, or another certificate."
+                    "%s does not cover '%s': it is for %s. Give --public-address one of its names, or another certificate."
                             .formatted(certificate, address, names.isEmpty() ? "no host" : String.join(", ", names)));
         }
         return faults;

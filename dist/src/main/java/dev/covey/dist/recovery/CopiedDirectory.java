@@ -51,7 +51,7 @@ public record CopiedDirectory(DataDirectory copy) {
         Path place = copy.root();
         return new ProblemException(new Problem.Conflict(
                 "copy_unusable",
-                "Expected %s to be a copy of the data directory of a cluster's only master, but %s."
+                "Cannot restore from %s, which must be a copy of the data directory of a cluster's only master: %s."
                         .formatted(place, why)));
     }
 }

@@ -86,7 +86,7 @@ public record FetchedBackup(Path file, String name, boolean fetched) implements 
 
     private static ProblemException failed(String from, String why) {
         return new ProblemException(
-                new Problem.Failed("backup_unread", "Expected a backup at %s, but: %s.".formatted(from, why)));
+                new Problem.Failed("backup_unread", "Cannot get a backup from %s: %s.".formatted(from, why)));
     }
 
     @Override

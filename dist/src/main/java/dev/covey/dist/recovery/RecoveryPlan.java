@@ -50,11 +50,9 @@ public record RecoveryPlan(NodeFile node, LocalReplica own, List<Other> others) 
                 .findFirst()
                 .map(other -> conflict(
                         "recovered_elsewhere",
-                        ("Expected no recovery to have excluded '%s', but master"
-                                        + " '%s' is in epoch %s already%s. 'covey quorum"
-                                        + " diverged' lists the changes that only this master"
-                                        + " has; then run 'covey leave --yes' here and join"
-                                        + " again.")
+                        ("A recovery has excluded '%s': master '%s' is in epoch %s already%s. 'covey quorum"
+                                + " diverged' lists the changes that only this master has; then run 'covey leave"
+                                + " --yes' here and join again.")
                                 .formatted(
                                         node.name(),
                                         other.candidate().name(),
@@ -76,7 +74,7 @@ public record RecoveryPlan(NodeFile node, LocalReplica own, List<Other> others) 
         if (own.quorum()) {
             return Optional.of(conflict(
                     "quorum_present",
-                    "Expected the masters to have lost their quorum, but a majority of them confirms the data on '%s'. No recovery is needed."
+                    "The masters still have quorum: a majority of them confirms the data on '%s'. No recovery is needed."
                             .formatted(node.name())));
         }
         return others.stream()
@@ -84,10 +82,8 @@ public record RecoveryPlan(NodeFile node, LocalReplica own, List<Other> others) 
                 .findFirst()
                 .map(other -> conflict(
                         "quorum_present",
-                        ("Expected the masters to have lost their quorum, but '%s'"
-                                        + " has one. Start this master ('systemctl start"
-                                        + " covey') and check that port %d is open between"
-                                        + " them; it then catches up automatically.")
+                        ("Master '%s' still has quorum. Start this master ('systemctl start covey') and"
+                                + " check that port %d is open between them; it then catches up automatically.")
                                 .formatted(
                                         other.candidate().name(), node.ports().raft())));
     }
@@ -119,10 +115,8 @@ public record RecoveryPlan(NodeFile node, LocalReplica own, List<Other> others) 
                 .findFirst()
                 .map(other -> conflict(
                         "survivor_behind",
-                        ("Expected '%s' to be the most up-to-date reachable master,"
-                                        + " but it ends with %s and '%s' with %s. Recover on"
-                                        + " that master, or discard its extra changes with"
-                                        + " %s.")
+                        ("'%s' is not the most up-to-date reachable master: it ends with %s and '%s' with"
+                                + " %s. Recover on that master, or discard its extra changes with %s.")
                                 .formatted(
                                         node.name(),
                                         "revision " + own.revision(),
@@ -147,7 +141,7 @@ public record RecoveryPlan(NodeFile node, LocalReplica own, List<Other> others) 
         return members > 1 && there.size() + self > members / 2
                 ? Optional.of(conflict(
                         "quorum_possible",
-                        "Expected most masters to be lost, but %s of %d are reachable: this one, %s. Open port %d between them so that they can elect a leader, or exclude the others with %s."
+                        "Most masters are not lost: %s of %d are reachable: this one, %s. Open port %d between them so that they can elect a leader, or exclude the others with %s."
                                 .formatted(
                                         there.size() + self,
                                         members,

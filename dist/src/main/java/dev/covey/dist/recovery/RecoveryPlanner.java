@@ -37,7 +37,7 @@ public record RecoveryPlanner(DataDirectory directory, NodeFile node, EpochClien
         if (!node.master()) {
             throw new ProblemException(new Problem.Conflict(
                     "no_master",
-                    "Expected a master, but '%s' is not one and lacks the cluster's keys. Run this on a surviving master, or use 'covey backup restore'."
+                    "Node '%s' is not a master and lacks the cluster's keys. Run this on a surviving master, or use 'covey backup restore'."
                             .formatted(node.name())));
         }
     }
@@ -70,9 +70,8 @@ public record RecoveryPlanner(DataDirectory directory, NodeFile node, EpochClien
     public ProblemException unread() {
         return new ProblemException(new Problem.Conflict(
                 "database_unread",
-                "Expected the running node to have loaded its database, but it has not."
-                        + " Stop it ('systemctl stop covey') and try again to read the database"
-                        + " from disk."));
+                "The running node has not loaded its database. Stop it ('systemctl stop covey') and try"
+                        + " again to read the database from disk."));
     }
 
     /** Plans from the database on disk while the node is stopped. */

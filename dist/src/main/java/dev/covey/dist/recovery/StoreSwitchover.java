@@ -99,7 +99,7 @@ public record StoreSwitchover(DataDirectory directory) {
     private ProblemException unusable(IOException e) {
         return new ProblemException(new Problem.Failed(
                 "store_unusable",
-                "Expected to write to %s, but: %s. Check the disk, then start the node or try again."
+                "Cannot write to %s: %s. Check the disk, then start the node or try again."
                         .formatted(directory.root(), e)));
     }
 }

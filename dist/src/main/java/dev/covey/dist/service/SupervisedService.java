@@ -100,7 +100,7 @@ final class SupervisedService implements SystemService {
 
     private static ProblemException notStarted(IOException e) {
         return new ProblemException(new Problem.Failed(
-                "service_failed", "Expected to start the node in the background, but: " + e.getMessage()));
+                "service_failed", "Cannot start the node in the background: " + e.getMessage()));
     }
 
     @Override

@@ -47,6 +47,6 @@ final class SystemCommands {
     static ProblemException failed(String[] command, String why) {
         return new ProblemException(new Problem.Failed(
                 "service_failed",
-                "Expected '%s' to succeed, but: %s".formatted(String.join(" ", List.of(command)), why)));
+                "'%s' failed: %s".formatted(String.join(" ", List.of(command)), why)));
     }
 }

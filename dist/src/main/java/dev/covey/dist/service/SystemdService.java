@@ -38,7 +38,7 @@ final class SystemdService implements SystemService {
             DurableFiles.write(UNITS.resolve(unit), text(home, dataDirectory), "rw-r--r--");
         } catch (IOException e) {
             throw new ProblemException(new Problem.Failed(
-                    "service_failed", "Expected to write %s, but: %s".formatted(UNITS.resolve(unit), e.getMessage())));
+                    "service_failed", "Cannot write %s: %s".formatted(UNITS.resolve(unit), e.getMessage())));
         }
         SystemCommands.runChecked("systemctl", "daemon-reload");
         SystemCommands.runChecked("systemctl", "enable", "--quiet", unit);

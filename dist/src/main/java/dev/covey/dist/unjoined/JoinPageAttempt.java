@@ -51,7 +51,7 @@ final class JoinPageAttempt {
         if (stage == Stage.RUNNING || stage == Stage.JOINED) {
             throw new ProblemException(new Problem.Conflict(
                     "join_running",
-                    "Expected no other attempt to join, but one is in progress. Wait for it" + " to finish."));
+                    "Another attempt to join is in progress. Wait for it to finish."));
         }
         notes.clear();
         faults = List.of();

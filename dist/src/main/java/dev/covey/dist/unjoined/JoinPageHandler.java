@@ -144,12 +144,12 @@ final class JoinPageHandler implements Function<ApiRequest, ApiResponse> {
                 || machine.names().contains(bare);
     }
 
-    private static ProblemException foreign(String expected) {
+    private static ProblemException foreign(String allowed) {
         return new ProblemException(new Problem.Forbidden(
                 "foreign_request",
-                "Expected "
-                        + expected
-                        + ". Open the page by one of the machine's addresses, or start"
-                        + " 'covey server' with --public-address NAME."));
+                "The join page accepts only "
+                        + allowed
+                        + ". Open the page by one of the machine's addresses, or start 'covey server' with"
+                        + " --public-address NAME."));
     }
 }

@@ -131,7 +131,7 @@ final class JoinPageServer implements NodeJoiner.PortHolder, AutoCloseable {
     private Problem taken() {
         return new Problem.Conflict(
                 "port_taken",
-                "Expected port %d to be free for the join page, but it is in use or this user may not open it. Stop the program that uses it, choose other ports with --port-base, or disable the page with --no-page."
+                "Cannot open port %d for the join page: it is in use or this user may not open it. Stop the program that uses it, choose other ports with --port-base, or disable the page with --no-page."
                         .formatted(listen.port()));
     }
 }

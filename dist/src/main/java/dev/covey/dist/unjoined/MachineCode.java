@@ -56,8 +56,8 @@ final class MachineCode {
         }
         throw new ProblemException(new Problem.Forbidden(
                 WRONG,
-                "Expected the code that 'covey server' printed on this machine, but got a"
-                        + " different one. Check its output or journal."));
+                "This is not the code that 'covey server' printed on this machine. Check its output or"
+                        + " journal."));
     }
 
     private static String plain(String given) {
@@ -66,7 +66,7 @@ final class MachineCode {
 
     private static ProblemException locked(String remedy) {
         return new ProblemException(
-                new Problem.LimitReached(LOCKED, "Expected the machine's code, but too many were wrong. " + remedy));
+                new Problem.LimitReached(LOCKED, "Too many wrong codes. " + remedy));
     }
 
     @Override

@@ -28,8 +28,8 @@ import java.util.zip.GZIPInputStream;
 record AptRepository(ReleaseFiles files, ReleaseKeyring keyring) {
     /** Returns the releases of a source of the form {@code deb URL SUITE COMPONENT}. */
     List<Release> releases(String source) throws IOException {
-        FieldChecks.that(
-                source.matches("deb +\\S+( +\\w[\\w.-]*){2}"), "source", "'deb URL SUITE COMPONENT'", "something else");
+        FieldChecks.require(
+                source.matches("deb +\\S+( +\\w[\\w.-]*){2}"), "source", "must have the form 'deb URL SUITE COMPONENT'.");
         String[] words = source.split(" +");
         URI root = ReleaseFiles.folder(words[1]);
         URI suite = root.resolve("dists/" + words[2] + "/");

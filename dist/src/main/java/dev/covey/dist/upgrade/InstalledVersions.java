@@ -38,7 +38,7 @@ record InstalledVersions(Path running) {
                 .orElse(DEFAULT_PREFIX.resolve("covey"));
         if (!Files.isDirectory(home)) {
             throw UpgradePrograms.refused(
-                    "Expected a running node, or its program in %s. Start the node first.".formatted(home));
+                    "No node is running, and its program is not in %s. Start the node first.".formatted(home));
         }
         return new InstalledVersions(home.toRealPath());
     }
@@ -102,7 +102,7 @@ record InstalledVersions(Path running) {
         long free = directory.toFile().getUsableSpace() >> 20;
         if (free < MIN_FREE_MEGABYTES) {
             throw UpgradePrograms.refused(
-                    "Expected %d MB free under %s, but found %d MB.".formatted(MIN_FREE_MEGABYTES, directory, free));
+                    "Not enough disk space: the upgrade needs %d MB under %s, and %d MB are free.".formatted(MIN_FREE_MEGABYTES, directory, free));
         }
     }
 

@@ -32,14 +32,14 @@ record LocalUpgradeChecks(KnownMasters masters, NodeFile self) {
         JsonNode status = answers("/v1/status?waitMillis=3000")
                 .filter(answer -> answer.path("active").asBoolean(false))
                 .findFirst()
-                .orElseThrow(() -> refused("an active master, but none answers"));
+                .orElseThrow(() -> refused("No active master answers"));
         if (answers(UpgradeEndpoints.PATH).anyMatch(state -> state.has("operation"))) {
-            throw refused("no running cluster-wide upgrade");
+            throw refused("A cluster-wide upgrade is running");
         }
         for (JsonNode node : status.at("/nodes/items")) {
             String version = node.at("/status/version").asString("");
             if (VersionSkewPolicy.apart(version, target.toString())) {
-                throw refused("a version within one minor release of %s, but found %s".formatted(version, target));
+                throw refused("Version %s is not within one minor release of %s".formatted(target, version));
             }
         }
         for (JsonNode member : status.at("/masters/items")) {
@@ -48,7 +48,7 @@ record LocalUpgradeChecks(KnownMasters masters, NodeFile self) {
             if (self.mayVote()
                     && otherVoter
                     && member.path("state").asString("").equalsIgnoreCase("unreachable")) {
-                throw refused("all other masters to be up, but '%s' is unreachable"
+                throw refused("Master '%s' is unreachable"
                         .formatted(member.path("name").asString("")));
             }
         }
@@ -68,7 +68,7 @@ record LocalUpgradeChecks(KnownMasters masters, NodeFile self) {
         }
     }
 
-    private static ProblemException refused(String expected) {
-        return UpgradePrograms.refused("Expected %s. See 'covey status', or use --force.".formatted(expected));
+    private static ProblemException refused(String why) {
+        return UpgradePrograms.refused("%s. See 'covey status', or use --force.".formatted(why));
     }
 }

@@ -54,17 +54,17 @@ public final class LocalUpgradeCommand implements Runnable {
     @Override
     public void run() {
         if (source == null && !back) {
-            throw new CliException(ExitCode.USAGE, "Expected --from SOURCE or --back.");
+            throw new CliException(ExitCode.USAGE, "Give --from SOURCE or --back.");
         }
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
         NodeFile node = directory
                 .node()
                 .orElseThrow(() -> UpgradePrograms.refused(
-                        "Expected a node in %s. Run this as root, or use --data-dir.".formatted(directory.root())));
+                        "There is no node in %s. Run this as root, or use --data-dir.".formatted(directory.root())));
         try {
             upgrade(directory, new LocalUpgradeChecks(new KnownMasters(directory, clock), node));
         } catch (IOException e) {
-            throw new CliException(ExitCode.FAILED, "Expected to install the package, but: " + e.getMessage());
+            throw new CliException(ExitCode.FAILED, "Cannot install the package: " + e.getMessage());
         }
     }
 
@@ -90,7 +90,7 @@ public final class LocalUpgradeCommand implements Runnable {
         }
         if (!back && target.isBefore(current)) {
             throw UpgradePrograms.refused(
-                    "Expected a version after %s, but found %s. To downgrade, add --back.".formatted(current, target));
+                    "Version %2$s is not newer than %1$s. To downgrade, add --back.".formatted(current, target));
         }
         check(checks, target);
         if (!back) {
@@ -118,7 +118,7 @@ public final class LocalUpgradeCommand implements Runnable {
         return ReleaseVersion.parse(InstalledVersions.versionOf(versions.previous()))
                 .filter(kept -> kept.isBefore(current))
                 .orElseThrow(() ->
-                        UpgradePrograms.refused("Expected a version before %s in %s. Name an older release with --from."
+                        UpgradePrograms.refused("There is no version older than %s in %s. Name an older release with --from."
                                 .formatted(current, versions.previous())));
     }
 
@@ -132,7 +132,7 @@ public final class LocalUpgradeCommand implements Runnable {
     private static void requireNoSwitch(DataDirectory directory) {
         if (DirectoryLock.holder(directory.upgrade().resolve("lock")).isPresent()) {
             throw UpgradePrograms.refused(
-                    "Expected no restart in progress. Wait until the node is healthy or has rolled" + " back.");
+                    "A restart is in progress. Wait until the node is healthy or has rolled back.");
         }
     }
 

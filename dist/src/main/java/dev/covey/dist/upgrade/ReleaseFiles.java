@@ -25,11 +25,11 @@ record ReleaseFiles(Clock clock) {
     static URI folder(String source) {
         boolean directory = source.matches("/\\P{Cntrl}*");
         // The source is stored and shown, so it must not carry credentials.
-        FieldChecks.that(
+        FieldChecks.require(
                 directory || source.matches("https?://[A-Za-z0-9.:\\[\\]-]+(/[\\w.~+%:/-]*)?"),
                 "source",
-                "an absolute path, an http(s) URL without login or query, or 'deb URL SUITE" + " COMPONENT'",
-                source.contains(":") ? "another kind of URL" : source);
+                "must be an absolute path, an http(s) URL without login or query, or 'deb URL SUITE"
+                        + " COMPONENT'.");
         String url = directory ? Path.of(source).toUri().toString() : source;
         return URI.create(url.endsWith("/") ? url : url + "/");
     }

@@ -23,12 +23,12 @@ record ReleaseKeyring(Path file) {
     private String gpgv(byte[] signature, Optional<byte[]> detached) throws IOException {
         if (!Files.isReadable(file)) {
             throw UpgradePrograms.refused(
-                    "Expected the keys that sign releases in %s, but it is missing. Put the output of 'gpg --export KEY' there, on every master."
+                    "The keys that sign releases are missing: there is no %s. Put the output of 'gpg --export KEY' there, on every master."
                             .formatted(file));
         }
         if (Files.readString(file, StandardCharsets.ISO_8859_1).startsWith("-----BEGIN")) {
             throw UpgradePrograms.refused(
-                    "Expected binary keys in %s. Convert them with 'gpg --dearmor'.".formatted(file));
+                    "The keys in %s are not in binary form. Convert them with 'gpg --dearmor'.".formatted(file));
         }
         Path work = Files.createTempDirectory("covey-gpgv");
         try {
@@ -57,7 +57,7 @@ record ReleaseKeyring(Path file) {
             }
             return Files.readString(text);
         } catch (IOException e) {
-            throw UpgradePrograms.refused("Expected a valid signature by a key in %s, but: %s. Nothing was installed."
+            throw UpgradePrograms.refused("The release has no valid signature by a key in %s: %s. Nothing was installed."
                     .formatted(file, e.getMessage()));
         } finally {
             UpgradePrograms.run("rm", "-rf", work);

@@ -65,7 +65,7 @@ public final class SignedReleases implements ReleaseRepository {
                     .orElseThrow(() -> new IOException("it has no package of Covey"
                             + version.map(wanted -> " " + wanted).orElse("")));
         } catch (IOException | IllegalArgumentException | DateTimeException e) {
-            throw UpgradePrograms.refused("Expected a release at %s, but: %s.".formatted(source, e.getMessage()));
+            throw UpgradePrograms.refused("Cannot read a release at %s: %s.".formatted(source, e.getMessage()));
         }
     }
 
@@ -101,7 +101,7 @@ public final class SignedReleases implements ReleaseRepository {
             return Files.exists(file) ? file : fetch(artifact, file);
         } catch (IOException e) {
             throw UpgradePrograms.refused(
-                    "Expected to download %s, but: %s.".formatted(artifact.location(), e.getMessage()));
+                    "Cannot download %s: %s.".formatted(artifact.location(), e.getMessage()));
         }
     }
 

@@ -70,7 +70,7 @@ record VersionSwitch(DataDirectory directory, Clock clock) {
         SwitchRecord record = SwitchRecord.read(directory)
                 .filter(last -> last.isRunning(clock.instant()))
                 .orElseThrow(
-                        () -> UpgradePrograms.refused("Expected a pending upgrade. Use 'covey upgrade" + " local'."));
+                        () -> UpgradePrograms.refused("No upgrade is pending. Use 'covey upgrade local'."));
         try (DirectoryLock _ = DirectoryLock.take(directory.upgrade().resolve("lock"))) {
             String failure;
             try {

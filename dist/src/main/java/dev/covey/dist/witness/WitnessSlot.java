@@ -66,9 +66,7 @@ public record WitnessSlot(DataDirectory directory, int portBase) {
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(new Problem.Conflict(
                         "too_many",
-                        "Expected free ports for another witness, but there"
-                                + " are none. Choose ports with"
-                                + " --port-base.")));
+                        "There are no free ports for another witness. Choose ports with --port-base.")));
     }
 
     private static boolean isFree(String listen, NodePorts ports) {

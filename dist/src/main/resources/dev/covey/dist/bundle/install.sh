@@ -29,14 +29,14 @@ install_covey() {
         trap 'rm -rf "$work"' EXIT INT TERM HUP
         echo "covey: getting the program ($url)" >&2
         download "$url" "$work/package.tar.gz" ||
-            fail "Expected to download $url, but it failed. Is this machine allowed to reach it?"
+            fail "Cannot download $url. Is this machine allowed to reach it?"
         found=$(sha256sum "$work/package.tar.gz" | cut -d' ' -f1)
         [ "$found" = "$digest" ] ||
-            fail "Expected SHA-256 $digest of $url, but found $found. Nothing was installed." \
+            fail "The SHA-256 of $url is $found, not $digest. Nothing was installed." \
                 "Take the command from the console again."
         tar -C "$work" -xzf "$work/package.tar.gz"
         "$work/covey/runtime/bin/java" -version >/dev/null 2>&1 ||
-            fail "Expected the program to start on this machine, but it does not."
+            fail "The program does not start on this machine."
         rm -rf "$home"
         mv "$work/covey" "$home"
         [ "${COVEY_WARM:-}" = no ] || "$home/bin/covey-warm" >/dev/null 2>&1 </dev/null || true
@@ -56,24 +56,24 @@ install_covey() {
 }
 
 check_machine() {
-    [ "$(uname -s)" = Linux ] || fail "Expected Linux, but found $(uname -s)."
+    [ "$(uname -s)" = Linux ] || fail "Covey runs on Linux, not on $(uname -s)."
     case "$(uname -m)" in
         x86_64) machine=amd64 digest=$digest_amd64 ;;
         aarch64) machine=arm64 digest=$digest_arm64 ;;
         *) machine=$(uname -m) digest='' ;;
     esac
     [ -n "$digest" ] ||
-        fail "Expected a package for $machine on this master, but it has none." \
+        fail "This master has no package for $machine." \
             "Put covey-linux-$machine.tar.gz, which './dev package' makes, into the folder" \
             "'package' of its data directory, then take the command from the console again."
     for tool in tar gzip sha256sum mktemp; do
-        command -v "$tool" >/dev/null || fail "Expected '$tool', but it is not installed."
+        command -v "$tool" >/dev/null || fail "'$tool' is not installed. Install it first."
     done
     mkdir -p "$prefix" "$bin" 2>/dev/null && [ -w "$prefix" ] && [ -w "$bin" ] ||
-        fail "Expected to write to $prefix and $bin, but may not. Run this as root (sudo sh)."
+        fail "Cannot write to $prefix and $bin. Run this as root (sudo sh)."
     free=$(df -Pm "$prefix" | awk 'NR == 2 { print $4 }')
     [ "$free" -ge 600 ] ||
-        fail "Expected 600 MB free under $prefix, but found $free MB. Free some."
+        fail "Covey needs 600 MB under $prefix, and $free MB are free. Free some."
 }
 
 # The master's certificate is its cluster's own, unknown here; the digest is what is checked.
@@ -83,7 +83,7 @@ download() {
     elif command -v wget >/dev/null; then
         wget -q --no-check-certificate --timeout=30 --tries=3 -O "$2" "$1"
     else
-        fail "Expected curl or wget, but neither is installed."
+        fail "Neither curl nor wget is installed. Install one of them."
     fi
 }
 

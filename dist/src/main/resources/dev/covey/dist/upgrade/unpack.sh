@@ -17,7 +17,7 @@ else
     tree=$work/covey
 fi
 found=$("$tree/bin/covey" --version)
-[ "$found" = "covey $version" ] || { echo "expected covey $version, found $found" && exit 1; }
+[ "$found" = "covey $version" ] || { echo "the package is $found, not covey $version" && exit 1; }
 mv "$tree" "$home"
 # Class caches shorten the restart. An installation without them stays without.
 [ ! -e "$running/cache/server.aot" ] ||

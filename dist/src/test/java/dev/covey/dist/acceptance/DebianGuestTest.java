@@ -42,7 +42,7 @@ final class DebianGuestTest {
                 "the web server answers",
                 () -> lab.master.exitOf(COMMAND, "curl -sfI http://127.0.0.1:8000/debian.qcow2") == 0);
         String command = "image import debian-12 http://127.0.0.1:8000/debian.qcow2";
-        assertThat(lab.refused(command)).contains("Expected --checksum");
+        assertThat(lab.refused(command)).contains("requires --checksum");
         assertThat(lab.refused("image import wrong %s --checksum sha256:%s"
                         .formatted(GuestLab.image("tiny.iso"), "0".repeat(64))))
                 .contains("Nothing was imported");

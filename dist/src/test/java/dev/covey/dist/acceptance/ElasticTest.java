@@ -115,9 +115,9 @@ final class ElasticTest {
             String create = "cluster create web --image first --flavor small ";
             assertThat(machines.tried(master, create)).contains("port");
             assertThat(machines.tried(master, create + "--port 80 --min 5 --max 2"))
-                    .contains("maxSize", "at least minSize");
+                    .contains("--max cannot be less than the minimum size");
             assertThat(machines.tried(master, create + "--port 80 --scale-in 0.9"))
-                    .contains("scaleInThreshold");
+                    .contains("--scale-in must be");
             assertThat(machines.tried(master, create.replace("first", "none") + "--port 80"))
                     .contains("none");
         }

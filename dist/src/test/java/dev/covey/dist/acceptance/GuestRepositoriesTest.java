@@ -58,7 +58,7 @@ final class GuestRepositoriesTest {
         assertThat(lab.refused("backup repository add far --to /usr --on other" + PASS))
                 .contains("other files");
         assertThat(lab.refused("backup repository add far --to /root/local --shared" + PASS))
-                .contains("Expected every worker to have mounted /root/local");
+                .contains("Every worker must mount /root/local");
         lab.covey("backup repository add far --to /root/backups --on other" + PASS);
         lab.covey("backup repository schedule far --every 1h --verify-every 7d --keep-last 1"
                 + " --keep-daily 0 --keep-weekly 0 --keep-monthly 0");

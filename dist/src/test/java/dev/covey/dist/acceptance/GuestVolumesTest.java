@@ -70,7 +70,7 @@ final class GuestVolumesTest {
                 .contains("keep or singleton");
         lab.covey("instance create app --image db --memory 64M --volume data:/data --env OLD=1" + SERVICE);
         assertThat(lab.refused("instance create bad --image db --volume data:/data"))
-                .contains("instance 'app' uses it");
+                .contains("is attached to instance 'app'");
         assertThat(lab.exec("app", "busybox fallocate -l 400M /data/big 2>&1 || :"))
                 .contains("No space left");
         assertThat(lab.refused("volume detach data")).contains("covey instance stop app");
@@ -153,7 +153,7 @@ final class GuestVolumesTest {
         lab.covey("instance update shop --image web --yes --restart now");
         assertThat(lab.exec("shop", "[ ! -e /own ] && cat /data/file")).isEqualTo("last");
         lab.covey("instance delete shop --yes");
-        assertThat(lab.refused("node remove two --yes")).contains("Expected no volume on 'two'");
+        assertThat(lab.refused("node remove two --yes")).contains("Node 'two' still has volumes");
         assertThat(lab.covey("instance create heir --image web --volume data:/srv" + SERVICE))
                 .contains("on 'two'");
         assertThat(lab.exec("heir", "cat /srv/file")).isEqualTo("last");

@@ -66,14 +66,14 @@ final class JoiningTest {
         assertThat(said)
                 .contains(
                         "master 'one' from here on link0, 10.77.0.1, TCP port 8444 (agents)",
-                        "master 'one' to reach this machine on link1, 10.77.0.99")
-                .doesNotContain("8443 (https), but: ");
+                        "Master 'one' cannot reach this machine on link1, 10.77.0.99")
+                .doesNotContain("8443 (https):  ");
         String plain = machines.tried(two, "join --dry-run " + string);
         assertThat(plain)
                 .contains(
                         "master 'one' from here on link0, 10.77.0.1, TCP port 8444 (agents)",
-                        "master 'one' to reach this machine on link0, 10.77.0.2, TCP port 8445"
-                                + " (raft), but it gets no answer. Open that port here for"
+                        "Master 'one' cannot reach this machine on link0, 10.77.0.2, TCP port 8445"
+                                + " (raft): it gets no answer. Open that port here for"
                                 + " 10.77.0.1.")
                 .doesNotContain("TCP port 8443");
         assertThat(machines.exit(two, "join " + string)).isEqualTo(4);
@@ -107,7 +107,7 @@ final class JoiningTest {
         assertThat(machines.covey(one, "join-info --pending")).contains("two", "10.77.0.2", key(join.output()));
         assertThat(machines.covey(one, "node reject two")).contains("Rejected");
         assertThat(join.await(SOON)).as(join::output).isEqualTo(5);
-        assertThat(join.output()).contains("rejected it");
+        assertThat(join.output()).contains("rejected this machine");
         assertThat(two.exitOf(SOON, "test -e /var/lib/covey"))
                 .as("nothing is left")
                 .isNotZero();

@@ -45,22 +45,22 @@ final class OneMachineTest {
                         + " | grep -q :8443; do sleep 0.05; done;",
                 "",
                 4,
-                "Expected port 8443 (console and API) to be free, but it is in use");
+                "Cannot open port 8443 (console and API): it is in use");
         host.run("pkill openssl");
         refused(
                 "mount -t tmpfs -o size=40m small /mnt;",
                 "--data-dir /mnt/covey",
                 4,
-                "Expected 300 MiB of free space at /mnt, but there are");
+                "Covey needs 300 MiB at /mnt, and");
         assertThat(host.run("ls -A /mnt")).isEmpty();
         assertThat(host.tried(SOON, "setpriv --reuid 65534 --clear-groups " + covey + "up"))
-                .contains("Expected to write to /var/lib, but this user may not. Run as root");
-        refused("", "--link0 203.0.113.7,local=192.0.2.77", 4, "Expected link address 192.0.2.77 to be on this");
-        refused("", "--masquerade 'a b'", 2, "Expected");
+                .contains("This user may not write to /var/lib. Run as root");
+        refused("", "--link0 203.0.113.7,local=192.0.2.77", 4, "of this machine has the link address 192.0.2.77");
+        refused("", "--masquerade 'a b'", 2, "--masquerade must be");
         certificatesAreRefused();
 
         host.run("mkdir -p /srv/d && echo 99 > /srv/d/format && echo {} > /srv/d/node.json");
-        refused("", "--data-dir /srv/d", 4, "to have format 2, but it has format '99'");
+        refused("", "--data-dir /srv/d", 4, "it reads format 2, and the directory has format '99'");
         assertThat(host.run("cat /srv/d/* && ls -A /srv/d")).isEqualTo("99\n{}\nformat\nnode.json\n");
     }
 
@@ -69,11 +69,11 @@ final class OneMachineTest {
         host.run("cd /root/t; " + Certificates.issue("good", "IP:" + ADDRESS, "-days 9"));
         host.run("cd /root/t; " + Certificates.issue("other", "DNS:a.test", "-days 9"));
         host.run("cd /root/t; " + Certificates.issue("old", "IP:" + ADDRESS, "-days -1"));
-        given("none", "none", "/root/t/none.pem for TLS, but there is no such file");
+        given("none", "none", "/root/t/none.pem for TLS: there is no such file");
         given("good", "other", "it is not the key of /root/t/good.pem");
-        given("old", "old", "Expected /root/t/old.pem to be valid now, but it is valid from");
-        given("other", "other", "to be for '10.77.0.1', but it is for a.test. Give --public-address");
-        refused("", "--tls-cert /root/t/good.pem", 4, "--tls-cert and --tls-key together");
+        given("old", "old", "/root/t/old.pem is not valid now, only from");
+        given("other", "other", "does not cover '10.77.0.1': it is for a.test. Give --public-address");
+        refused("", "--tls-cert /root/t/good.pem", 4, "--tls-cert and --tls-key only work together");
         host.run("chmod 755 /root /root/t && chmod 600 /root/t/good.key");
         assertThat(host.tried(
                         SOON,
@@ -81,7 +81,7 @@ final class OneMachineTest {
                                 + covey
                                 + "up --data-dir /tmp/d"
                                 + files("good", "good")))
-                .contains("/root/t/good.key for TLS, but this user cannot read it");
+                .contains("/root/t/good.key for TLS: this user cannot read it");
     }
 
     private void given(String certificate, String key, String why) {
@@ -135,9 +135,9 @@ final class OneMachineTest {
         String line = host.run(SOON, covey + "join-info -o json");
         String pin = line.replaceAll("(?s).*(sha256//[^']*)'.*", "$1");
 
-        refusedHere("up --port-base 9000", "Expected --port-base 8440, which this node");
-        refusedHere("up --name other", "Expected cluster 'other'");
-        refusedHere("server --zone b", "to be free, but process");
+        refusedHere("up --port-base 9000", "This node was created with --port-base 8440");
+        refusedHere("up --name other", "Cannot start cluster 'other'");
+        refusedHere("server --zone b", "is in use: process");
         host.run(
                 SOON,
                 covey + "up --service --listen 10.77.0.1 --public-address panel.test --zone b" + " --node-name beta");
@@ -166,7 +166,7 @@ final class OneMachineTest {
         host.tried(SOON, "dd if=/dev/zero of=/mnt/fill bs=1M");
 
         assertThat(host.tried(SOON, covey + "server" + here + "; echo exit=$?"))
-                .contains("Expected 16 MiB of free space", "exit=4")
+                .contains("Not enough disk space: Covey needs 16 MiB", "exit=4")
                 .doesNotContain("\tat ");
 
         host.run("rm /mnt/fill; mv /mnt/covey/store /mnt/away");
@@ -208,7 +208,7 @@ final class OneMachineTest {
         host.run(SOON, covey + "route update default --algorithm roundRobin");
         // Root needs no login by loopback only: by name it is reached, and asked who it is.
         assertThat(host.tried(SOON, covey + "status --server https://panel.test:8443"))
-                .contains("Expected a valid token or session");
+                .contains("no valid token or session");
         String string = host.run(SOON, covey + "join-info").strip();
         String line = string.substring(string.lastIndexOf('\n') + 1);
         assertThat(host.run(

@@ -103,7 +103,7 @@ final class PastedLineTest {
         String line = made.path("command").asString().replace(text, other);
 
         assertThat(bare.tried(SOON, COLD + line + "; echo \"ended with $?\""))
-                .contains("Expected the cluster whose CA has the SHA-256 abab")
+                .contains("the SHA-256 of its CA should be abab")
                 .contains("the program is removed again")
                 .containsPattern("ended with [1-9]");
         nothingIsLeft();

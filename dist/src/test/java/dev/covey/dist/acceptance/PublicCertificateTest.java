@@ -60,10 +60,10 @@ final class PublicCertificateTest {
             start(pebble);
             TestMachines.ready(one, machines.start(one, "first", "create lab --no-worker"));
             assertThat(machines.tried(one, "cert acme --agree " + SERVICE))
-                    .contains("Expected a master with a DNS name as its public address");
+                    .contains("No master has a DNS name as its public address");
             machines.covey(one, "node update one --public-address one.example.org");
             join();
-            assertThat(machines.tried(one, "cert acme " + SERVICE)).contains("Expected --agree");
+            assertThat(machines.tried(one, "cert acme " + SERVICE)).contains("Add --agree");
             machines.covey(one, "cert acme --agree --email anna@example.org " + SERVICE);
             bothShow("Pebble", "one.example.org", "two.example.org");
             assertThat(machines.covey(one, "cert list")).contains("bought");
@@ -129,7 +129,7 @@ final class PublicCertificateTest {
             until(
                     "it says what is wrong with the other",
                     () -> machines.covey(one, "cluster domain list shop")
-                            .contains("to have an address in DNS, but it has none"));
+                            .contains("has no address in DNS"));
         }
 
         /** A real name server is told, and told again when it is gone. */

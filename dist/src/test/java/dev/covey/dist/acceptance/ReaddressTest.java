@@ -48,7 +48,7 @@ final class ReaddressTest {
                 () -> one.exitOf(SHORT, "curl -fs -m 5 --cacert %s https://%s:8443/healthz".formatted(AUTHORITIES, NEW))
                         == 0);
         String taken = machines.tried(one, "node readdress one --link0 " + NEW);
-        assertThat(taken).contains("Expected the address " + NEW + " to be free");
+        assertThat(taken).contains("The address " + NEW + " is in use");
     }
 
     private static boolean follows(JsonNode masters, String name) {

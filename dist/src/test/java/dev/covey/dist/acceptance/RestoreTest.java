@@ -51,7 +51,7 @@ final class RestoreTest {
         two.run("echo '" + content + "' | base64 -d > /root/saved");
         two.run("echo '" + oldKeys + "' > /root/old.pem");
         String wrong = "COVEY_BACKUP_PASSPHRASE=another " + machines.command("backup restore /root/saved");
-        assertThat(two.tried(BOUND, wrong)).contains("it does not match");
+        assertThat(two.tried(BOUND, wrong)).contains("The passphrase does not match");
         assertThat(two.exitOf(SHORT, "test -e /var/lib/covey/node.json")).isNotZero();
         two.run("printf 'an iron, often' > /root/passphrase");
         RunningProcess restored = TestMachines.ready(
@@ -72,7 +72,7 @@ final class RestoreTest {
         assertThat(machines.covey(work, "reconnect " + two.address())).contains("now connects");
         RunningProcess again = TestMachines.ready(work, machines.start(work, "again", "server"));
         until("the worker is heard", () -> heard(machines, two));
-        assertThat(machines.tried(two, "backup restore /root/saved")).contains("holds 'one'");
+        assertThat(machines.tried(two, "backup restore /root/saved")).contains("holds node 'one'");
         theLostMasterComesBack(machines, one, two, work, again);
         aCopyOfTheDirectoryIsABackup(machines, two, restored);
     }
@@ -104,7 +104,7 @@ final class RestoreTest {
         node.signal("TERM");
         assertThat(node.await(BOUND)).isNotNegative();
         two.run("mv /var/lib/covey /root/copy");
-        assertThat(machines.tried(two, restore + " /root/saved")).contains("not both");
+        assertThat(machines.tried(two, restore + " /root/saved")).contains("either a PLACE or --from-dir");
         RunningProcess _ = TestMachines.ready(two, machines.start(two, "copied", restore));
         assertThat(machines.covey(two, "route list")).contains("berlin", "after");
         assertThat(incarnation(two)).isGreaterThan(before);

@@ -129,11 +129,11 @@ final class StableAddressTest {
 
         private void refusesWhatIsTaken() {
             String taken = machines.tried(one, "address set --virtual-ip " + client.address());
-            assertThat(taken).contains("Expected 10.77.0.9 to be free");
+            assertThat(taken).contains("10.77.0.9 is in use");
             assertThat(machines.tried(one, "address set --virtual-ip 10.77.0.255"))
                     .contains("first or last");
             String away = machines.tried(one, "address set --virtual-ip 192.0.2.1");
-            assertThat(away).contains("in a network that the active master is in");
+            assertThat(away).contains("is in none of the active master's networks");
             one.run("tsig-keygen covey >/root/wrong.key");
             String wrong = machines.tried(
                     one,

@@ -101,7 +101,7 @@ final class VirtualMachineTest {
         lab.covey("volume update extra --size 16M");
         lab.awaitExec("vm", "echo 1 | tee /sys/class/scsi_disk/*:0:0:1/device/rescan; " + size.formatted(16 * 2048));
         assertThat(lab.refused("volume update extra --size 4M")).contains("cannot shrink");
-        assertThat(lab.refused("volume delete extra --yes")).contains("instance 'vm' uses it");
+        assertThat(lab.refused("volume delete extra --yes")).contains("is attached to instance 'vm'");
         assertThat(lab.refused("volume detach vm-root")).contains("boots from");
         lab.covey("volume detach extra");
         lab.awaitExec("vm", "! ls /sys/class/scsi_disk/*:0:0:1");
@@ -186,7 +186,7 @@ final class VirtualMachineTest {
 
     private static void refusesWhatCannotWork(GuestLab lab) {
         assertThat(lab.refused("instance create bad --vm --image web")).contains("qcow2, raw or ISO");
-        assertThat(lab.refused("instance update vm --env A=b")).contains("use user data");
+        assertThat(lab.refused("instance update vm --env A=b")).contains("--env cannot be set for a virtual machine. Use user data");
         assertThat(lab.refused("instance update vm --memory 900G")).contains("free memory");
         assertThat(lab.refused("instance update vm --bridge nowhere")).contains("without the bridge nowhere");
         assertThat(lab.refused("instance create small --image tiny --memory 128M --disk 8M"))

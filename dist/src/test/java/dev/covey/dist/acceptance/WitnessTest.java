@@ -71,12 +71,12 @@ final class WitnessTest {
             LabHost four = machines.host("four", 4);
             RunningProcess other = TestMachines.ready(four, machines.start(four, "other", "create office"));
             String own = machines.value(one, "join-info --role witness");
-            assertThat(machines.tried(third, "join " + own)).contains("Expected no node on this machine");
+            assertThat(machines.tried(third, "join " + own)).contains("This machine is already node");
             String string = machines.value(four, "join-info --role witness");
             machines.covey(third, "join --node-name third " + string);
             assertThat(machines.covey(four, "masters")).containsPattern("third +learner");
             third.run("cd /var/lib/covey && cmp run/ready others/*/run/ready");
-            assertThat(machines.tried(third, "leave --yes")).contains("votes in 'office', too");
+            assertThat(machines.tried(third, "leave --yes")).contains("also votes in cluster 'office'");
             String place = third.run("echo /var/lib/covey/others/*").strip();
             machines.covey(third, "leave --yes --data-dir " + place);
             assertThat(third.exitOf(SHORT, "test -e " + place)).isNotZero();

@@ -46,7 +46,7 @@ final class BashRunner {
             process.getOutputStream().close();
             if (!process.waitFor(60, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new AssertionError("Expected the script to end within 60 s.");
+                throw new AssertionError("The script did not end within 60 s.");
             }
             Result result =
                     new Result(process.exitValue(), Files.readString(out.toPath()), Files.readString(err.toPath()));
@@ -66,7 +66,7 @@ final class BashRunner {
         Files.createDirectories(java.util.Objects.requireNonNull(file.getParent()));
         Files.writeString(file, text);
         if (!file.toFile().setExecutable(true)) {
-            throw new IOException("Expected to make " + file + " executable.");
+            throw new IOException("Cannot make " + file + " executable.");
         }
         return file;
     }

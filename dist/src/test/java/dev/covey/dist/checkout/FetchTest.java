@@ -57,7 +57,7 @@ final class FetchTest {
         BashRunner.Result result = byZip("0".repeat(64));
 
         assertThat(result.exit()).isNotZero();
-        assertThat(result.err()).contains("Expected SHA-256 000", "Nothing was installed");
+        assertThat(result.err()).contains("The SHA-256 of", ", not 000", "Nothing was installed");
         assertThat(cache).isEmptyDirectory();
     }
 

@@ -102,7 +102,7 @@ final class InstallTest {
         BashRunner.Result result = install(script, "join", "covey1-abc");
 
         assertThat(result.exit()).isEqualTo(1);
-        assertThat(result.err()).contains("Expected SHA-256", "Nothing was installed");
+        assertThat(result.err()).contains("The SHA-256 of", "Nothing was installed");
         assertThat(prefix).isEmptyDirectory();
         assertThat(bin).isEmptyDirectory();
     }
@@ -114,7 +114,7 @@ final class InstallTest {
         BashRunner.Result result = install(script, "join", "covey1-abc");
 
         assertThat(result.exit()).isEqualTo(1);
-        assertThat(result.err()).contains("on this master, but it has none", "./dev package");
+        assertThat(result.err()).contains("This master has no package for", "./dev package");
         assertThat(server.requests()).isZero();
     }
 

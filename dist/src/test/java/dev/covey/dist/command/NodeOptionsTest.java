@@ -81,11 +81,11 @@ class NodeOptionsTest {
     @Test
     void aNodeThatIsThereRefusesTheRestWithTheRemedy() {
         DataDirectory directory = holding(Set.of(NodeRole.MASTER));
-        refused(directory, "--port-base 8440, which", "--port-base", "9000");
+        refused(directory, "created with --port-base 8440", "--port-base", "9000");
         refused(directory, "'covey node readdress'", "--link1", "10.0.0.9");
         refused(directory, "'covey node readdress'", "--link0", "10.0.0.1,priority=7");
-        refused(directory, "--listen 192.0.2.77 to be an address", "--listen", "192.0.2.77");
-        refused(directory, "--tls-cert and --tls-key together", "--tls-cert", "c.pem");
+        refused(directory, "--listen 192.0.2.77 is not an address", "--listen", "192.0.2.77");
+        refused(directory, "--tls-cert and --tls-key only work together", "--tls-cert", "c.pem");
         refused(directory, "publicAddress", "--public-address", "no host");
 
         DataDirectory worker = holding(Set.of(NodeRole.WORKER));
@@ -138,7 +138,7 @@ class NodeOptionsTest {
     void aMasterIsRefusedALinkOnWhichItDoesNotListen() {
         NodePlan plan = options("--listen", "127.0.0.1", "--link0", "127.0.0.2").plan();
         assertThat(plan.faults(temp, Set.of(NodeRole.MASTER), Instant.EPOCH))
-                .anyMatch(fault -> fault.contains("it is 127.0.0.2 and --listen is 127.0.0.1"));
+                .anyMatch(fault -> fault.contains("--link0 is 127.0.0.2 and --listen is 127.0.0.1"));
         assertThat(plan.faults(temp, Set.of(NodeRole.WORKER), Instant.now())).isEmpty();
     }
 

@@ -87,7 +87,7 @@ final class DataDirectoryTest {
             directory.write(node());
         }
         assertThat(directory.isIncomplete()).isFalse();
-        assertThatThrownBy(directory::beginCreation).hasMessageContaining("empty");
+        assertThatThrownBy(directory::beginCreation).hasMessageContaining("there are files in it");
         assertThat(directory.node()).contains(node());
     }
 

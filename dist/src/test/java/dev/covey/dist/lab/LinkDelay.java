@@ -60,7 +60,7 @@ public final class LinkDelay {
             request.copyFrom(MemorySegment.ofArray(device.getBytes(StandardCharsets.US_ASCII)));
             request.set(ValueLayout.JAVA_SHORT, FLAGS_AT, WHOLE_FRAMES);
             if (file < 0 || (int) IOCTL.invokeExact(file, ATTACH, request) < 0) {
-                throw new IOException("Expected the device " + device + " to be free");
+                throw new IOException("The device " + device + " is in use");
             }
             return file;
         } catch (IOException | RuntimeException | Error e) {

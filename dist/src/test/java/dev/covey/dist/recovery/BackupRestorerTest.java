@@ -125,7 +125,7 @@ class BackupRestorerTest {
         Path other = Files.writeString(directory.root().resolve("other"), "precious");
         assertThatThrownBy(() -> into(directory).restore(archive(), PLAN))
                 .isInstanceOf(ProblemException.class)
-                .hasMessageContaining("to be empty");
+                .hasMessageContaining("there are files in it");
         assertThat(other).hasContent("precious");
     }
 }

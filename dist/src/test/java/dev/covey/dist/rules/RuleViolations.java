@@ -69,7 +69,7 @@ final class RuleViolations {
         String[] parts = line.split(" \\| ", 3);
         if (parts.length != 3 || parts[2].isBlank()) {
             throw new IllegalArgumentException(
-                    "Expected 'rule | subject | reason' in exceptions.txt, but found: " + line);
+                    "A line of exceptions.txt is not 'rule | subject | reason': " + line);
         }
         return new Exempt(parts[0].strip(), parts[1].strip(), parts[2].strip());
     }

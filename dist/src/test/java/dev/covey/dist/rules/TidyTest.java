@@ -47,6 +47,11 @@ final class TidyTest {
                         "a path of somebody's machine means nothing on another one",
                         Pattern.compile("(^|[\\s\"'`(=])/(w[o]rk|f[a]rm|tmp/w[t]|Us[e]rs)/"),
                         ALL),
+                new Unwanted(
+                        "message-formula",
+                        "a message says what is wrong and what to do, in a sentence of its own: see docs/style.md",
+                        Pattern.compile("[\"`]Expecte[d] "),
+                        List.of(".java", ".ts", ".tsx", ".mjs", ".sh", ".go")),
                 new Unwanted("tab", "spaces only", Pattern.compile("\t"), CODE),
                 new Unwanted(
                         "trailing-space",

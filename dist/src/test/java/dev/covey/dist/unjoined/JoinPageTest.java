@@ -190,7 +190,7 @@ class JoinPageTest {
             Awaitility.await().atMost(SOON).until(() -> state().startsWith("200 ") && state().contains("(masters)"));
         }
         assertThat(state())
-                .contains("none answers", "Expected port", "\"failed\"")
+                .contains("No master of the join string answers", "Cannot open port", "\"failed\"")
                 .doesNotContain("(console and API)");
     }
 }

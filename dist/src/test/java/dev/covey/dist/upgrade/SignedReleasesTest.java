@@ -77,7 +77,7 @@ final class SignedReleasesTest {
         signer.run("echo 1.3.0 >release/VERSION");
         assertRefused(source, "VERSION does not match");
         signer.run("COVEY_SIGNING_KEY= index_release release 1.3.0");
-        assertRefused(source, "Expected a valid signature");
+        assertRefused(source, "no valid signature");
         signer.run("rm release/SHA256SUMS.gpg");
         assertRefused(source, "SHA256SUMS.gpg is missing");
         signer.run("truncate -s 9M release/SHA256SUMS");
@@ -87,9 +87,9 @@ final class SignedReleasesTest {
     @Test
     void aRevokedUnknownOrMissingKeyIsRefused(@TempDir Path other) {
         signer.run("sed 's/^:-/-/' gpg/openpgp-revocs.d/* | gpg --import; gpg --export" + " >release-keys.gpg");
-        assertRefused(source, "Expected a valid signature");
+        assertRefused(source, "no valid signature");
         signer.run("cp " + ReleaseSigner.create(other).keyring() + " .");
-        assertRefused(source, "Expected a valid signature");
+        assertRefused(source, "no valid signature");
         signer.run("rm release-keys.gpg");
         assertRefused(source, "gpg --export");
     }
@@ -109,7 +109,7 @@ final class SignedReleasesTest {
         signer.publishApt("Valid-Until: Sat, 01 Jan 2000 00:00:00 UTC");
         assertRefused(apt, "expired");
         signer.run("sed -i /Valid-Until/d apt/dists/stable/InRelease");
-        assertRefused(apt, "Expected a valid signature");
+        assertRefused(apt, "no valid signature");
     }
 
     @Test
@@ -124,7 +124,7 @@ final class SignedReleasesTest {
                 "/a\0b",
                 "http://[/",
                 "http://127.0.0.1:99999/")) {
-            assertRefused(bad, "Expected");
+            assertRefused(bad, "source must ");
         }
     }
 }

@@ -125,11 +125,10 @@ public final class AddressEndpoints {
 
     private UnaryOperator<StableAddress> dnsName(SetDnsNameRequest body) {
         String secret = body.secret();
-        FieldChecks.that(
+        FieldChecks.require(
                 secret.length() <= MAX_SECRET && secret.matches("[A-Za-z0-9+/]+={0,2}"),
                 "secret",
-                "the key in base64",
-                "something else");
+                "must be the key in base64.");
         DnsName name = new DnsName(
                 body.name().toLowerCase(Locale.ROOT),
                 HostPort.parse("server", body.server(), DnsName.PORT),

@@ -163,7 +163,7 @@ final class DnsUpdateClient {
     private ProblemException failed(String why) {
         return new ProblemException(new Problem.Failed(
                 "dns_failed",
-                "Expected the DNS server %s to accept updates of '%s' with the key '%s', but %s."
+                "The DNS server %s did not accept an update of '%s' with the key '%s': %s."
                         .formatted(settings.server(), settings.name(), settings.keyName(), why)));
     }
 }

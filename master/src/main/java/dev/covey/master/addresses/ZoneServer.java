@@ -117,7 +117,7 @@ public final class ZoneServer implements AutoCloseable {
             } catch (IOException e) {
                 throw new ProblemException(new Problem.Conflict(
                         "port_in_use",
-                        "Expected port %d of %s to be free for DNS, but: %s. Choose another one with --dns-port."
+                        "Cannot open port %d of %s for DNS: %s. Choose another one with --dns-port."
                                 .formatted(port, link.interfaceAddress(), e.getMessage())));
             }
         }

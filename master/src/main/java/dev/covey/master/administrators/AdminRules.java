@@ -26,9 +26,9 @@ final class AdminRules {
         if (leaving.spec().role() == AccessRole.ADMIN && !another) {
             throw CommandPreconditions.conflict(
                     "last_admin",
-                    "Expected another administrator with the role admin, but '"
+                    "'"
                             + leaving.name()
-                            + "' is the last. Create another one first.");
+                            + "' is the last administrator with the role admin. Create another one first.");
         }
         builder.expectUnchanged(Key.specPrefix(Kind.ADMIN));
     }

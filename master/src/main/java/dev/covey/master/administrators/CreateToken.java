@@ -38,7 +38,7 @@ public record CreateToken(String name, AccessRole role, Optional<Instant> expire
         expiresAt.ifPresent(at -> FieldChecks.that(at.isAfter(context.now()), "expiresAt", "in the future", at));
         if (context.resources().list(Type.TOKEN).size() >= MOST) {
             throw new ProblemException(new Problem.LimitReached(
-                    "too_many_tokens", "Expected fewer than " + MOST + " tokens. Delete some first."));
+                    "too_many_tokens", "The limit of " + MOST + " tokens is reached. Delete some first."));
         }
         String token = new BearerTokens(context.ids()::secret).api();
         ResourceMeta meta = context.newMeta(name);

@@ -79,7 +79,7 @@ public final class LoginService {
         if (!right) {
             throttle.failed(key, network);
             throw new ProblemException(new Problem.Unauthenticated(
-                    "Expected an administrator's name and password, but they do not" + " match."));
+                    "Wrong name or password."));
         }
         throttle.succeeded(key, network);
         return admin.orElseThrow();

@@ -87,7 +87,7 @@ public final class SessionEndpoints {
                 new OpenSession(admin, SessionCookies.sessionId(cookie), SessionCookies.csrfHash(cookie)));
         if (result.repeated()) {
             throw CommandPreconditions.conflict(
-                    "already_done", "Expected a new request id, but this one was already used to log in.");
+                    "already_done", "This request id was already used to log in. Send a new one.");
         }
         logins.loggedIn(admin.name());
         return CommandExecutor.withWriteHeaders(ApiResponse.json(201, shape(admin, cookie)), call, result)
@@ -117,8 +117,7 @@ public final class SessionEndpoints {
         Resource<AdminSpec, NoStatus> admin = admin(call)
                 .orElseThrow(() -> CommandPreconditions.conflict(
                         "no_session",
-                        "Expected a session, but tokens have no password."
-                                + " Reset an administrator's with"
+                        "A token has no password to change. Reset an administrator's with"
                                 + " /v1/admins/{name}:reset."));
         var body = call.body(ChangePasswordRequest.class);
         String old = body.old();

@@ -82,7 +82,7 @@ public record CopyInstanceRequest(
     private ProblemException noWorker() {
         return CommandPreconditions.conflict(
                 "no_worker",
-                "Expected %s to be ready, to accept such an instance and to have the pool."
+                "Cannot place the instance: it needs %s that is ready, accepts such an instance and has the pool."
                                 .formatted(node.map("worker '%s'"::formatted).orElse("a worker"))
                         + " See 'covey node list'.");
     }

@@ -65,14 +65,13 @@ public record InstanceManifest(
         FieldChecks.that(format == FORMAT, "the archive's format", "1", format);
         FieldChecks.maxCount("disks", disks.size(), InstanceCopyJob.MAX_DISKS);
         boolean machine = options.machine().isPresent();
-        FieldChecks.that(
+        FieldChecks.require(
                 options.size().isPresent()
                         && disks.stream().anyMatch(disk -> disk.path().equals(VolumeMount.ROOT)) == machine
                         && disks.stream().allMatch(disk -> (disk.path().length() > 1) != machine)
                         && (disks.isEmpty() || kind != InstanceClass.REPLICA),
                 "the archive's manifest",
-                "that of a container or a virtual machine",
-                "neither");
+                "describes neither a container nor a virtual machine.");
     }
 
     /** Returns why an instance cannot be copied now. */

@@ -107,7 +107,7 @@ public record BackupArchive(Origin origin, TrustBundle authorities, MasterKeys k
 
     private static ProblemException refused(String code, Path file, String why) {
         return new ProblemException(new Problem.Conflict(
-                code, "Expected %s to be a complete backup, but %s. Use another one.".formatted(file, why)));
+                code, "%s is not a complete backup: %s. Use another one.".formatted(file, why)));
     }
 
     @Override

@@ -209,12 +209,12 @@ public final class BackupJob implements OperationJob {
     private static ProblemException notScheduled() {
         return new ProblemException(new Problem.Conflict(
                 "no_backup_place",
-                "Expected a backup destination, but none is set. Run 'covey backup schedule" + " --to ...'."));
+                "No backup destination is set. Run 'covey backup schedule --to ...'."));
     }
 
     private static ProblemException failed(String to, IOException e) {
         return new ProblemException(new Problem.Failed(
-                "backup_failed", "Expected to save the cluster to %s, but: %s.".formatted(to, reason(e))));
+                "backup_failed", "Cannot save the cluster to %s: %s.".formatted(to, reason(e))));
     }
 
     /** Returns a readable description of an I/O error. */

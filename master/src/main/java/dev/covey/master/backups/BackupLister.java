@@ -47,7 +47,7 @@ public record BackupLister(BackupTargetResolver places, StoreSealer seals) {
                     .toList();
             return new Found(files, "");
         } catch (IOException e) {
-            return new Found(List.of(), "Expected to read %s, but: %s.".formatted(to, BackupJob.reason(e)));
+            return new Found(List.of(), "Cannot read %s: %s.".formatted(to, BackupJob.reason(e)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ProblemException(new Problem.Failed("interrupted", "This master is shutting down."));

@@ -52,7 +52,6 @@ public record BackupTargetResolver(InstantSource clock) {
     private static ProblemException noAccess() {
         return new ProblemException(new Problem.Conflict(
                 "no_bucket_access",
-                "Expected an access key for the bucket, but there is none. Set one with"
-                        + " 'covey backup schedule'."));
+                "There is no access key for the bucket. Set one with 'covey backup schedule'."));
     }
 }

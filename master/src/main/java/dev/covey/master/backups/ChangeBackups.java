@@ -111,6 +111,6 @@ public record ChangeBackups(String cluster, Settings wish, StoreSealer seals) im
     }
 
     private static ProblemException no(String field) {
-        return new ProblemException(new Problem.Invalid(field, "given", "missing"));
+        return new ProblemException(new Problem.Invalid(field, "is required."));
     }
 }

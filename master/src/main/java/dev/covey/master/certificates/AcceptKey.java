@@ -39,8 +39,7 @@ public record AcceptKey(String node, String pin) implements Command {
                 .get(KeyChange.row(node))
                 .orElseThrow(() -> CommandPreconditions.conflict(
                         "other_key",
-                        "Expected a request for the pinned key of node"
-                                + " '%s', but it is for another key. Join".formatted(its.name())
+                        "The request is not for the pinned key of node '%s'. Join".formatted(its.name())
                                 + " the machine again."));
         TransactionBuilder builder = context.newTransaction();
         if (!KeyChange.isNext(context.resources().view(), node, pin)) {

@@ -142,6 +142,6 @@ final class AcmeClient {
 
     private ProblemException failed(String what, String why) {
         return new ProblemException(new dev.covey.model.Problem.Failed(
-                "acme_failed", "Expected %s %s, but: %s.".formatted(settings.directory(), what, why)));
+                "acme_failed", "The ACME server %s failed %s: %s.".formatted(settings.directory(), what, why)));
     }
 }

@@ -99,12 +99,12 @@ public final class CertificateEndpoints {
         AcmeSettings settings = new AcmeSettings(
                 body.directory().orElse(AcmeSettings.LETS_ENCRYPT), body.email().orElse(""), time.instant());
         boolean agreed = body.agree().orElse(false);
-        FieldChecks.that(agreed, "agree", "true, to accept the ACME service's terms", false);
+        FieldChecks.require(agreed, "agree", "is required to accept the ACME service's terms.");
         if (PublicOrderHistory.of(executor.reader().local()).names().isEmpty()) {
             throw CommandPreconditions.conflict(
                     "no_public_name",
-                    "Expected a master with a DNS name as its public address, but none has one. Set"
-                            + " one with 'covey node update NODE --public-address vpn.example.org'.");
+                    "No master has a DNS name as its public address. Set one with 'covey node update NODE"
+                            + " --public-address vpn.example.org'.");
         }
         return executor.change(call, new ConfigureAcme(Optional.of(settings), call.ifMatch()));
     }
@@ -120,11 +120,10 @@ public final class CertificateEndpoints {
         var body = call.body(StartRotationRequest.class);
         What what = body.what();
         Optional<String> node = body.node();
-        FieldChecks.that(
+        FieldChecks.require(
                 what == What.NODES || node.isEmpty(),
                 "node",
-                "absent, because all nodes share the CA",
-                node.orElse(""));
+                "cannot be given, because all nodes share the CA.");
         String type = what == What.NODES ? StartRotation.KEYS : StartRotation.AUTHORITY;
         String from = X509Fingerprint.of(authorities.get().current());
         return executor.accept(call, new StartRotation(ids.id(), type, node, from));

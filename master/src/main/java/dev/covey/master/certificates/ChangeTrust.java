@@ -35,8 +35,8 @@ public record ChangeTrust(Optional<ClusterTrust> before, ClusterTrust next, Stri
         if (!row.map(ClusterTrust::read).equals(before)) {
             throw CommandPreconditions.conflict(
                     "authorities_changed",
-                    "Expected the certificate authorities to be unchanged, but they were changed"
-                            + " concurrently. Check 'covey cert list' and try again.");
+                    "The certificate authorities were changed concurrently. Check 'covey cert list' and"
+                            + " try again.");
         }
         return CommandPlan.of(
                 context.newTransaction()

@@ -76,7 +76,7 @@ public record DomainCertificateJob(JobCommandRunner steps, StoreSealer seals, Cl
                 new AcmeClient.HttpChallenge(name, token, token + "." + account.thumbprint());
         if (!new ChallengeSelfCheck(clock).passes(challenge)) {
             throw failed(
-                    "Expected http://%s/ to reach this cluster's load balancers, but it does not. Check its DNS records and port 80."
+                    "http://%s/ does not reach this cluster's load balancers. Check its DNS records and port 80."
                             .formatted(name));
         }
     }
@@ -86,7 +86,7 @@ public record DomainCertificateJob(JobCommandRunner steps, StoreSealer seals, Cl
             InetAddress.getAllByName(name);
         } catch (UnknownHostException e) {
             throw failed(
-                    "Expected '%s' to have an address in DNS, but it has none. Point it to the workers that 'covey loadbalancer list' shows."
+                    "'%s' has no address in DNS. Point it to the workers that 'covey loadbalancer list' shows."
                             .formatted(name));
         }
     }

@@ -28,7 +28,7 @@ public record InstallPublicCertificate(PublicCertificate certificate) implements
         if (cluster.spec().acme().isEmpty()) {
             throw CommandPreconditions.conflict(
                     "no_acme",
-                    "Expected ACME to be enabled for the masters, but it was disabled in the" + " meantime.");
+                    "ACME was disabled for the masters in the meantime.");
         }
         return CommandPlan.of(
                 context.newTransaction()

@@ -105,6 +105,6 @@ public record PublicCertificateJob(JobCommandRunner steps, StoreSealer seals, Cl
     private static ProblemException notWanted() {
         return new ProblemException(new Problem.Conflict(
                 "no_acme",
-                "Expected an ACME server to be configured, but none is. Run 'covey cert" + " acme --agree'."));
+                "No ACME server is configured. Run 'covey cert acme --agree'."));
     }
 }

@@ -108,7 +108,7 @@ public record RotationDependencies(
         String others = missing.size() > MAX_NAMES ? " and %d more".formatted(missing.size() - MAX_NAMES) : "";
         return new ProblemException(new Problem.Failed(
                 "rotation_stuck",
-                "Expected all nodes to %s within %d s, but these have not: %s%s. See 'covey events'; a retry resumes from this step."
+                "These nodes did not %s within %d s: %s%s. See 'covey events'; a retry resumes from this step."
                         .formatted(what, WITHIN.toSeconds(), names, others)));
     }
 }

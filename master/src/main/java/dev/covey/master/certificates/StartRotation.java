@@ -58,7 +58,7 @@ public record StartRotation(String id, String type, Optional<String> node, Strin
                 .ifPresent(other -> {
                     throw CommandPreconditions.conflict(
                             "rotation_under_way",
-                            "Expected no other rotation to be under way, but '%s' is. Wait until it has ended, or cancel it."
+                            "Rotation '%s' is still under way. Wait until it has ended, or cancel it."
                                     .formatted(other.name()));
                 });
         Optional<Resource<NodeSpec, NodeStatus>> only = node.map(each -> resources.find(Type.NODE, each));
@@ -87,7 +87,7 @@ public record StartRotation(String id, String type, Optional<String> node, Strin
         if (node.status().filter(s -> s.state() == NodeStatus.State.READY).isEmpty()) {
             throw CommandPreconditions.conflict(
                     "node_not_ready",
-                    "Expected node '%s' to be Ready, but its agent is not reporting. Bring it back first; see 'covey nodes'."
+                    "Node '%s' is not Ready: its agent is not reporting. Bring it back first; see 'covey nodes'."
                             .formatted(node.name()));
         }
     }

@@ -182,7 +182,7 @@ public final class FleetEndpoints {
     private ApiResponse simulate(ApiCall call) {
         if (!isElastic(call)) {
             throw CommandPreconditions.conflict(
-                    "not_elastic", "Expected an elastic cluster, but this cluster is not elastic.");
+                    "not_elastic", "This cluster is not elastic.");
         }
         return elastic.simulate(call, executor.reader().local().require(Type.CLUSTER, id(call)));
     }

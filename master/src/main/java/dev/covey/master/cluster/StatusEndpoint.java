@@ -85,7 +85,7 @@ public final class StatusEndpoint {
     private static Duration waitOf(ApiCall call) {
         String millis = WAIT.of(call).orElse("400");
         if (!millis.matches("[0-9]{1,9}")) {
-            throw HttpErrors.malformed("malformed_parameter", "Expected waitMillis to be a number of milliseconds.");
+            throw HttpErrors.malformed("malformed_parameter", "waitMillis must be a number of milliseconds.");
         }
         return Duration.ofMillis(Math.clamp(Long.parseLong(millis), 200, MAX_WAIT_MILLIS));
     }

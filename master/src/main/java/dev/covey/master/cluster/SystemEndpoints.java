@@ -130,7 +130,7 @@ public final class SystemEndpoints {
         } catch (IOException e) {
             throw new ProblemException(new Problem.Failed(
                     "package_missing",
-                    "Expected the Covey package, but it cannot be read. Check this master's" + " disk."));
+                    "Cannot read the Covey package. Check this master's disk."));
         }
     }
 

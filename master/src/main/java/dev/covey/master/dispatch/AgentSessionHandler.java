@@ -116,7 +116,7 @@ final class AgentSessionHandler {
         session.heard = context.now().getAsLong();
         boolean greeting = message.getMessageCase() == FromAgent.MessageCase.REGISTER;
         if (greeting == session.isOpen()) {
-            session.refuse("malformed", "Expected exactly one registration, as the first message.", false, null);
+            session.refuse("malformed", "A session must register exactly once, in its first message.", false, null);
             return;
         }
         switch (message.getMessageCase()) {
@@ -364,7 +364,7 @@ final class AgentSessionHandler {
         long nanos = context.now().getAsLong();
         LOG.info("node {} requested a full set, its hash is {}", session.node(), hex(ask.getAppliedHash()));
         if (session.asked != Long.MIN_VALUE && nanos - session.asked < BETWEEN_FULL_SETS.toNanos()) {
-            session.refuse("too_often", "Expected at most one full set a second.", false, null);
+            session.refuse("too_often", "An agent may request at most one full set a second.", false, null);
             return;
         }
         session.asked = nanos;

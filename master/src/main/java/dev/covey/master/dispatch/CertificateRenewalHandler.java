@@ -36,7 +36,7 @@ final class CertificateRenewalHandler {
                 .ifPresentOrElse(
                         shown -> context.reports().write(shown.put(node)),
                         () -> session.refuse(
-                                "malformed", "Expected the report to include this node's certificate.", false, null));
+                                "malformed", "The report does not include this node's certificate.", false, null));
     }
 
     /** Handles a renewal request after confirming leadership. */

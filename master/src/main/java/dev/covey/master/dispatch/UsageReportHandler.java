@@ -27,7 +27,7 @@ final class UsageReportHandler {
         if (batch.getBytesCount() > MAX_USERS_A_BATCH || batch.getSeq() < 1 || name < 1 || name > MAX_CORE_EPOCH) {
             session.refuse(
                     "malformed",
-                    "Expected a batch of at most 1,000 users, numbered and with its core's id.",
+                    "A batch must have at most 1,000 users, a number and its core's id.",
                     false,
                     null);
             return;

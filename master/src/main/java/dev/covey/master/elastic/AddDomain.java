@@ -45,16 +45,15 @@ public record AddDomain(String id, String name, DomainSpec domain, Optional<Doma
                 .filter(ElasticSpec::usesWorkerBalancers)
                 .orElseThrow(() -> CommandPreconditions.conflict(
                         "not_on_workers",
-                        "Expected an elastic cluster that is load-balanced"
-                                + " by workers: a cloud's load balancer has its"
-                                + " own domains, and a VPN needs none."));
+                        "Only an elastic cluster that is load-balanced by workers can have domains: a"
+                                + " cloud's load balancer has its own, and a VPN needs none."));
         ElasticSpec.ListenerSpec spec = elastic.entrance();
         boolean answers = spec.protocol() == ElasticSpec.ListenerSpec.Protocol.HTTP
                 && spec.port().orElseThrow() == HTTP;
         if (domain.acme().isPresent() && !answers) {
             throw CommandPreconditions.conflict(
                     "no_http",
-                    "Expected HTTP on port 80 for the ACME challenge, but cluster '%s' has port %d. Provide a certificate with --cert and --key."
+                    "The ACME challenge requires HTTP on port 80, and cluster '%s' has port %d. Provide a certificate with --cert and --key."
                             .formatted(of.name(), spec.port().orElseThrow()));
         }
         ListenerPortCheck.mustBeFree(context.resources(), of.id(), elastic, true);

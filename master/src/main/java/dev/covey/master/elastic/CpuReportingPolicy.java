@@ -23,11 +23,10 @@ final class CpuReportingPolicy {
         if (!form.vpnRoute().isEmpty() || !(needed || present)) {
             return CpuReporting.NONE;
         }
-        FieldChecks.that(
+        FieldChecks.require(
                 userData.filter(data -> data.box().length() > MAX_SEALED_LENGTH).isEmpty(),
                 "userData",
-                "at most 32 KiB for servers that report their CPU usage",
-                "more");
+                "must be at most 32 KiB for servers that report their CPU usage.");
         return CpuReporting.CONSOLE;
     }
 }

@@ -108,11 +108,10 @@ public final class DomainEndpoints {
         AcmeSettings acme = new AcmeSettings(
                 body.directory().orElse(AcmeSettings.LETS_ENCRYPT), body.email().orElse(""), time.instant());
         boolean agreed = body.agree().orElse(false);
-        FieldChecks.that(
+        FieldChecks.require(
                 agreed != brought.isPresent(),
                 "agree",
-                "true to accept the ACME service's terms, or else a certificate and its key",
-                agreed ? "both" : "neither");
+                agreed ? "cannot be combined with a certificate of your own." : "is required to accept the ACME service's terms, unless you provide a certificate and its key.");
         DomainSpec domain =
                 new DomainSpec(call.variable("id"), Optional.of(acme).filter(_ -> agreed), brought);
         return executor.create(
@@ -128,15 +127,14 @@ public final class DomainEndpoints {
     private Optional<DomainSpec.Certificate> suppliedCertificate(AddDomainRequest body, String name, String id) {
         Optional<String> chain = body.certificate();
         Optional<String> key = body.key();
-        FieldChecks.that(
-                chain.isPresent() == key.isPresent(), "key", "a certificate with its key, or neither", "one of them");
+        FieldChecks.require(
+                chain.isPresent() == key.isPresent(), "key", "and the certificate must be given together.");
         return chain.map(pem -> {
             var certificates = CertificateFiles.read(pem, key.orElseThrow()).chain();
-            FieldChecks.that(
+            FieldChecks.require(
                     HostNames.cover(certificates.getFirst(), name),
                     "certificate",
-                    "one for " + name,
-                    "one for other names");
+                    "is not valid for " + name + ".");
             return new DomainSpec.Certificate(
                     PemCodec.text(certificates), seals.seal(new Key(Kind.DOMAIN, id).specRow(), key.orElseThrow()));
         });

@@ -68,7 +68,7 @@ public final class ElasticClusterHandler {
     public ApiResponse create(ApiCall call) {
         ObjectNode json = call.request().json();
         var body = RequestBinder.readPart(json, ElasticIdentityRequest.class);
-        FieldChecks.that(body.name().isPresent(), "name", "given", "missing");
+        FieldChecks.require(body.name().isPresent(), "name", "is required.");
         String name = body.name().orElseThrow();
         FieldChecks.name("name", name);
         ObjectNode form = form(json);
@@ -97,8 +97,8 @@ public final class ElasticClusterHandler {
         }
         Resources resources = executor.reader().local();
         List<Resource<CloudSpec, NoStatus>> all = resources.list(Type.CLOUD);
-        FieldChecks.that(
-                name.isPresent() || all.size() == 1, "cloud", "a cloud's name: there are " + all.size(), "none");
+        FieldChecks.require(
+                name.isPresent() || all.size() == 1, "cloud", "is required unless there is exactly one. There are " + all.size() + ".");
         return Optional.of(name.map(n -> resources.find(Type.CLOUD, n)).orElseGet(all::getFirst));
     }
 
@@ -159,7 +159,7 @@ public final class ElasticClusterHandler {
                 .map(ElasticClusterHandler::demand)
                 .sorted(Comparator.comparing(ScalingSimulation.Demand::from))
                 .toList();
-        FieldChecks.that(!load.isEmpty(), "load", "at least one entry", "none");
+        FieldChecks.require(!load.isEmpty(), "load", "must have at least one entry.");
         FieldChecks.maxCount("load", load.size(), MAX_DEMANDS);
         long minutes = body.minutes().orElse(60);
         ObjectNode form = form(json);

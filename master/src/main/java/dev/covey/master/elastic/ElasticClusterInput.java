@@ -262,12 +262,11 @@ public record ElasticClusterInput(
 
     private ClientPolicy clients() {
         ClientPolicy clients = new ClientPolicy(requestTimeoutSeconds, maxConnectionsPerClient, trustedProxies);
-        FieldChecks.that(
+        FieldChecks.require(
                 clients.equals(ClientPolicy.DEFAULT) || (cloud.isEmpty() && vpnRoute.isEmpty()),
                 cloud.isEmpty() ? "vpnRoute" : "cloud",
-                "none with requestTimeoutSeconds, maxConnectionsPerClient or trustedProxies, which"
-                        + " apply to load balancers on workers",
-                "one");
+                "cannot be combined with a request timeout, a connection limit per client or trusted"
+                        + " proxies, which apply to load balancers on workers.");
         return clients;
     }
 
@@ -275,8 +274,8 @@ public record ElasticClusterInput(
         if (vpnRoute.isEmpty()) {
             return Optional.empty();
         }
-        FieldChecks.that(scaleBy.equals("cpu"), "scaleBy", "cpu with vpnRoute", scaleBy);
-        FieldChecks.that(command.isEmpty(), "command", "none with vpnRoute", "one");
+        FieldChecks.require(scaleBy.equals("cpu"), "scaleBy", "must be cpu for a cluster that serves a VPN route.");
+        FieldChecks.require(command.isEmpty(), "command", "cannot be set for a cluster that serves a VPN route.");
         return Optional.of(
                 new ElasticSpec.Vpn(resources.find(Type.ROUTE, vpnRoute).id(), masquerade, blockTorrents));
     }
@@ -286,15 +285,14 @@ public record ElasticClusterInput(
             return Optional.empty();
         }
         if (member.runsInCloud()) {
-            FieldChecks.that(
+            FieldChecks.require(
                     !resources
                             .require(Type.CLOUD, member.setting().cloud())
                             .spec()
                             .publicNetwork()
                             .isEmpty(),
                     "createBastion",
-                    "false in a cloud that was added without a public network",
-                    true);
+                    "cannot be used in a cloud that was added without a public network.");
         }
         String image = bastionImage.isEmpty()
                 ? member.image()
@@ -339,25 +337,22 @@ public record ElasticClusterInput(
     private InstanceSpec inCloud(
             Resources resources, ElasticSecrets.SealedSecrets secrets, Optional<ElasticSpec> before) {
         Resource<CloudSpec, NoStatus> where = resources.find(Type.CLOUD, cloud);
-        FieldChecks.that(command.isEmpty(), "command", "none in a cloud: use userData", "one");
-        FieldChecks.that(secrets.environment().isEmpty(), "environment", "none in a cloud: use userData", "one");
-        FieldChecks.that(zone.isEmpty(), "zone", "none in a cloud", zone);
-        FieldChecks.that(capabilities.isEmpty(), "capabilities", "none in a cloud", "some");
-        FieldChecks.that(
+        FieldChecks.require(command.isEmpty(), "command", "cannot be set in a cloud. Use user data instead.");
+        FieldChecks.require(secrets.environment().isEmpty(), "environment", "cannot be set in a cloud. Use user data instead.");
+        FieldChecks.require(zone.isEmpty(), "zone", "cannot be set in a cloud.");
+        FieldChecks.require(capabilities.isEmpty(), "capabilities", "cannot be set in a cloud.");
+        FieldChecks.require(
                 maxProcesses == ContainerPrivileges.DEFAULT.maxProcesses(),
                 "maxProcesses",
-                "none in a cloud",
-                maxProcesses);
-        FieldChecks.that(
+                "cannot be set in a cloud.");
+        FieldChecks.require(
                 maxSize == 0 || maxSize == minSize || !scaleBy.startsWith("requests:"),
                 "scaleBy",
-                "cpu or connections:N in a cloud, whose load balancer does not count requests",
-                scaleBy);
-        FieldChecks.that(
+                "must be cpu or connections:N in a cloud, whose load balancer does not count requests.");
+        FieldChecks.require(
                 vpnRoute.isEmpty() || secrets.userData().isEmpty(),
                 "userData",
-                "none with vpnRoute in a cloud",
-                "some");
+                "cannot be set for a cloud cluster that serves a VPN route.");
         return new CloudServerSpec(
                 image,
                 flavor,

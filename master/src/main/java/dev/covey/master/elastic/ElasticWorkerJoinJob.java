@@ -115,7 +115,7 @@ public record ElasticWorkerJoinJob(
         }
         throw new ProblemException(new Problem.Failed(
                 "not_joined",
-                "Expected the instance to join within ten minutes, but it has not. Check" + " 'covey instance logs'."));
+                "The instance did not join within ten minutes. Check 'covey instance logs'."));
     }
 
     private static boolean isReady(NodeStatus status) {

@@ -66,7 +66,7 @@ public final class ListenerPortCheck {
         wanted.stream().filter(taken::contains).findFirst().ifPresent(port -> {
             throw CommandPreconditions.conflict(
                     "port_taken",
-                    "Expected port %d to be free, but cluster '%s' has it. Choose another.".formatted(port, other));
+                    "Port %d is in use by cluster '%s'. Choose another.".formatted(port, other));
         });
     }
 }

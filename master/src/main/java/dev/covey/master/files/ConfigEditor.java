@@ -58,11 +58,11 @@ record ConfigEditor(
         String path = request.target().orElse(request.path());
         Optional<String> found = tree.entry(path).map(ConfigEntry::digest);
         if (expected.isEmpty() && found.isPresent()) {
-            throw conflict("file_exists", "Expected '%s' to be new, but it exists.", path);
+            throw conflict("file_exists", "'%s' already exists.", path);
         }
         if (!found.orElse("").equals(expected)) {
             throw conflict(
-                    "file_changed", "Expected '%s' to be unchanged, but somebody has changed it. Read it again.", path);
+                    "file_changed", "Somebody has changed '%s' in the meantime. Read it again.", path);
         }
     }
 
@@ -77,14 +77,14 @@ record ConfigEditor(
 
     private void mkdir(String path, Attributes attributes) {
         if (tree.entry(path).isPresent()) {
-            throw conflict("file_exists", "Expected '%s' to be new, but it exists.", path);
+            throw conflict("file_exists", "'%s' already exists.", path);
         }
         requireParent(path);
         write(path, EntryType.DIRECTORY, 0, "", attributes);
     }
 
     private void rename(ConfigEntry source, String target) {
-        FieldChecks.that(!ConfigPaths.contains(source.path(), target), "target", "outside the renamed path", target);
+        FieldChecks.require(!ConfigPaths.contains(source.path(), target), "target", "cannot be inside the path that is renamed.");
         requireParent(target);
         requireReplaceable(target, source.type());
         List<ConfigEntry> moved = Stream.concat(
@@ -93,7 +93,7 @@ record ConfigEditor(
         if (moved.size() > MAX_RENAMED) {
             throw conflict(
                     "rename_too_large",
-                    "Expected '%s' to have fewer than 100 entries. Copy it instead.",
+                    "'%s' has too many entries to rename: it must have fewer than 100. Copy it instead.",
                     source.path());
         }
         for (ConfigEntry entry : moved) {
@@ -136,7 +136,7 @@ record ConfigEditor(
     private void requireReplaceable(String path, EntryType type) {
         if (tree.entry(path).filter(old -> old.type() != type).isPresent()) {
             throw type == EntryType.FILE
-                    ? conflict("is_directory", "Expected '%s' to be a file, but it is a directory.", path)
+                    ? conflict("is_directory", "'%s' is a directory, not a file.", path)
                     : notDirectory(path);
         }
         requireEmpty(path);
@@ -144,7 +144,7 @@ record ConfigEditor(
 
     private void requireEmpty(String path) {
         if (tree.entries(path + "/").findAny().isPresent()) {
-            throw conflict("directory_not_empty", "Expected directory '%s' to be empty. Delete its files first.", path);
+            throw conflict("directory_not_empty", "Directory '%s' is not empty. Delete its files first.", path);
         }
     }
 
@@ -162,7 +162,7 @@ record ConfigEditor(
     }
 
     private static ProblemException notDirectory(String path) {
-        return conflict("not_directory", "Expected '%s' to be a directory, but it is a file.", path);
+        return conflict("not_directory", "'%s' is a file, not a directory.", path);
     }
 
     private static ProblemException conflict(String code, String message, String path) {

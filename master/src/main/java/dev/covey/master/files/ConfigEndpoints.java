@@ -157,7 +157,7 @@ public final class ConfigEndpoints {
             case "previous" -> tree.previous(path);
             default -> tree.file(path, Long.parseLong(version));
         };
-        FieldChecks.that(file.hasContent(), "path", "a file, not a directory", path);
+        FieldChecks.require(file.hasContent(), "path", "must name a file, not a directory.");
         return new ConfigContentView(file, Base64.getEncoder().encodeToString(cipher.read(tree, file)));
     }
 

@@ -45,7 +45,7 @@ record ConfigPolicy(List<ConfigRule> rules) {
                 && restricted(ConfigRule::writers).stream()
                         .anyMatch(top -> ConfigPaths.contains(top, path) || ConfigPaths.contains(path, top))) {
             throw new ProblemException(new Problem.Forbidden(
-                    "masters_only", "Expected a master to change '%s'. See 'covey config rule list'.".formatted(path)));
+                    "masters_only", "Only a master may change '%s'. See 'covey config rule list'.".formatted(path)));
         }
     }
 

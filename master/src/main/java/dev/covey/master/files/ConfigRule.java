@@ -46,12 +46,11 @@ record ConfigRule(
         FieldChecks.text("onChange", onChange, 0, MAX_SCRIPT);
         FieldChecks.maxCount("nodes", nodes.size(), 32);
         nodes.forEach(node -> FieldChecks.text("nodes", node, 1, 128));
-        FieldChecks.that(
+        FieldChecks.require(
                 readers == Audience.ALL || writers == Audience.MASTERS,
                 "writers",
-                "masters if only masters may read",
-                "all");
-        FieldChecks.that(nodes.isEmpty() || !onChange.isEmpty(), "onChange", "a command if nodes are given", "");
+                "must be masters if only masters may read.");
+        FieldChecks.require(nodes.isEmpty() || !onChange.isEmpty(), "onChange", "is required if nodes are given.");
     }
 
     Optional<ConfigCommand> validator() {

@@ -26,12 +26,11 @@ record ConfigRuleRequest(
         Optional<String> onChange,
         Optional<List<String>> nodes) {
     ConfigRule toRule(long version) {
-        FieldChecks.that(
+        FieldChecks.require(
                 !ConfigPaths.contains(ConfigPolicy.PRIVATE, path)
                         || Stream.of(readers, writers).noneMatch(Optional.of(ConfigRule.Audience.ALL)::equals),
                 "readers and writers",
-                "masters in private/",
-                "all");
+                "must be masters in private/.");
         var usualReaders = ConfigPaths.contains(ConfigPolicy.PRIVATE, path)
                 ? ConfigRule.Audience.MASTERS
                 : ConfigRule.Audience.ALL;

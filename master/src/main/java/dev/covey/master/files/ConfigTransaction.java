@@ -115,7 +115,7 @@ final class ConfigTransaction {
                     : "";
             throw new ProblemException(new Problem.LimitReached(
                     "quota",
-                    "Expected at most %d configuration files of %d MiB in total. Delete some%s."
+                    "Configuration files are limited to %d files and %d MiB in total. Delete some%s."
                             .formatted(ConfigEntry.MAX_ENTRIES, capacityBytes >> 20, advice)));
         }
     }

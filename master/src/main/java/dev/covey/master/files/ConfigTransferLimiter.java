@@ -56,6 +56,6 @@ final class ConfigTransferLimiter {
 
     private static ProblemException busy() {
         return new ProblemException(new Problem.LimitReached(
-                "busy", "Expected fewer concurrent transfers of configuration files. Try again."));
+                "busy", "Too many configuration files are being transferred at once. Try again."));
     }
 }

@@ -138,7 +138,7 @@ final class ConfigWriter {
             }
         }
         throw new ProblemException(new Problem.Conflict(
-                "file_changed", "Expected the files and rules to stay unchanged during the check. Try" + " again."));
+                "file_changed", "The files or rules changed during the check. Try again."));
     }
 
     private static void requireSuccess(
@@ -148,7 +148,7 @@ final class ConfigWriter {
             String output = node.map(NodeSpec::master).orElse(true) ? result.output() : "";
             throw new ProblemException(new Problem.Conflict(
                     "check_failed",
-                    "Expected '%s' to pass its check, but the check exited with %d. Nothing was saved. %s"
+                    "'%s' failed its check with exit status %d. Nothing was saved. %s"
                             .formatted(check.path(), result.exitCode(), output)
                             .strip()));
         }

@@ -79,7 +79,7 @@ final class NodeConfigEndpoints {
         var node = ForwardedHeaders.node(request, executor.reader().local());
         if (node.isEmpty()) {
             throw new ProblemException(
-                    new Problem.Forbidden("not_a_member", "Expected the certificate of a node of this cluster."));
+                    new Problem.Forbidden("not_a_member", "This request requires the certificate of a node of this cluster."));
         }
         request.markAuthenticated();
         requireActive(executor.live().leadership().leadershipState().isActive());
@@ -89,7 +89,7 @@ final class NodeConfigEndpoints {
     private static void requireActive(boolean active) {
         if (!active) {
             throw new ProblemException(new Problem.Unavailable(
-                    "Expected this master to be active and to have quorum.", Duration.ofSeconds(1)));
+                    "This master is not active or has no quorum.", Duration.ofSeconds(1)));
         }
     }
 

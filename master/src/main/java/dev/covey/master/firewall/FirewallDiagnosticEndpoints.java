@@ -171,8 +171,7 @@ record FirewallDiagnosticEndpoints(CommandExecutor executor, FirewallInspector i
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(new Problem.Invalid(
                         "destination",
-                        "a host with an address of the same IP" + " version as the source",
-                        "one without")));
+                        "has no address of the same IP version as the source.")));
         InetAddress destination = destinations.stream()
                 .filter(source.getClass()::isInstance)
                 .findFirst()

@@ -47,8 +47,8 @@ final class FirewallProposal {
         this.snapshot = snapshot;
         config = FirewallConfig.parse(text);
         // An empty or partial file must not turn the firewall off.
-        FieldChecks.that(
-                config.shared().options().containsKey("enable"), "enable", "0 or 1 under [OPTIONS]", "missing");
+        FieldChecks.require(
+                config.shared().options().containsKey("enable"), "enable", "must be set to 0 or 1 under [OPTIONS].");
         Map<String, String> boundIds =
                 new TreeMap<>(snapshot.stored().confirmed().boundIds());
         boundIds.keySet().retainAll(config.references());

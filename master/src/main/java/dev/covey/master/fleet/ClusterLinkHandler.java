@@ -76,7 +76,7 @@ public final class ClusterLinkHandler {
         String token = link.token();
         if (!BearerTokens.isApi(token)) {
             throw new ProblemException(new Problem.Invalid(
-                    "link.token", "an API token, as 'covey token create' prints it there", "something else"));
+                    "link.token", "must be an API token, as 'covey token create' prints it there."));
         }
         return new RemoteClusterAccess(
                 addresses.stream().map(ClusterLinkHandler::endpoint).toList(), digest, token);
@@ -89,7 +89,7 @@ public final class ClusterLinkHandler {
     }
 
     private static ProblemException missing() {
-        return new ProblemException(new Problem.Invalid("link", "given, or server for a new cluster", "missing"));
+        return new ProblemException(new Problem.Invalid("link", "is required, or a server for a new cluster."));
     }
 
     /**

@@ -128,6 +128,6 @@ public final class HttpsLinkedClusterForwarder implements LinkedClusterForwarder
                         + " the cluster here and link it again."
                 : "it returned HTTP status " + status + " with unexpected content.";
         return new ProblemException(new Problem.Failed(
-                "link_refused", "Expected a response from cluster '%s', but %s".formatted(cluster.name(), why)));
+                "link_refused", "Cannot use cluster '%s': %s".formatted(cluster.name(), why)));
     }
 }

@@ -66,7 +66,7 @@ public record LinkCluster(String operation, String cluster, String name, RemoteC
         List<Resource<ClusterSpec, ClusterStatus>> all = context.resources().list(Type.CLUSTER);
         if (all.size() > MOST) {
             throw new ProblemException(new Problem.LimitReached(
-                    "too_many_clusters", "Expected at most " + MOST + " linked clusters. Forget some first."));
+                    "too_many_clusters", "The limit of " + MOST + " linked clusters is reached. Forget some first."));
         }
         Optional<Resource<ClusterSpec, ClusterStatus>> old =
                 all.stream().filter(each -> each.id().equals(cluster)).findFirst();
@@ -92,12 +92,12 @@ public record LinkCluster(String operation, String cluster, String name, RemoteC
     private static void checkArchived(Resource<ClusterSpec, ClusterStatus> old) {
         if (old.spec() instanceof OwnClusterSpec) {
             throw CommandPreconditions.conflict(
-                    "own_cluster", "Expected another cluster, but that address belongs to this one.");
+                    "own_cluster", "That address belongs to this cluster. Give the address of another one.");
         }
         if (old.spec().remote().filter(RemoteCluster::archived).isEmpty()) {
             throw CommandPreconditions.conflict(
                     "already_linked",
-                    "Expected a cluster that is not linked yet, but it is linked as '%s'. To change its token, unlink it here first; it keeps running."
+                    "That cluster is already linked as '%s'. To change its token, unlink it here first; it keeps running."
                             .formatted(old.name()));
         }
     }

@@ -68,7 +68,7 @@ public record LinkedClusterSnapshot(
                 .filter(state -> EnumNames.of(state).equals(word))
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(new Problem.Failed(
-                        "not_a_cluster", "Expected a cluster status, but the response is" + " malformed.")));
+                        "not_a_cluster", "The cluster's status response is malformed.")));
     }
 
     private static long count(JsonNode counts, String name) {

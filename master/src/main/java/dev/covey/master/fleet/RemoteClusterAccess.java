@@ -58,7 +58,7 @@ public record RemoteClusterAccess(
     private static ProblemException archived(String name, RemoteCluster remote) {
         return new ProblemException(new Problem.Conflict(
                 "cluster_archived",
-                "Expected a linked cluster, but '%s' is archived. ".formatted(name)
+                "Cluster '%s' is archived. ".formatted(name)
                         + remote.tombstone()
                                 .map(ClusterTombstone::notice)
                                 .orElse("Link it again with 'covey cluster link'.")));

@@ -55,12 +55,11 @@ public record RemoteResponse(int status, Function<String, Optional<String>> head
         if (status == 401) {
             throw new ProblemException(new Problem.Failed(
                     "link_refused",
-                    "Expected the linked cluster to accept the token, but it does not."
-                            + " Create one there with 'covey token create' and link it"
-                            + " again."));
+                    "The linked cluster does not accept the token. Create one there with 'covey token"
+                            + " create' and link it again."));
         }
         throw new ProblemException(new Problem.Failed(
-                "not_a_cluster", "Expected a master's API, but it answers with HTTP status %d.".formatted(status)));
+                "not_a_cluster", "That address is not a master's API: it answers with HTTP status %d.".formatted(status)));
     }
 
     /** Closes the event stream, if there is one. */

@@ -54,7 +54,7 @@ public record UnlinkCluster(String cluster, OptionalLong revision, boolean forge
                 .remote()
                 .orElseThrow(() -> CommandPreconditions.conflict(
                         "own_cluster",
-                        "Expected a linked cluster, but '%s' is this cluster.".formatted(cluster.name())
+                        "'%s' is this cluster, not a linked one.".formatted(cluster.name())
                                 + " To delete it, run 'covey cluster delete'."));
     }
 }

@@ -46,11 +46,10 @@ final class AffinityValidator {
             return placement;
         }
         // The first instance of an affinity group determines where the others run.
-        FieldChecks.that(
+        FieldChecks.require(
                 placement.node().isEmpty() && placement.together().isEmpty(),
                 "prefer",
-                "none with node or together",
-                placement.prefer());
+                "cannot be combined with a fixed node or with keeping instances together.");
         Resource<NodeSpec, NodeStatus> node = resources.find(Type.NODE, placement.prefer());
         FieldChecks.that(node.spec().worker(), "prefer", "a worker", node.name());
         return new Placement("", placement.zone(), placement.apart(), placement.together(), node.id());
@@ -58,14 +57,10 @@ final class AffinityValidator {
 
     private static void agree(Placement placement, Resource<WorkerInstanceSpec, InstanceStatus> other) {
         Placement its = other.spec().wish();
-        String like = "compatible with instance " + other.name();
-        FieldChecks.that(agree(placement.node(), its.node()), "node", like, "another node");
-        FieldChecks.that(agree(placement.zone(), its.zone()), "zone", like, placement.zone());
-        FieldChecks.that(
-                placement.apart().isEmpty() || !placement.apart().equals(its.apart()),
-                "apart",
-                like,
-                placement.apart());
+        String conflict = "conflicts with the placement of instance '" + other.name() + "'.";
+        FieldChecks.require(agree(placement.node(), its.node()), "node", conflict);
+        FieldChecks.require(agree(placement.zone(), its.zone()), "zone", conflict);
+        FieldChecks.require(placement.apart().isEmpty() || !placement.apart().equals(its.apart()), "apart", conflict);
     }
 
     private static boolean agree(String one, String other) {

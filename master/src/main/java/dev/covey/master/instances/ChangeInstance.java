@@ -95,7 +95,7 @@ public record ChangeInstance(String instance, OptionalLong revision, UpdateInsta
     private static ProblemException owned(Resource<?, ?> instance) {
         return CommandPreconditions.conflict(
                 "owned",
-                "Expected a standalone instance, but '%s' belongs to an elastic cluster. Use 'covey cluster update'."
+                "Instance '%s' belongs to an elastic cluster. Use 'covey cluster update'."
                         .formatted(instance.name()));
     }
 
@@ -121,7 +121,7 @@ public record ChangeInstance(String instance, OptionalLong revision, UpdateInsta
                         .isEmpty()) {
             throw CommandPreconditions.conflict(
                     "not_stopped",
-                    "Expected instance '%s' to be stopped, because its class decides how it is fenced. Stop it first."
+                    "Cannot change the class of instance '%s' while it runs, because the class decides how it is fenced. Stop it first."
                             .formatted(old.name()));
         }
         requireRoom(resources, old, next);
@@ -139,13 +139,12 @@ public record ChangeInstance(String instance, OptionalLong revision, UpdateInsta
                 new InstanceSpec.Placement(
                         request.node().get(), wish.zone(), wish.apart(), wish.together(), wish.prefer()));
         String current = old.status().map(InstanceStatus::node).orElse("");
-        FieldChecks.that(
+        FieldChecks.require(
                 placement.node().isEmpty()
                         || current.isEmpty()
                         || placement.node().equals(current),
                 "node",
-                "its current worker; 'covey instance migrate' moves it",
-                request.node().get());
+                "cannot be changed here. Move the instance with 'covey instance migrate'.");
         return next.with(placement);
     }
 
@@ -187,7 +186,7 @@ public record ChangeInstance(String instance, OptionalLong revision, UpdateInsta
                     .ifPresent(why -> {
                         throw CommandPreconditions.conflict(
                                 "no_room",
-                                "Expected the change to fit, but the instance is on a worker %s. Choose another value, or migrate the instance first."
+                                "The change does not fit: the instance is on a worker %s. Choose another value, or migrate the instance first."
                                         .formatted(why));
                     });
         });

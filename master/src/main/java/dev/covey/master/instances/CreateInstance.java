@@ -83,15 +83,14 @@ public record CreateInstance(CreateInstanceRequest request, StoreSealer seals) i
     @Override
     public CommandPlan plan(CommandContext context) {
         Resources resources = context.resources();
-        FieldChecks.that(request.settings().image().isPresent(), "image", "given", "missing");
+        FieldChecks.require(request.settings().image().isPresent(), "image", "is required.");
         Resource<ImageSpec, NoStatus> image = ImageChecks.requireComplete(
                 resources, request.settings().image().orElseThrow());
         boolean machine = image.spec().layout().isMachine();
-        FieldChecks.that(
+        FieldChecks.require(
                 request.vm().orElse(machine) == machine,
                 "image",
-                machine ? "that of a container" : "a qcow2, raw or ISO image for a virtual machine",
-                image.name());
+                machine ? "must be a container image." : "must be a qcow2, raw or ISO image for a virtual machine.");
         ResourceMeta meta = context.newMeta(request.name());
         Key key = new Key(Kind.INSTANCE, meta.id());
         TransactionBuilder builder = context.newTransaction();
@@ -100,16 +99,14 @@ public record CreateInstance(CreateInstanceRequest request, StoreSealer seals) i
         if (machine && spec.kind() != InstanceClass.REPLICA) {
             spec = withRootVolume(context, meta, spec, image, builder);
         } else {
-            FieldChecks.that(
+            FieldChecks.require(
                     request.pool().isEmpty(),
                     "pool",
-                    "none for an instance without a root volume",
-                    request.pool().orElse(""));
-            FieldChecks.that(
+                    "cannot be set for an instance without a root volume.");
+            FieldChecks.require(
                     image.spec().layout() != ImageSpec.Layout.ISO,
                     "class",
-                    "keep or singleton to install from an ISO",
-                    "replica");
+                    "must be keep or singleton to install from an ISO.");
         }
         for (MountRequest mount : request.volumes().orElse(List.of())) {
             spec = VolumeAttachments.attach(

@@ -44,7 +44,7 @@ public record CreateNetwork(String name, Optional<PrivateSubnet> range) implemen
         overlapping(others, chosen).ifPresent(other -> {
             throw CommandPreconditions.conflict(
                     "range_taken",
-                    "Expected the range %s to be free, but network '%s' has %s."
+                    "The range %s overlaps network '%s', which has %s. Choose another range."
                             .formatted(chosen, other.name(), other.spec().range()));
         });
         var meta = context.newMeta(name);
@@ -63,8 +63,7 @@ public record CreateNetwork(String name, Optional<PrivateSubnet> range) implemen
                 .findFirst()
                 .orElseThrow(() -> CommandPreconditions.conflict(
                         "no_range",
-                        "Expected a free address range, but there is none from"
-                                + " 10.200 to 10.249. Specify one with --range."));
+                        "No address range from 10.200 to 10.249 is free. Specify one with --range."));
     }
 
     private static Optional<Resource<NetworkSpec, NoStatus>> overlapping(

@@ -53,7 +53,7 @@ public record DeleteUnused<S extends ResourceSpec>(
             String more = users.size() == 1 ? "" : " and %d more".formatted(users.size() - 1);
             throw CommandPreconditions.conflict(
                     "in_use",
-                    "Expected '%s' to be unused, but it is used by '%s'%s. Delete them first."
+                    "'%s' is in use by '%s'%s. Delete them first."
                             .formatted(old.name(), users.getFirst(), more));
         }
         return CommandPlan.of(

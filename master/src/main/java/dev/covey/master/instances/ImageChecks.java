@@ -32,7 +32,7 @@ public final class ImageChecks {
         if (!image.spec().whole()) {
             throw CommandPreconditions.conflict(
                     "image_incomplete",
-                    "Expected image '%s' to be fully uploaded, but it is incomplete. Import it again."
+                    "The upload of image '%s' is incomplete. Import it again."
                             .formatted(image.name()));
         }
         return image;

@@ -105,7 +105,7 @@ final class ImageDownload implements AutoCloseable {
 
     private static ProblemException failed(String host, String why) {
         return new ProblemException(new Problem.Failed(
-                "image_download", "Expected to download the image from %s, but %s.".formatted(host, why)));
+                "image_download", "Cannot download the image from %s: %s.".formatted(host, why)));
     }
 
     @Override

@@ -163,7 +163,7 @@ public record ImageDownloadJob(JobCommandRunner steps, BlobStore images, Pending
             return ImageLayoutDetector.detect(file, url.toString());
         } catch (IOException e) {
             throw new ProblemException(new Problem.Failed(
-                    "image_content", "Expected %s to be an image, but %s.".formatted(url, e.getMessage())));
+                    "image_content", "%s is not an image: %s.".formatted(url, e.getMessage())));
         }
     }
 }

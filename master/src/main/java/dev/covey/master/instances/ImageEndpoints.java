@@ -161,7 +161,7 @@ public final class ImageEndpoints {
                 body.node().orElse(""));
         Optional<String> password = body.password();
         if (start.user().isEmpty() != password.isEmpty()) {
-            throw HttpErrors.malformed("half_a_login", "Expected both 'user' and 'password' for a registry, or none.");
+            throw HttpErrors.malformed("half_a_login", "Give both 'user' and 'password' for a registry, or neither.");
         }
         password.filter(_ -> !call.isDryRun()).ifPresent(each -> passwords.remember(start.id(), each));
         return executor.accept(call, start);
@@ -197,7 +197,7 @@ public final class ImageEndpoints {
         } catch (IOException e) {
             throw new ProblemException(new Problem.Conflict(
                     "image_content",
-                    "Expected to store this part of the image, but: %s. Import it again.".formatted(e.getMessage())));
+                    "Cannot store this part of the image: %s. Import it again.".formatted(e.getMessage())));
         }
     }
 

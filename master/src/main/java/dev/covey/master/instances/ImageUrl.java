@@ -35,9 +35,7 @@ record ImageUrl(URI uri) {
         return of(text).filter(url -> url.toString().length() <= MAX_SHOWN_LENGTH)
                 .orElseThrow(() -> new ProblemException(new Problem.Invalid(
                         "url",
-                        "an http or https URL without a user name or password, at most %d characters before its query"
-                                .formatted(MAX_SHOWN_LENGTH),
-                        "something else")));
+                        "must be an http or https URL without a user name or password, at most %d characters before its query.".formatted(MAX_SHOWN_LENGTH))));
     }
 
     /** Returns where a redirect leads; empty if Covey does not follow it there. */

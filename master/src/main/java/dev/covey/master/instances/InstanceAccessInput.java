@@ -31,6 +31,6 @@ public record InstanceAccessInput(String network, String keypair, ContainerPrivi
     /** Enforces the clouds' size limit on all user data. */
     public static void userData(String text) {
         int bytes = text.getBytes(java.nio.charset.StandardCharsets.UTF_8).length;
-        FieldChecks.that(bytes <= LaunchSettings.MAX_USER_DATA, "userData", "at most 48 KiB", bytes);
+        FieldChecks.require(bytes <= LaunchSettings.MAX_USER_DATA, "userData", "must be at most 48 KiB.");
     }
 }

@@ -214,9 +214,9 @@ public final class InstanceConsoleEndpoints {
         List<String> command = body.command();
         int columns = body.columns().orElse(0);
         int rows = body.rows().orElse(0);
-        FieldChecks.that(!command.isEmpty(), "command", "a program and its arguments", "");
+        FieldChecks.require(!command.isEmpty(), "command", "must name a program.");
         FieldChecks.maxCount("command", command.size(), MAX_WORDS);
-        command.forEach(word -> FieldChecks.that(InstanceSpec.isText(word), "command", "short arguments", "another"));
+        command.forEach(word -> FieldChecks.require(InstanceSpec.isText(word), "command", "has an argument that is too long or invalid."));
         RunCommand.Builder what = RunCommand.newBuilder().addAllCommand(command);
         if (columns > 0 && rows > 0) {
             what.setTerminal(size(columns, rows));
@@ -275,7 +275,7 @@ public final class InstanceConsoleEndpoints {
         try {
             return Base64.getDecoder().decode(input);
         } catch (IllegalArgumentException e) {
-            throw new ProblemException(new Problem.Invalid("input", "base64", "something else"));
+            throw new ProblemException(new Problem.Invalid("input", "must be base64."));
         }
     }
 

@@ -108,17 +108,15 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
                 setting(old.setting(), builder),
                 options(old.options(), Optional.of(size).filter(_ -> flavorId.isEmpty())));
         if (next.options().machine().isPresent()) {
-            FieldChecks.that(
+            FieldChecks.require(
                     size.memoryBytes() >= MIN_MACHINE_MEMORY,
                     "memoryBytes",
-                    "at least 64 MiB for a virtual machine",
-                    size.memoryBytes());
+                    "must be at least 64 MiB for a virtual machine.");
         }
-        FieldChecks.that(
+        FieldChecks.require(
                 next.kind() != InstanceClass.REPLICA || next.options().volumes().isEmpty(),
                 "class",
-                "keep or singleton, because only one instance may open a volume",
-                "replica");
+                "must be keep or singleton, because only one instance may open a volume.");
         if (!next.options().equals(old.options()) && !next.options().equals(InstanceOptions.DEFAULT)) {
             FeatureLevel.LEVEL_2.require(resources.view());
         }
@@ -127,24 +125,21 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
 
     private void refuseForeignSettings(boolean machine) {
         if (machine) {
-            String expected = "none for a virtual machine; use user data";
-            FieldChecks.that(changes.command().orElse(List.of()).isEmpty(), "command", expected, "one");
-            FieldChecks.that(changes.environment().isEmpty(), "environment", expected, "some");
-            FieldChecks.that(
+            FieldChecks.require(changes.command().orElse(List.of()).isEmpty(), "command", "cannot be set for a virtual machine. Use user data instead.");
+            FieldChecks.require(changes.environment().isEmpty(), "environment", "cannot be set for a virtual machine. Use user data instead.");
+            FieldChecks.require(
                     changes.capabilities().isEmpty() && changes.maxProcesses().isEmpty(),
                     "capabilities",
-                    "none for a virtual machine",
-                    "some");
+                    "cannot be set for a virtual machine.");
         } else {
             FieldChecks.range(
                     "shutdownSeconds", changes.shutdownSeconds().orElse(0), 0, MAX_CONTAINER_SHUTDOWN_SECONDS);
-            FieldChecks.that(
+            FieldChecks.require(
                     changes.firmware().isEmpty()
                             && changes.cpuModel().isEmpty()
                             && changes.bridges().isEmpty(),
                     "image",
-                    "that of a virtual machine, for firmware, cpuModel or bridges",
-                    "that of a container");
+                    "is a container image. Firmware, CPU model and bridges apply only to virtual machines.");
         }
     }
 
@@ -156,16 +151,14 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
         Resource<ImageSpec, NoStatus> image = expected(ImageChecks.requireComplete(resources, name), builder);
         ImageSpec.Layout layout = image.spec().layout();
         boolean machine = old.options().machine().isPresent();
-        FieldChecks.that(
+        FieldChecks.require(
                 layout.isMachine() == machine,
                 "image",
-                machine ? "that of a virtual machine" : "that of a container",
-                image.name());
-        FieldChecks.that(
+                machine ? "must be a virtual machine image." : "must be a container image.");
+        FieldChecks.require(
                 !machine || image.id().equals(old.image()) || (hasRoot && !layout.isDisk()),
                 "image",
-                "an ISO, because another disk image would erase the root disk",
-                image.name());
+                "must be an ISO, because another disk image would erase the root disk.");
         return image.id();
     }
 

@@ -52,6 +52,6 @@ public final class IpAddressAllocator {
         }
         throw new ProblemException(new Problem.Conflict(
                 "network_full",
-                "Expected a free address in network '%s', but all of %s are taken.".formatted(network, range)));
+                "Network '%s' has no free address: all of %s are taken.".formatted(network, range)));
     }
 }

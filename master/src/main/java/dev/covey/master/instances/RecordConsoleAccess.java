@@ -37,7 +37,7 @@ record RecordConsoleAccess(String instance, boolean vnc) implements Command {
                 context.resources(), found.spec().onWorker().orElseThrow())) {
             throw CommandPreconditions.conflict(
                     "not_a_machine",
-                    "Expected a virtual machine, but '%1$s' is a container. Use 'covey instance exec %2$s'."
+                    "'%1$s' is a container, and only virtual machines have a console. Use 'covey instance exec %2$s'."
                             .formatted(found.name(), ShellWords.lastArgument(found.name())));
         }
         String console = vnc ? "graphical" : "serial";

@@ -39,32 +39,30 @@ public final class VolumeAttachments {
                 || (volume.isShared() && isInOperation(resources, volume))) {
             throw CommandPreconditions.conflict(
                     "volume_incomplete",
-                    "Expected volume '%s' to be complete, but it is being written or deleted. See 'covey operations'."
+                    "Volume '%s' is being written or deleted. See 'covey operations'."
                             .formatted(volume.name()));
         }
         if (instance.kind() == InstanceClass.REPLICA) {
             throw CommandPreconditions.conflict(
                     "replica_volume",
-                    "Expected an instance of class keep or singleton, because a replica can run"
+                    "Volumes require an instance of class keep or singleton, because a replica can run"
                             + " twice and only one instance may open a volume.");
         }
         if (instance.options().machine().isPresent()) {
-            FieldChecks.that(path.isEmpty(), "path", "none, because a virtual machine mounts its disks itself", path);
+            FieldChecks.require(path.isEmpty(), "path", "cannot be set, because a virtual machine mounts its disks itself.");
         } else {
-            FieldChecks.that(path.length() > 1, "path", "where the container mounts the volume, such as /data", path);
-            FieldChecks.that(
+            FieldChecks.require(path.length() > 1, "path", "is required: it says where the container mounts the volume, such as /data.");
+            FieldChecks.require(
                     volume.spec().bytes() >= VolumeSpec.MIN_FILE_SYSTEM_BYTES,
                     "volume",
-                    "at least 300 MiB for a container's file system",
-                    volume.name());
+                    "must have at least 300 MiB for a container's file system.");
         }
         builder.update(volume.resource(), volume.spec().attachedTo(id));
         List<VolumeMount> mounts = new ArrayList<>(instance.options().volumes());
-        FieldChecks.that(
+        FieldChecks.require(
                 mounts.stream().noneMatch(mount -> mount.volume().equals(volume.id())),
                 "volumes",
-                "each volume once",
-                volume.name());
+                "cannot name '" + volume.name() + "' twice.");
         // The disk of a restored instance has kept the serial number of its original.
         boolean ambiguous = volume.name().equals("root")
                 || mounts.stream().anyMatch(mount -> mount.serial().equals(volume.name()));
@@ -87,7 +85,7 @@ public final class VolumeAttachments {
         resources.get(Type.INSTANCE, volume.spec().instance()).ifPresent(user -> {
             throw CommandPreconditions.conflict(
                     "in_use",
-                    "Expected volume '%s' to be detached, but instance '%s' uses it."
+                    "Volume '%s' is attached to instance '%s'. Detach it first."
                             .formatted(volume.name(), user.name()));
         });
     }

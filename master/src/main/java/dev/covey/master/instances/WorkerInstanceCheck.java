@@ -15,7 +15,7 @@ public final class WorkerInstanceCheck {
         if (instance.spec().runsInCloud()) {
             throw CommandPreconditions.conflict(
                     "in_cloud",
-                    "Expected instance '%s' to be on a worker, but it is a cloud server. Log in to it with its cluster's keypair."
+                    "Instance '%s' is a cloud server and does not run on a worker. Log in to it with its cluster's keypair."
                             .formatted(instance.name()));
         }
     }

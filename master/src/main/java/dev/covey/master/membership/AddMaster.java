@@ -67,13 +67,13 @@ public record AddMaster(String node, String operation) implements Command {
         if (node.spec().witness()) {
             throw CommandPreconditions.conflict(
                     "witness",
-                    "Expected a worker to become a master, but '%s' is a witness. Choose another."
+                    "'%s' is a witness, and only a worker can become a master. Choose another."
                             .formatted(node.name()));
         }
         if (node.status().filter(s -> s.state() == NodeStatus.State.READY).isEmpty()) {
             throw CommandPreconditions.conflict(
                     "node_not_ready",
-                    "Expected node '%s' to be Ready, but its agent is not reporting. Bring it back"
+                    "Node '%s' is not Ready: its agent is not reporting. Bring it back"
                                     .formatted(node.name())
                             + " first; see 'covey nodes'.");
         }
@@ -83,7 +83,7 @@ public record AddMaster(String node, String operation) implements Command {
                 .count();
         if (masters >= MAX_MASTERS) {
             throw CommandPreconditions.conflict(
-                    "quorum_full", "Expected at most %d masters. Remove one first.".formatted(MAX_MASTERS));
+                    "quorum_full", "A cluster can have at most %d masters. Remove one first.".formatted(MAX_MASTERS));
         }
     }
 }

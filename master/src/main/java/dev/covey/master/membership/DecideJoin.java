@@ -44,9 +44,8 @@ public record DecideJoin(String joinString, String request, boolean approved) im
                 .findFirst()
                 .orElseThrow(() -> CommandPreconditions.conflict(
                         "not_waiting",
-                        "Expected a pending join request, but the machine"
-                                + " has joined or the request has expired. See"
-                                + " 'covey join-info --pending'."));
+                        "The join request is no longer pending: the machine has joined or the request has"
+                                + " expired. See 'covey join-info --pending'."));
         Decision decision = approved ? Decision.APPROVED : Decision.REJECTED;
         String detail = "name %s, from %s".formatted(asked.title(), asked.from());
         TransactionBuilder builder = context.newTransaction();

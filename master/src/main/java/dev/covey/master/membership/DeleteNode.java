@@ -77,9 +77,7 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
         if (node.spec().master() && !another) {
             throw CommandPreconditions.conflict(
                     "last_master",
-                    "Expected another master to remain, but '"
-                            + node.name()
-                            + "' is the last. Join another master first.");
+                    "'" + node.name() + "' is the last master. Join another master first.");
         }
     }
 
@@ -97,7 +95,7 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
                         .isPresent()) {
             throw CommandPreconditions.conflict(
                     "balancer_draining",
-                    "Expected no requests on '%s', but a load balancer there is still draining. Try again when 'covey loadbalancer list' shows it as stopped."
+                    "A load balancer on '%s' is still draining. Try again when 'covey loadbalancer list' shows it as stopped."
                             .formatted(node.name()));
         }
     }
@@ -118,13 +116,13 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
         if (guests.size() < all.size()) {
             throw CommandPreconditions.conflict(
                     "has_instances",
-                    "Expected no instance on '%1$s', but it runs instances of elastic clusters. Run 'covey node drain %2$s' and try again after they have moved."
+                    "Node '%1$s' runs instances of elastic clusters. Run 'covey node drain %2$s' and try again after they have moved."
                             .formatted(node.name(), ShellWords.lastArgument(node.name())));
         }
         if (!guests.isEmpty()) {
             throw CommandPreconditions.conflict(
                     "has_instances",
-                    "Expected no instance on '%s', but there are: %s. Delete them first, or migrate them."
+                    "Node '%s' still has instances: %s. Delete them first, or migrate them."
                             .formatted(node.name(), String.join(", ", guests)));
         }
     }
@@ -140,7 +138,7 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
         if (!names.isEmpty()) {
             throw CommandPreconditions.conflict(
                     "has_volumes",
-                    "Expected no volume on '%s', but there are: %s. Migrate them with an instance, or delete them."
+                    "Node '%s' still has volumes: %s. Migrate them with an instance, or delete them."
                             .formatted(node.name(), String.join(", ", names)));
         }
     }

@@ -139,7 +139,7 @@ public final class JoinEndpoint {
     private ApiResponse dial(ApiCall call) {
         ParsedJoinRequest wish = wish(call);
         var proof =
-                wish.proof().orElseThrow(() -> new ProblemException(new Problem.Invalid("nonce", "given", "missing")));
+                wish.proof().orElseThrow(() -> new ProblemException(new Problem.Invalid("nonce", "is required.")));
         var _ = executor.dryRun(call, wish.actor(), context -> {
             wish.join().checkInvited(context);
             return true;
@@ -222,7 +222,7 @@ public final class JoinEndpoint {
                 ? Optional.empty()
                 : Optional.of(new Problem.Conflict(
                         "clock_offset",
-                        "Expected this machine's clock to agree with the cluster's (%s), but".formatted(now)
+                        "This machine's clock does not agree with the cluster's (%s):".formatted(now)
                                 + " it is %d s off. Set it and join again. If it is right, see 'covey time show' on a master."
                                         .formatted(offset.toSeconds())));
     }

@@ -32,8 +32,7 @@ public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joine
 
     /** The message for a machine that awaits approval. */
     public static final String AWAITED =
-            "Expected an administrator to approve this machine, but the request is still pending."
-                    + " The machine retries automatically.";
+            "No administrator has approved this machine yet. The machine retries automatically.";
 
     private static final int MAX_NODES = 5000;
 
@@ -150,13 +149,13 @@ public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joine
         List<Resource<NodeSpec, NodeStatus>> nodes = resources.list(Type.NODE);
         String self = string.nodeId(joiner);
         if (nodes.size() >= MAX_NODES) {
-            throw CommandPreconditions.conflict("too_many_nodes", "Expected fewer than " + MAX_NODES + " nodes.");
+            throw CommandPreconditions.conflict("too_many_nodes", "The limit of " + MAX_NODES + " nodes is reached.");
         }
         for (Resource<NodeSpec, NodeStatus> node : nodes) {
             if (node.spec().keyPin().equals(joiner.keyPin()) && !node.id().equals(self)) {
                 throw CommandPreconditions.conflict(
                         "key_taken",
-                        "Expected a machine that is not a node yet, but node '%s' has the same key."
+                        "This machine is already a node: '%s' has the same key."
                                         .formatted(node.name())
                                 + " Remove its data directory, or that node.");
             }

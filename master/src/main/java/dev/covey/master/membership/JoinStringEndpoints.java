@@ -93,8 +93,8 @@ public final class JoinStringEndpoints {
         if (result.secret().isEmpty()) {
             throw CommandPreconditions.conflict(
                     "already_done",
-                    "Expected a new request id, but this one already created a join string, and its"
-                            + " secret is shown only once. Create another one.");
+                    "This request id already created a join string, and its secret is shown only once."
+                            + " Create another one.");
         }
         Resources resources = executor.reader().local();
         var string = resources.require(Type.JOIN_STRING, result.key().id());

@@ -24,8 +24,7 @@ import java.util.Optional;
 public final class LeadershipTransferHandler {
 
     private static final Problem DEPOSED = new Problem.Unavailable(
-            "Expected this master to be active, but another one has just taken over. Check"
-                    + " which one is active and try again.",
+            "Another master has just taken over. Check which one is active and try again.",
             Duration.ofSeconds(1));
 
     private final CommandExecutor executor;
@@ -75,7 +74,7 @@ public final class LeadershipTransferHandler {
         if (member.filter(QuorumMember::votes).isEmpty()) {
             throw CommandPreconditions.conflict(
                     "not_a_standby",
-                    "Expected node '%s' to be a standby master that votes, but it is not.".formatted(node.name())
+                    "Node '%s' is not a standby master that votes.".formatted(node.name())
                             + " Wait for it to catch up, or for a third master to join: with two"
                             + " masters, only one votes. To make it active anyway, run 'covey"
                             + " master remove' and then 'covey master swap' for it.");
@@ -91,7 +90,7 @@ public final class LeadershipTransferHandler {
         if (view.leader().filter(node.id()::equals).isPresent() && others) {
             throw CommandPreconditions.conflict(
                     "active_master",
-                    "Expected node '%s' not to be the active master. Make another master active first, with"
+                    "Node '%s' is the active master. Make another master active first, with"
                                     .formatted(node.name())
                             + " 'covey master transfer'.");
         }

@@ -54,8 +54,7 @@ public final class LeaveEndpoint {
     private ApiResponse leave(ApiCall call) {
         if (ForwardedHeaders.is(call.request())) {
             throw new ProblemException(new Problem.Unavailable(
-                    "Expected this master to be active, but another one is. Send the"
-                            + " request to the active master.",
+                    "This master is not the active one. Send the request to the active master.",
                     Duration.ofSeconds(1)));
         }
         Resource<NodeSpec, NodeStatus> node =
@@ -69,7 +68,7 @@ public final class LeaveEndpoint {
     private static ProblemException stranger() {
         return new ProblemException(new Problem.Forbidden(
                 "not_a_member",
-                "Expected the certificate of a node of this cluster, but there is none. If"
-                        + " the node was removed already, 'covey uninstall' is enough."));
+                "This request requires the certificate of a node of this cluster. If the node was removed"
+                        + " already, 'covey uninstall' is enough."));
     }
 }

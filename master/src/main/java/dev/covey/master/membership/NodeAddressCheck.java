@@ -29,7 +29,7 @@ final class NodeAddressCheck {
             if (shared.isPresent()) {
                 throw CommandPreconditions.conflict(
                         "address_taken",
-                        "Expected the address %s to be free, but node '%s' has it."
+                        "The address %s is in use by node '%s'."
                                         .formatted(shared.get().address(), node.name())
                                 + " Remove that node, or give another address or port base.");
             }

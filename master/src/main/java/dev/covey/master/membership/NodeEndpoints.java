@@ -152,7 +152,7 @@ public final class NodeEndpoints {
             String name = node.name();
             throw CommandPreconditions.conflict(
                     "role_fixed",
-                    "Expected node '%s' to keep its role, %s, but the request changes it to %s."
+                    "Cannot change the role of node '%s' from %s to %s with an update."
                                     .formatted(
                                             name,
                                             NodeInputParser.words(node.spec().roles()),

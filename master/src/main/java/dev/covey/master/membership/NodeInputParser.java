@@ -33,7 +33,7 @@ public final class NodeInputParser {
         FieldChecks.that(
                 access.user().matches("[a-z_][a-zA-Z0-9._-]{0,31}"), "server.user", "a user name", access.user());
         boolean one = access.password().isPresent() != access.privateKey().isPresent();
-        FieldChecks.that(one, "server", "with either password or privateKey", "neither or both");
+        FieldChecks.require(one, "server", "requires either a password or a private key, not both.");
         access.hostKey()
                 .ifPresent(key -> FieldChecks.that(
                         key.matches("SHA256:[A-Za-z0-9+/]{43}=?"),
@@ -59,7 +59,7 @@ public final class NodeInputParser {
     }
 
     private static ProblemException noNumber() {
-        return new ProblemException(new Problem.Invalid("number", "a number", "missing"));
+        return new ProblemException(new Problem.Invalid("number", "is required."));
     }
 
     private static final String ROLES = "worker, master, master,worker, witness or observer";

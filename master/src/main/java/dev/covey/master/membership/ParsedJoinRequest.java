@@ -87,7 +87,7 @@ record ParsedJoinRequest(
         try {
             return Base64.getDecoder().decode(text);
         } catch (IllegalArgumentException e) {
-            throw new ProblemException(new Problem.Invalid("signingRequest", "base64", "something else"));
+            throw new ProblemException(new Problem.Invalid("signingRequest", "must be base64."));
         }
     }
 

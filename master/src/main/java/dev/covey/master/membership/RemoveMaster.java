@@ -39,7 +39,7 @@ public record RemoveMaster(String node, String operation) implements Command {
         if (node.spec().witness()) {
             throw CommandPreconditions.conflict(
                     "witness",
-                    "Expected a master to become a worker, but '%s' is a witness. Remove it with".formatted(node.name())
+                    "'%s' is a witness, and only a master can become a worker. Remove it with".formatted(node.name())
                             + " 'covey node remove'.");
         }
     }

@@ -66,7 +66,7 @@ public record RequestJoinApproval(String secretId, JoinAttempt attempt, JoinCand
         if (others.size() >= JoinStringStatus.MAX_REQUESTS) {
             throw CommandPreconditions.conflict(
                     "too_many_requests",
-                    "Expected fewer than %d pending requests for one join string. Ask an administrator to approve or reject them, or create another join string."
+                    "This join string already has %d pending requests. Ask an administrator to approve or reject them, or create another join string."
                             .formatted(JoinStringStatus.MAX_REQUESTS));
         }
         return others;

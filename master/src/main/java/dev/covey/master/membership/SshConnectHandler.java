@@ -74,7 +74,7 @@ public final class SshConnectHandler {
         String key = provisioner.hostKey(access.host(), access.port());
         Problem problem = new Problem.Conflict(
                 "host_key_unconfirmed",
-                "Expected the host key of %s, but none was given; it shows %s.".formatted(access.host(), key)
+                "The host key of %s is not confirmed; the server shows %s.".formatted(access.host(), key)
                         + " Compare it with the server's own and send it as hostKey.");
         return ApiResponse.of(
                 ProblemResponses.status(problem),

@@ -57,20 +57,20 @@ public record StartSwap(String id, String node, String from, StoreSealer seals) 
         if (to.spec().witness()) {
             throw CommandPreconditions.conflict(
                     "not_a_worker",
-                    "Expected a worker to take over, but '%s' is a witness: it only votes. Choose another."
+                    "'%s' is a witness and cannot take over: it only votes. Choose another."
                             .formatted(to.name()));
         }
         if (to.spec().master() && !to.spec().observer()) {
             throw CommandPreconditions.conflict(
                     "not_a_worker",
-                    "Expected a worker to take over, but '%s' is a master. For a voting standby, use"
+                    "'%s' is already a master, and only a worker can take over in a swap. For a voting standby, use"
                                     .formatted(to.name())
                             + " 'covey master transfer'.");
         }
         if (to.status().filter(s -> s.state() == NodeStatus.State.READY).isEmpty()) {
             throw CommandPreconditions.conflict(
                     "node_not_ready",
-                    "Expected node '%s' to be Ready, but its agent is not reporting. Bring it back".formatted(to.name())
+                    "Node '%s' is not Ready: its agent is not reporting. Bring it back".formatted(to.name())
                             + " first; see 'covey nodes'.");
         }
     }

@@ -90,7 +90,7 @@ record ValidatedJoinString(
     private static ProblemException rejected(JoinRequest request) {
         return new ProblemException(new Problem.Forbidden(
                 "join_rejected",
-                "Expected an administrator to approve this machine, but %s rejected it. Ask them why."
+                "%s rejected this machine. Ask them why."
                         .formatted(request.decidedBy())));
     }
 }

@@ -33,7 +33,7 @@ public final class VersionSkewPolicy {
                 .findFirst()
                 .map(node -> new Problem.Conflict(
                         "version_apart",
-                        "Expected a version within one minor release of Covey %s, which master '%s' runs, but this machine has %s. Install the master's version with the command from 'covey join-info'."
+                        "Master '%2$s' runs Covey %1$s and this machine has %3$s: they must be within one minor release. Install the master's version with the command from 'covey join-info'."
                                 .formatted(version(node), node.name(), joiner)));
     }
 

@@ -40,14 +40,14 @@ record VoterRemovalCheck(QuorumView group, Resources resources) {
         if (after.votes().isEmpty()) {
             throw CommandPreconditions.conflict(
                     "last_voter",
-                    "Expected another master that votes, but '%s' is the only one. Add masters until"
+                    "'%s' is the only master that votes. Add masters until"
                                     .formatted(node.name())
                             + " there are three; see 'covey masters'.");
         }
         if (!after.quorate()) {
             throw CommandPreconditions.conflict(
                     "quorum_unsafe",
-                    "Expected the remaining masters to have quorum without '%s', but only %d of %d"
+                    "Without '%s' the remaining masters would have no quorum: only %d of %d"
                                     .formatted(
                                             node.name(),
                                             after.reached(),
@@ -58,8 +58,8 @@ record VoterRemovalCheck(QuorumView group, Resources resources) {
         if (change.isLower() && !forced) {
             throw CommandPreconditions.conflict(
                     "less_tolerant",
-                    ("Expected the same fault tolerance without %s '%s', but the cluster could lose"
-                                    + " %d more instead of %d. Add another master first, or use --force.")
+                    ("Without %s '%s' the cluster could lose %d more instead of %d. Add another master"
+                            + " first, or use --force.")
                             .formatted(word(node.spec()), node.name(), change.after(), change.before()));
         }
     }
@@ -74,7 +74,7 @@ record VoterRemovalCheck(QuorumView group, Resources resources) {
                 && others <= group.voters().size() / 2) {
             throw CommandPreconditions.conflict(
                     "vote_needed",
-                    "Expected a majority without '%s', but its vote is still needed. Let the last change finish (see 'covey masters'), and remove lost masters first."
+                    "The vote of '%s' is still needed for a majority. Let the last change finish (see 'covey masters'), and remove lost masters first."
                             .formatted(node.name()));
         }
     }

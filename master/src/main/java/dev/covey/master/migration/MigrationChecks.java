@@ -103,6 +103,6 @@ record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, Instanc
 
     private ProblemException refusal(String why) {
         return CommandPreconditions.conflict(
-                "cannot_migrate", "Expected to migrate instance '%s', but %s.".formatted(instance.name(), why));
+                "cannot_migrate", "Cannot migrate instance '%s': %s.".formatted(instance.name(), why));
     }
 }

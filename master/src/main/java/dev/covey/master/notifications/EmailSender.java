@@ -76,6 +76,6 @@ public final class EmailSender {
 
     private static ProblemException notSetUp() {
         return new ProblemException(
-                new Problem.Conflict("no_mail", "Expected mail to be set up, but it is not. See 'covey mail set'."));
+                new Problem.Conflict("no_mail", "Mail is not set up. See 'covey mail set'."));
     }
 }

@@ -26,13 +26,12 @@ public record MailInput(
     private static final int MAX_PASSWORD = 1024;
 
     public MailInput {
-        password.ifPresent(given -> FieldChecks.that(
+        password.ifPresent(given -> FieldChecks.require(
                 !given.isEmpty()
                         && given.length() <= MAX_PASSWORD
                         && given.chars().noneMatch(Character::isISOControl),
                 "password",
-                "1-1024 characters without control characters",
-                "something else"));
+                "must be 1-1024 characters without control characters."));
     }
 
     /**

@@ -60,7 +60,7 @@ record SmtpProblem(MailSettings settings, String password, String code) {
         if (connection.isPresent()) {
             return failed(
                     settings,
-                    "to be reachable",
+                    "to accept a connection",
                     quoted(String.valueOf(connection.get())),
                     "Check the name and port, and that the masters can reach them.");
         }
@@ -109,9 +109,9 @@ record SmtpProblem(MailSettings settings, String password, String code) {
         return all;
     }
 
-    private static ProblemException failed(MailSettings settings, String expected, String found, String advice) {
-        String text = "Expected mail server '%s:%d' %s, but %s. %s"
-                .formatted(settings.server(), settings.port(), expected, found, advice);
+    private static ProblemException failed(MailSettings settings, String step, String found, String advice) {
+        String text = "Mail server '%s:%d' failed %s: %s. %s"
+                .formatted(settings.server(), settings.port(), step, found, advice);
         return new ProblemException(new Problem.Failed("mail_failed", text.strip()));
     }
 }

@@ -93,11 +93,11 @@ public record WebhookSender(SecretUnsealer unsealer, InstantSource time) {
 
     private static ProblemException failed(String host, String found) {
         return new ProblemException(new Problem.Failed(
-                "webhook_failed", "Expected '%s' to accept a message, but %s.".formatted(host, found)));
+                "webhook_failed", "'%s' did not accept the message: %s.".formatted(host, found)));
     }
 
     private static ProblemException notSetUp() {
         return new ProblemException(new Problem.Conflict(
-                "no_webhook", "Expected a webhook to be set up, but none is. See 'covey webhook set'."));
+                "no_webhook", "No webhook is set up. See 'covey webhook set'."));
     }
 }

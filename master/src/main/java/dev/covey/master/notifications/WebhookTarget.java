@@ -44,11 +44,11 @@ public record WebhookTarget(URI url, byte[] key) {
 
     private static URI url(String text) {
         Optional<URI> url = parsed(text).filter(WebhookTarget::isSafe);
-        FieldChecks.that(
+        FieldChecks.require(
                 url.isPresent() && text.length() <= MAX_URL,
                 "url",
-                "an address such as https://example.org/hook; http only to this machine itself",
-                "something else");
+                "must be an address such as https://example.org/hook. Plain http is allowed only to this"
+                        + " machine itself.");
         return url.orElseThrow();
     }
 
@@ -78,8 +78,8 @@ public record WebhookTarget(URI url, byte[] key) {
                 // rejected by the length check below
             }
         }
-        FieldChecks.that(
-                key.length >= 24 && key.length <= 64, "secret", "whsec_ and 24-64 bytes in base64", "something else");
+        FieldChecks.require(
+                key.length >= 24 && key.length <= 64, "secret", "must be whsec_ followed by 24-64 bytes in base64.");
         return key;
     }
 

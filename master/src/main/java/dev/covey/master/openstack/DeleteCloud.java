@@ -39,7 +39,7 @@ public record DeleteCloud(String name, OptionalLong revision) implements Command
                 .ifPresent(stack -> {
                     throw CommandPreconditions.conflict(
                             "in_use",
-                            "Expected no stacks in the cloud, but stack '%s' is still being removed. Try again when it is gone."
+                            "Stack '%s' is still being removed from the cloud. Try again when it is gone."
                                     .formatted(stack.name()));
                 });
         plan.builder().expectUnchanged(HeldStack.PREFIX);

@@ -14,21 +14,21 @@ final class OpenStackProblems {
     /** Returns the error for a missing response; the request may still have been applied. */
     static ProblemException unreachable(String who, String why) {
         return new ProblemException(
-                new Problem.Unavailable("Expected %s to answer, but %s.".formatted(who, why), SOON));
+                new Problem.Unavailable("No answer from %s: %s.".formatted(who, why), SOON));
     }
 
     /** Returns the error for a response that does not look like OpenStack's. */
     static ProblemException unexpectedResponse(String who, String why) {
         return failed(
                 "cloud_strange",
-                "Expected an OpenStack response from %s, but %s. Check the address.".formatted(who, why));
+                "The response from %s is not OpenStack's: %s. Check the address.".formatted(who, why));
     }
 
     /** Returns the error for rejected credentials. */
     static ProblemException login(CloudCredentials credentials, String why) {
         return failed(
                 "cloud_login",
-                "Expected %s to authenticate '%s', but it returned: %s Check the user, domain, project and"
+                "%s did not authenticate '%s': %s Check the user, domain, project and"
                                 .formatted(credentials.authUrl(), credentials.user(), why)
                         + " secret.");
     }
@@ -47,7 +47,7 @@ final class OpenStackProblems {
     static ProblemException taken(String name) {
         return new ProblemException(new Problem.Conflict(
                 "stack_taken",
-                "Expected the stack '%s' to be this cluster's, but it is not, so it is left".formatted(name)
+                "The stack '%s' does not belong to this cluster, so it is left".formatted(name)
                         + " alone. Choose another name, or delete it in the cloud."));
     }
 

@@ -55,7 +55,7 @@ record ProjectInventoryClient(OpenStackSession cloud) {
                         .thenComparing(subnet -> text(subnet, "id")))
                 .map(subnet -> text(subnet, "id"))
                 .orElseThrow(() -> OpenStackProblems.refused(
-                        "Expected a network '%s' with a subnet, but there is none.".formatted(network)));
+                        "The cloud has no network '%s' with a subnet.".formatted(network)));
     }
 
     private Stream<JsonNode> find(String path, String value, String field) {

@@ -46,13 +46,13 @@ record ServiceCatalog(List<Endpoint> endpoints) {
         if (fitting.isEmpty()) {
             throw OpenStackProblems.missing(
                     all.isEmpty()
-                            ? "Expected the cloud to have %s, but it has none.".formatted(service)
-                            : "Expected %s in the region '%s', but it is in: %s."
+                            ? "The cloud does not offer %s.".formatted(service)
+                            : "The cloud does not offer %s in the region '%s', only in: %s."
                                     .formatted(service, region, String.join(", ", regions)));
         }
         if (region.isEmpty() && regions.size() > 1) {
             throw OpenStackProblems.missing(
-                    "Expected a region, because %s is in several: %s.".formatted(service, String.join(", ", regions)));
+                    "The cloud offers %s in several regions. Choose one of: %s.".formatted(service, String.join(", ", regions)));
         }
         return versioned(fitting.getFirst().url().replaceAll("/+$", ""), service.version());
     }

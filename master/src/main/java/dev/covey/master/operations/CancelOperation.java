@@ -38,7 +38,7 @@ public record CancelOperation(String operation) implements Command {
                 .orElse(false);
         if (ended) {
             throw CommandPreconditions.conflict(
-                    "ended", "Expected an operation that runs, but '" + old.name() + "' has ended.");
+                    "ended", "Operation '" + old.name() + "' has already ended.");
         }
         TransactionBuilder builder = context.newTransaction();
         if (!was.cancelled()) {

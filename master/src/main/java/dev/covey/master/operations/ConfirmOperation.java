@@ -39,7 +39,7 @@ public record ConfirmOperation(String operation, String code, StoreSealer seals)
                 .filter(c -> c.isOpen(context.now()) && !old.spec().cancelled())
                 .orElseThrow(() -> CommandPreconditions.conflict(
                         "no_code_awaited",
-                        "Expected an operation that waits for its code, but '%s' is not waiting for one. Start it again."
+                        "Operation '%s' is not waiting for a code. Start it again."
                                 .formatted(old.name())));
         boolean right = Sha256Digests.constantTimeEquals(seals.open(old.key().specRow(), was.code()), code);
         return CommandPlan.of(

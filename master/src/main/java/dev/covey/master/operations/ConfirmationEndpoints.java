@@ -76,7 +76,7 @@ public final class ConfirmationEndpoints {
         if (!confirmation.given()) {
             throw new ProblemException(new Problem.Forbidden(
                     "wrong_code",
-                    "Expected the code of operation '%s', but the code is wrong. You can".formatted(now.name())
+                    "Wrong code for operation '%s'. You can".formatted(now.name())
                             + " try %s.".formatted(PluralForms.count(confirmation.triesLeft(), "more time"))));
         }
         return CommandExecutor.withWriteHeaders(executor.show(executor.reading(call), now), call, result);
@@ -89,7 +89,8 @@ public final class ConfirmationEndpoints {
         if (!root || !executor.live().leadership().leadershipState().isActive()) {
             throw new ProblemException(new Problem.Forbidden(
                     "root_only",
-                    "Expected root on the active master itself. Find it with 'covey" + " masters' and log in there."));
+                    "Only root on the active master itself may do this. Find it with 'covey masters' and"
+                            + " log in there."));
         }
         ReadResult readResult = executor.reading(call);
         Resource<OperationSpec, OperationStatus> operation =
@@ -100,8 +101,7 @@ public final class ConfirmationEndpoints {
                 .filter(c -> !c.given() && c.triesLeft() > 0)
                 .orElseThrow(() -> CommandPreconditions.conflict(
                         "no_code_awaited",
-                        "Expected an operation that waits for its code, but"
-                                + " '%s' does not.".formatted(operation.name())));
+                        "Operation '%s' is not waiting for a code.".formatted(operation.name())));
         return ApiResponse.json(new OperationCodeView(seals.open(operation.key().specRow(), confirmation.code())));
     }
 

@@ -38,13 +38,13 @@ public record RetryOperation(String operation) implements Command {
         if (state != OperationStatus.State.FAILED && state != OperationStatus.State.CANCELLED) {
             throw CommandPreconditions.conflict(
                     "not_failed",
-                    "Expected an operation that has failed, but '%s' is %s. Wait for it to finish."
+                    "Only a failed operation can be retried, and '%s' is %s. Wait for it to finish."
                             .formatted(old.name(), EnumNames.of(state)));
         }
         if (old.spec().confirmation().isPresent()) {
             throw CommandPreconditions.conflict(
                     "needs_new_code",
-                    "Expected an operation that needs no code, but '%s' had a single-use code.".formatted(old.name())
+                    "Cannot retry operation '%s': it had a single-use code.".formatted(old.name())
                             + " Start a new one.");
         }
         OperationSpec spec = old.spec().nextAttempt();

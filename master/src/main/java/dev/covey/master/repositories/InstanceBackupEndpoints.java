@@ -196,7 +196,7 @@ public record InstanceBackupEndpoints(
         BackupRepository.find(resources, name).unfinished(resources, types).ifPresent(operation -> {
             throw CommandPreconditions.conflict(
                     "repository_busy",
-                    "Expected repository '%s' to be idle.".formatted(name)
+                    "Repository '%s' is busy. Try again later.".formatted(name)
                             + " Wait, or run 'covey operation cancel %s'.".formatted(operation.name()));
         });
     }

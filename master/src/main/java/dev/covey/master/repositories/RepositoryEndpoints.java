@@ -243,7 +243,7 @@ public record RepositoryEndpoints(CommandExecutor executor, NodeRequestBroker br
             } catch (ProblemException e) {
                 throw CommandPreconditions.conflict(
                         "not_shared",
-                        "Expected every worker to have mounted %s, but '%s' cannot open the repository. %s"
+                        "Every worker must mount %s, and '%s' cannot open the repository. %s"
                                 .formatted(
                                         repository.to(),
                                         other.name(),
@@ -269,27 +269,24 @@ public record RepositoryEndpoints(CommandExecutor executor, NodeRequestBroker br
                 "to",
                 "a directory that lasts, such as /mnt/backups",
                 body.to());
-        FieldChecks.that(
+        FieldChecks.require(
                 body.passphrase().length() >= 8 && InstanceSpec.isText(body.passphrase()),
                 "passphrase",
-                "a text of at least 8 characters",
-                "another");
+                "must have at least 8 characters.");
         String row = BackupRepository.PREFIX + body.name();
         Optional<BackupSchedule.BucketAccess> bucket = Optional.empty();
         if (body.to().startsWith(BackupSchedule.BUCKET)) {
-            FieldChecks.that(
+            FieldChecks.require(
                     body.accessKey().isPresent() && body.secretKey().isPresent(),
                     "accessKey and secretKey",
-                    "given for a bucket",
-                    "missing");
+                    "are required for a bucket.");
             String region = body.region().orElse(BackupSchedule.DEFAULT_REGION);
-            FieldChecks.that(
+            FieldChecks.require(
                     InstanceSpec.isText(region
                             + body.accessKey().orElseThrow()
                             + body.secretKey().orElseThrow()),
                     "secretKey",
-                    "a short text",
-                    "another");
+                    "is too long or has invalid characters.");
             bucket = Optional.of(new BackupSchedule.BucketAccess(
                     body.endpoint().orElse(BackupSchedule.endpoint(region)),
                     region,
@@ -312,7 +309,7 @@ public record RepositoryEndpoints(CommandExecutor executor, NodeRequestBroker br
         if (body.node().isPresent()) {
             var node = resources.find(Type.NODE, body.node().orElseThrow());
             FieldChecks.that(node.spec().worker(), "node", "a worker", node.name());
-            FieldChecks.that(!shared, "node", "absent for a shared directory", node.name());
+            FieldChecks.require(!shared, "node", "cannot be set for a shared directory.");
             return node.id();
         }
         if (shared || bucket) {
@@ -321,11 +318,11 @@ public record RepositoryEndpoints(CommandExecutor executor, NodeRequestBroker br
         var workers = resources.list(Type.NODE).stream()
                 .filter(node -> node.spec().worker())
                 .toList();
-        FieldChecks.that(
+        FieldChecks.require(
                 workers.size() == 1,
                 "node",
-                "the worker that has the directory (--on), unless all workers mount it (--shared)",
-                "missing");
+                "is required: name the worker that has the directory (--on), unless all workers mount it"
+                        + " (--shared).");
         return workers.getFirst().id();
     }
 

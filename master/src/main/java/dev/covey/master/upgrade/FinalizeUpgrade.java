@@ -32,7 +32,7 @@ record FinalizeUpgrade() implements Command {
             if (!state.outdated().isEmpty()) {
                 throw CommandPreconditions.conflict(
                         "nodes_outdated",
-                        "Expected Covey %s or later on every node. Upgrade or remove: %s."
+                        "Some nodes do not run Covey %s or later yet. Upgrade or remove: %s."
                                 .formatted(latest.minVersion(), String.join(", ", state.outdated())));
             }
             builder.expectUnchanged(Key.specPrefix(Kind.NODE))

@@ -214,7 +214,7 @@ final class RollingUpgrade {
             }
             TaskRunner.pause(POLL);
         }
-        throw stopped("Expected node '%s' to %s within %d s.".formatted(step.name(), what, timeout.toSeconds()));
+        throw stopped("Node '%s' did not %s within %d s.".formatted(step.name(), what, timeout.toSeconds()));
     }
 
     private static ProblemException stopped(String why) {

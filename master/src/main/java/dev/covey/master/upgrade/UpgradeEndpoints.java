@@ -109,11 +109,10 @@ public record UpgradeEndpoints(
         UpgradeState state = new UpgradeState(executor.reading(call).resources());
         Optional<String> source =
                 request.goesBack() ? request.source() : request.source().or(state::source);
-        FieldChecks.that(
+        FieldChecks.require(
                 request.goesBack() || source.isPresent(),
                 "source",
-                "a directory, a URL or an apt repository (--from)",
-                "nothing");
+                "is required: a directory, a URL or an apt repository.");
         var release = source.map(text -> releases.find(text, request.version().flatMap(ReleaseVersion::parse)));
         List<String> ready = state.nodes().stream()
                 .filter(node -> UpgradeState.state(node) == NodeStatus.State.READY)

@@ -88,8 +88,7 @@ record UpgradePlanner(
                 .max(Comparator.naturalOrder())
                 .orElseThrow(() -> CommandPreconditions.conflict(
                         "no_previous_version",
-                        "Expected an older version on the nodes, but they have"
-                                + " none. Name an older release with --from."));
+                        "The nodes have no older version. Name an older release with --from."));
     }
 
     private Optional<String> clusterObstacle(ReleaseVersion target) {

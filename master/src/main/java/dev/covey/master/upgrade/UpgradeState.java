@@ -69,7 +69,7 @@ record UpgradeState(Resources resources) {
         if (other.isPresent()) {
             throw new ProblemException(new Problem.Locked(
                     other.get(),
-                    "Expected no running upgrade. Wait for it, or run 'covey operation cancel %s'."
+                    "Another upgrade is running. Wait for it, or run 'covey operation cancel %s'."
                             .formatted(other.get())));
         }
     }

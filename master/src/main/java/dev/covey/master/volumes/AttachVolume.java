@@ -75,7 +75,7 @@ public record AttachVolume(String volume, AttachVolumeRequest request) implement
                     .orElse("that worker lacks its pool");
             throw CommandPreconditions.conflict(
                     "volume_elsewhere",
-                    "Expected volume '%s' on the instance's worker, but %s. Migrate the instance first."
+                    "Volume '%s' is not available on the instance's worker: %s. Migrate the instance first."
                             .formatted(volume.name(), where));
         }
         if (volume.location().node().isEmpty()) {

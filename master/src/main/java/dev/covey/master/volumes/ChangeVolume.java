@@ -74,11 +74,10 @@ public record ChangeVolume(String volume, OptionalLong revision, UpdateVolumeReq
         Optional<String> node = request.replicateTo()
                 .map(name -> replicaNode(resources, old, name))
                 .or(() -> before.map(VolumeSpec.Replication::node));
-        FieldChecks.that(
+        FieldChecks.require(
                 node.isPresent() || request.replicateEveryMinutes().isEmpty(),
                 "replicateTo",
-                "given with an interval",
-                "missing");
+                "is required with an interval.");
         int minutes = request.replicateEveryMinutes()
                 .or(() -> before.map(VolumeSpec.Replication::everyMinutes))
                 .orElse(DEFAULT_MINUTES);
@@ -86,10 +85,10 @@ public record ChangeVolume(String volume, OptionalLong revision, UpdateVolumeReq
     }
 
     private static String replicaNode(Resources resources, PlacedVolume volume, String name) {
-        FieldChecks.that(
-                !volume.isShared(), "replicateTo", "none, because all workers of a shared pool see the volume", name);
-        FieldChecks.that(
-                !volume.location().node().isEmpty(), "replicateTo", "none until the volume has a worker", name);
+        FieldChecks.require(
+                !volume.isShared(), "replicateTo", "cannot be set, because all workers of a shared pool see the volume.");
+        FieldChecks.require(
+                !volume.location().node().isEmpty(), "replicateTo", "cannot be set until the volume has a worker.");
         String node = CreateVolume.workerWith(resources, volume.pool(), name);
         FieldChecks.that(
                 !node.equals(volume.location().node()), "replicateTo", "a worker other than the volume's own", name);

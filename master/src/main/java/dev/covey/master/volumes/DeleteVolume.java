@@ -37,7 +37,7 @@ public record DeleteVolume(String volume, OptionalLong revision, boolean force) 
         if (old.spec().holdsData() && !force) {
             throw CommandPreconditions.conflict(
                     "holds_data",
-                    "Expected volume '%s' to be empty, but it holds data. Confirm with force=true."
+                    "Volume '%s' holds data. Confirm with force=true."
                             .formatted(old.name()));
         }
         TransactionBuilder builder = context.newTransaction();

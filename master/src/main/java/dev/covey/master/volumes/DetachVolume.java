@@ -44,7 +44,7 @@ public record DetachVolume(String volume) implements Command {
             if (options.rootVolume().equals(Optional.of(found.id()))) {
                 throw CommandPreconditions.conflict(
                         "root_volume",
-                        "Expected a data volume, but instance '%s' boots from '%s'."
+                        "Instance '%s' boots from '%s'. Only a data volume can be detached."
                                 .formatted(instance.name(), found.name()));
             }
             InstanceMigration.requireNone(context.resources(), instance, builder);
@@ -67,7 +67,7 @@ public record DetachVolume(String volume) implements Command {
         if (mayRun && instance.spec().options().machine().isEmpty()) {
             throw CommandPreconditions.conflict(
                     "not_stopped",
-                    "Expected container '%1$s' to be stopped, because it has the volume mounted. Run 'covey instance stop %2$s'."
+                    "Container '%1$s' is running and has the volume mounted. Run 'covey instance stop %2$s'."
                             .formatted(instance.name(), ShellWords.lastArgument(instance.name())));
         }
     }

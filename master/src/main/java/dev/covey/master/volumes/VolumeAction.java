@@ -48,12 +48,11 @@ public enum VolumeAction {
             case SNAPSHOT -> {
                 FieldChecks.name("name", snapshot);
                 FieldChecks.maxCount("snapshots", volume.snapshots().size() + 1, VolumeSpec.MAX_SNAPSHOTS);
-                FieldChecks.that(
+                FieldChecks.require(
                         volume.snapshots().stream()
                                 .noneMatch(each -> each.name().equals(snapshot)),
                         "name",
-                        "one that no snapshot of this volume has",
-                        snapshot);
+                        "'" + snapshot + "' is taken by another snapshot of this volume.");
             }
             case ROLL_BACK -> {
                 var _ = find(volume, snapshot);
@@ -65,7 +64,7 @@ public enum VolumeAction {
                         .ifPresent(instance -> {
                             throw CommandPreconditions.conflict(
                                     "not_stopped",
-                                    "Expected instance '%1$s' to be stopped for a rollback. Run 'covey instance stop %2$s'."
+                                    "Cannot roll back while instance '%1$s' is running. Run 'covey instance stop %2$s'."
                                             .formatted(instance.name(), ShellWords.lastArgument(instance.name())));
                         });
             }
@@ -73,7 +72,7 @@ public enum VolumeAction {
                 var _ = find(volume, snapshot);
             }
             case REPLICATE ->
-                FieldChecks.that(volume.replicaNode().isPresent(), "volume", "one that is replicated", volume.name());
+                FieldChecks.require(volume.replicaNode().isPresent(), "volume", "'" + volume.name() + "' is not replicated.");
         }
     }
 

@@ -27,7 +27,7 @@ public final class VolumeChecks {
         if (status.filter(each -> each.state() == VolumeStatus.State.READY).isEmpty()) {
             throw CommandPreconditions.conflict(
                     "volume_not_ready",
-                    "Expected volume '%s' to be ready, but it is not. %s"
+                    "Volume '%s' is not ready. %s"
                             .formatted(
                                     volume.name(), status.map(VolumeStatus::why).orElse(""))
                             .strip());

@@ -39,15 +39,15 @@ public record CreateInbound(String node, InboundInput input, RealityKeys reality
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        FieldChecks.that(input.name().isPresent(), "name", "a name", "missing");
-        FieldChecks.that(input.masquerade().isPresent(), "masquerade", "HOST or HOST:PORT", "missing");
+        FieldChecks.require(input.name().isPresent(), "name", "is required.");
+        FieldChecks.require(input.masquerade().isPresent(), "masquerade", "is required, as HOST or HOST:PORT.");
         HostPort.parse("masquerade", input.masquerade().orElseThrow(), 443);
         CommandPreconditions.unlocked(context.resources());
         Resource<NodeSpec, NodeStatus> on = context.resources().find(Type.NODE, node);
         if (!on.spec().worker()) {
             throw CommandPreconditions.conflict(
                     "not_a_worker",
-                    "Expected node '%s' to be a worker, but it carries no traffic. Choose a worker."
+                    "Node '%s' is not a worker, so it carries no traffic. Choose a worker."
                             .formatted(on.name()));
         }
         PortPlan ports = new PortPlan(context.resources(), on, "");

@@ -52,7 +52,7 @@ public record CreateUser(UserInput input, StoreSealer seals) implements Command 
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        FieldChecks.that(input.name().isPresent(), "name", "a name", "missing");
+        FieldChecks.require(input.name().isPresent(), "name", "is required.");
         ResourceMeta meta = context.newMeta(input.name().orElseThrow());
         Key key = new Key(Kind.USER, meta.id());
         TransactionBuilder builder = context.newTransaction();

@@ -73,7 +73,7 @@ public record DeleteRoute(String route, OptionalLong revision) implements Comman
                 .ifPresent(cluster -> {
                     throw CommandPreconditions.conflict(
                             "in_use",
-                            "Expected no cluster to serve route '%s', but '%s' does. Delete that first."
+                            "Route '%s' is served by cluster '%s'. Delete that first."
                                     .formatted(route.name(), cluster.name()));
                 });
     }

@@ -134,12 +134,12 @@ public final class InboundEndpoints {
             case NO_TLS_1_3 ->
                 throw CommandPreconditions.conflict(
                         "masquerade_no_tls13",
-                        "Expected site '%s' to speak TLS 1.3, but it does not.".formatted(site)
+                        "Site '%s' does not support TLS 1.3.".formatted(site)
                                 + " Choose another site, or use force.");
             case UNREACHABLE ->
                 throw CommandPreconditions.conflict(
                         "masquerade_unreachable",
-                        "Expected site '%s' to be reachable from this master, but it is not.".formatted(site)
+                        "Site '%s' is not reachable from this master.".formatted(site)
                                 + " Choose another site, or use force.");
         }
     }

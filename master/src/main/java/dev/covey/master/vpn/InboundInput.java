@@ -31,11 +31,10 @@ public record InboundInput(
 
     private static void checkNetwork(String text) {
         CidrBlock network = CidrBlock.parse("allowedNetworks", text);
-        FieldChecks.that(
+        FieldChecks.require(
                 !network.address().isLinkLocalAddress(),
                 "allowedNetworks",
-                "a range that is not link-local, where clouds serve the machine's credentials",
-                text);
+                "cannot include a link-local range, where clouds serve the machine's credentials.");
     }
 
     /** The id of the route, which must exist; empty for none. */

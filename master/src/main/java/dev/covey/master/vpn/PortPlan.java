@@ -50,7 +50,7 @@ public final class PortPlan {
         if (by != null) {
             throw CommandPreconditions.conflict(
                     "port_taken",
-                    "Expected port %d of node '%s' to be free, but %s has it. Choose another."
+                    "Port %d of node '%s' is in use by %s. Choose another."
                             .formatted(port, node.name(), by));
         }
         return port;

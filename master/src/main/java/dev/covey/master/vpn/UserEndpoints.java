@@ -143,7 +143,7 @@ public final class UserEndpoints {
             case "subscription" -> links.subscriptionUrl();
             case "link" ->
                 links.links().stream().findFirst().map(UserLinks.Link::link).orElseThrow(UserEndpoints::noLink);
-            default -> throw HttpErrors.malformed("unknown_qr", "Expected 'of' to be subscription or link.");
+            default -> throw HttpErrors.malformed("unknown_qr", "'of' must be subscription or link.");
         };
         String svg = QrSvg.of(text).orElseThrow(UserEndpoints::noLink);
         return result.mark(ApiResponse.of(200, "image/svg+xml", Json.utf8(svg)));
@@ -152,8 +152,7 @@ public final class UserEndpoints {
     private static RuntimeException noLink() {
         return CommandPreconditions.conflict(
                 "no_link",
-                "Expected a route with a healthy inbound, but this user has none. Add one, or check"
-                        + " the inbounds.");
+                "This user has no route with a healthy inbound. Add one, or check the inbounds.");
     }
 
     /**

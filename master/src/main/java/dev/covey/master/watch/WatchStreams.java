@@ -44,7 +44,7 @@ public final class WatchStreams implements EventStreamSource {
     public ApiResponse open(EventStreamSource.Options options) {
         if (!slots.tryAcquire()) {
             throw new ProblemException(new Problem.LimitReached(
-                    "too_many_streams", "Expected fewer than " + MAX_STREAMS + " open event streams. Close some."));
+                    "too_many_streams", "The limit of " + MAX_STREAMS + " open event streams is reached. Close some."));
         }
         return ApiResponse.stream(SseWriter.TYPE, out -> {
             try {
@@ -66,6 +66,6 @@ public final class WatchStreams implements EventStreamSource {
         return Kind.ofPlural(word)
                 .filter(kind -> kind != Kind.SESSION)
                 .orElseThrow(() ->
-                        HttpErrors.malformed("unknown_kind", "Expected kinds such as nodes,inbounds,routes,users."));
+                        HttpErrors.malformed("unknown_kind", "Name the kinds to watch, such as nodes,inbounds,routes,users."));
     }
 }

@@ -154,7 +154,7 @@ class BackupsTest {
         Files.writeString(place, "a file where the directory should be");
         schedule(24, 7);
         carryOut();
-        assertThat(record().failure().orElseThrow()).contains("but: FileAlreadyExistsException " + place);
+        assertThat(record().failure().orElseThrow()).contains(": FileAlreadyExistsException " + place);
         assertThat(disk.resolve("backup.new")).doesNotExist();
         Files.delete(place);
         bench.clock.advance(Duration.ofHours(1));

@@ -147,6 +147,6 @@ final class RotationTest {
     void who_does_not_follow_is_named() {
         begin(StartRotation.AUTHORITY, Map.of());
         meanwhile = _ -> {};
-        assertThatThrownBy(this::run).hasMessageContaining("these have not: w1, w2, w3.");
+        assertThatThrownBy(this::run).hasMessageContaining("These nodes did not ").hasMessageContaining(" s: w1, w2, w3.");
     }
 }

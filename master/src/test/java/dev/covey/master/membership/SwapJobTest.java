@@ -115,7 +115,7 @@ final class SwapJobTest {
         assertThatThrownBy(this::run)
                 .isInstanceOf(CompletionException.class)
                 .hasCauseInstanceOf(ProblemException.class)
-                .hasMessageContaining("to have a copy of the database within 1800 s");
+                .hasMessageContaining("to have a copy of the database after 1800 s");
         assertThat(roles("w1")).containsExactly(NodeRole.WORKER);
         assertThat(roles("m1")).containsExactly(NodeRole.MASTER);
         assertThat(group.leader).isEqualTo("m1");

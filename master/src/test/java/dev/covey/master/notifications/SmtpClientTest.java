@@ -126,6 +126,6 @@ final class SmtpClientTest {
     @Test
     void aServerThatIsNotThereIsNamed() {
         server.close();
-        assertThat(refusal()).contains("127.0.0.1:" + server.port(), "to be reachable");
+        assertThat(refusal()).contains("127.0.0.1:" + server.port(), "to accept a connection");
     }
 }

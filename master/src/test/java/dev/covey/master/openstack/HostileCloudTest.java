@@ -39,7 +39,7 @@ class HostileCloudTest {
         assertThat(wrong.toString()).doesNotContain("a wrong secret");
         assertThatThrownBy(() -> settle(wrong))
                 .isInstanceOf(ProblemException.class)
-                .hasMessageContaining("to authenticate 'demo'")
+                .hasMessageContaining("did not authenticate 'demo'")
                 .hasMessageNotContaining("a wrong secret");
     }
 

@@ -75,7 +75,7 @@ final class BackupsApiTest {
                 + root.get("/v1/audit").text();
         assertThat(all).contains("s3://lab/covey").doesNotContain("iron", "very-secret");
         assertThat(root.get(BACKUPS).json().path("trouble").asString())
-                .contains("s3://lab/covey, but: it does not answer");
+                .contains("s3://lab/covey: it does not answer");
     }
 
     @Test

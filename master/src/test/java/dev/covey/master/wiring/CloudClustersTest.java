@@ -70,7 +70,7 @@ final class CloudClustersTest {
 
     @Test
     void aClusterIsMadeOfWhatTheOnlyCloudHas() {
-        assertThat(root.post(CLUSTERS, SHOP).text()).contains("cloud", "there are 0");
+        assertThat(root.post(CLUSTERS, SHOP).text()).contains("cloud", "There are 0");
         added();
         for (List<String> bad : List.of(
                 List.of("app-v1", "app-v9", "image"),

@@ -124,7 +124,7 @@ final class ElasticClustersTest {
         assertThat(shop().at("/elastic/rebalance").asBoolean(false)).isTrue();
         root.patch(shop, "{\"rebalance\": false, \"rollout\": {\"mode\": \"rolling\"}}");
         assertThat(root.patch(shop, "{\"rollout\": {\"maxSurge\": 0}}").text())
-                .contains("at least 1 when maxSurge is 0");
+                .contains("at least 1 when the maximum surge is 0");
         String inPlace = "{\"rollout\": {\"maxSurge\": 0, \"maxUnavailable\": 1}}";
         assertThat(root.patch(shop, inPlace).status()).isEqualTo(202);
         assertThat(shop().at("/elastic/rollout/maxUnavailable").asInt(0)).isEqualTo(1);

@@ -120,7 +120,7 @@ final class ImageDownloadTest {
     void aWrongChecksumLeavesNothingBehind() {
         String operation = start("/disk", "sha256:" + "0".repeat(64));
 
-        assertThat(awaitState(operation, "Failed")).contains("but the image has " + SHA256);
+        assertThat(awaitState(operation, "Failed")).contains("mismatch: the image has " + SHA256);
         assertNothingIsLeft();
     }
 

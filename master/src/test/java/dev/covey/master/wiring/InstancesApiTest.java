@@ -132,7 +132,7 @@ final class InstancesApiTest {
             {",\"command\":[7]", "command"},
             {",\"zone\":\"%s\"".formatted("z".repeat(129)), "zone"},
             {",\"class\":\"twin\"", "keep, replica, singleton"},
-            {",\"prefer\":\"w\",\"together\":\"shop\"", "none with node or together"},
+            {",\"prefer\":\"w\",\"together\":\"shop\"", "prefer cannot be combined"},
             {",\"sice\":1", "sice"}
         }) {
             TestApiClient.Answer answer = root.post(INSTANCES, instance(bad[0]));

@@ -91,7 +91,7 @@ final class ResourcesTest {
         root.patch(path, allow.formatted("10.1.0.0/16"));
         for (String bad : List.of("", "lan", "10.0.0.0/33", "169.254.169.254", "::1 } drop")) {
             assertThat(root.patch(path, allow.formatted(bad)).json().toString())
-                    .contains("Expected", "allowedNetworks");
+                    .contains("\"code\":\"invalid\"", "allowedNetworks");
         }
         assertThat(root.patch(path, "{\"route\":\"\"}").json().path("allowedNetworks"))
                 .hasToString("[\"10.1.0.0/16\"]");

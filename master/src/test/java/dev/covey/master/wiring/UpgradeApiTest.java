@@ -78,7 +78,7 @@ final class UpgradeApiTest {
 
     @Test
     void unsafeUpgradesDoNotStart() {
-        assertRefused("{}", "--from");
+        assertRefused("{}", "source is required");
         assertRefused("{'source':'1.2.0','skip':['nobody']}", "nobody");
         assertRefused("{'source':'1.3.0'}", "one minor version");
         assertRefused("{'source':'1.0.0','back':true}", "feature level 2");
@@ -97,7 +97,7 @@ final class UpgradeApiTest {
     void oneUpgradeRunsAtATimeAndItsSourceIsRemembered() {
         assertThat(post("", "{'source':'1.2.0'}").status()).isEqualTo(202);
         assertThat(steps("{}")).hasSize(3);
-        assertRefused("{}", "no running upgrade");
+        assertRefused("{}", "Another upgrade is running");
     }
 
     @Test

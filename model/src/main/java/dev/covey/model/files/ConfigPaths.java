@@ -25,7 +25,7 @@ public final class ConfigPaths {
                 || names.stream().anyMatch(name -> Json.utf8(name).length > MAX_NAME_BYTES)) {
             throw new ProblemException(new Problem.Malformed(
                     "path_too_long",
-                    "Expected a path of at most %d bytes and %d levels, with names of at most %d bytes."
+                    "The path is too long or too deep. The limits are %d bytes, %d levels and %d bytes for each name."
                             .formatted(MAX_PATH_BYTES, MAX_DEPTH, MAX_NAME_BYTES)));
         }
         FieldChecks.that(

@@ -53,21 +53,18 @@ public record ConfigWriteRequest(
     public ConfigWriteRequest {
         ConfigPaths.check(path);
         target.ifPresent(ConfigPaths::check);
-        FieldChecks.that(
+        FieldChecks.require(
                 content.isPresent() == (action == Action.PUT || action == Action.APPEND),
                 "content",
-                "set if and only if the action is put or append",
-                content.isPresent() ? "set" : "missing");
-        FieldChecks.that(
+                "is required for the actions put and append, and not allowed for others.");
+        FieldChecks.require(
                 target.isPresent() == (action == Action.RENAME),
                 "target",
-                "set if and only if the action is rename",
-                target.orElse("missing"));
-        FieldChecks.that(
+                "is required for the action rename, and not allowed for others.");
+        FieldChecks.require(
                 expectedDigest.isEmpty() || action != Action.APPEND,
                 "expectedDigest",
-                "absent if the action is append",
-                "set");
+                "cannot be set for the action append.");
         mode.ifPresent(bits -> FieldChecks.that(
                 (bits & ~0777) == 0,
                 "mode",
@@ -85,7 +82,7 @@ public record ConfigWriteRequest(
         try {
             return checkSize(Base64.getDecoder().decode(content.orElse("")));
         } catch (IllegalArgumentException e) {
-            throw new ProblemException(new Problem.Malformed("malformed_content", "Expected content in base64."));
+            throw new ProblemException(new Problem.Malformed("malformed_content", "The content is not valid base64."));
         }
     }
 
@@ -93,7 +90,7 @@ public record ConfigWriteRequest(
     public static byte[] checkSize(byte[] content) {
         if (content.length > ConfigEntry.MAX_FILE_BYTES) {
             throw new ProblemException(new Problem.Malformed(
-                    "too_large", "Expected a file of at most 1 MiB, but it is larger. Split it."));
+                    "too_large", "The file is larger than 1 MiB. Split it."));
         }
         return content;
     }

@@ -111,7 +111,7 @@ public final class Json {
         if (tree instanceof ObjectNode object) {
             return object;
         }
-        throw malformed("Expected a JSON object, but found something else.");
+        throw malformed("The JSON value must be an object.");
     }
 
     private interface Reading<T> {
@@ -136,7 +136,7 @@ public final class Json {
         String path = e.getPathReference().replaceAll("\\S+\\[\"", "").replace("\"]", "");
         String field = path.replaceAll("->", ".").strip();
         if (field.isEmpty() || field.length() > 200 || field.contains("[")) {
-            return "Expected JSON in the documented format, but it cannot be read"
+            return "The JSON is malformed or not in the documented format"
                     + (e.getLocation() == null
                             ? "."
                             : " (line %d, column %d)."
@@ -144,7 +144,7 @@ public final class Json {
                                             e.getLocation().getLineNr(),
                                             e.getLocation().getColumnNr()));
         }
-        return "Expected JSON in the documented format, but '" + field + "' is unknown, missing or of the wrong type.";
+        return "The JSON field '" + field + "' is unknown, missing or of the wrong type.";
     }
 
     private static ProblemException malformed(String message) {

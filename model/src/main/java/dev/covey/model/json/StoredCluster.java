@@ -75,7 +75,7 @@ record StoredCluster(
         long kinds = Stream.of(self, remote.isPresent(), elastic.isPresent())
                 .filter(is -> is)
                 .count();
-        FieldChecks.that(kinds == 1, "self", "exactly one of self, remote and elastic", kinds);
+        FieldChecks.require(kinds == 1, "self", "must be the only one of self, remote and elastic that is set.");
         if (remote.isPresent()) {
             return new LinkedClusterSpec(remote.get());
         }

@@ -117,7 +117,7 @@ public final class CertificateAuthority {
         if (!now.isBefore(end)) {
             throw new ProblemException(new Problem.Conflict(
                     "authority_expired",
-                    "Expected to issue a certificate, but the cluster's CA expired on "
+                    "Cannot issue a certificate: the cluster's CA expired on "
                             + end
                             + ". Rotate it with 'covey cert rotate'."));
         }
@@ -179,8 +179,7 @@ public final class CertificateAuthority {
     private static ProblemException mismatch() {
         return new ProblemException(new Problem.Failed(
                 "authority_mismatch",
-                "Expected the CA key to match a trusted CA certificate, but it matches"
-                        + " none. Restore both from the same backup."));
+                "The CA key matches no trusted CA certificate. Restore both from the same backup."));
     }
 
     @Override

@@ -61,6 +61,6 @@ public record SigningRequest(ECPublicKey key) {
     private static ProblemException refused(String why) {
         return new ProblemException(new Problem.Malformed(
                 "bad_signing_request",
-                "Expected a PKCS#10 signing request, but " + why + ". Create a new one with this version of covey."));
+                "The PKCS#10 signing request is invalid: " + why + ". Create a new one with this version of covey."));
     }
 }

@@ -116,7 +116,7 @@ public final class CertificateFiles {
     private static ProblemException refused(Object file, String why) {
         return new ProblemException(new Problem.Malformed(
                 "certificate_file",
-                "Expected to use %s for TLS, but %s. Provide a certificate and its unencrypted key in PEM format."
+                "Cannot use %s for TLS: %s. Provide a certificate and its unencrypted key in PEM format."
                         .formatted(file, why)));
     }
 }

@@ -125,9 +125,8 @@ public final class IdentityDirectory {
     private static ProblemException missing(Path file) {
         return new ProblemException(new Problem.Failed(
                 "identity_incomplete",
-                "Expected "
-                        + file
-                        + " next to the node's certificate, but it is missing. Restore the"
-                        + " whole data directory, or join again."));
+                file
+                        + " is missing next to the node's certificate. Restore the whole data directory, or join"
+                        + " again."));
     }
 }

@@ -102,9 +102,9 @@ public final class MasterKeyFiles {
     private static ProblemException unreadable(Path file) {
         return new ProblemException(new Problem.Failed(
                 "master_keys_unreadable",
-                "Expected the wrapped key in "
+                "The wrapped key in "
                         + file
-                        + ", but it is missing or changed. Restore the data directory from"
-                        + " a backup, or join this master again."));
+                        + " is missing or changed. Restore the data directory from a backup, or join this master"
+                        + " again."));
     }
 }

@@ -73,7 +73,7 @@ public record NodeIdentity(P256Key key, List<X509Certificate> chain, TrustBundle
     private static ProblemException mismatch(String why) {
         return new ProblemException(new Problem.Failed(
                 "identity_mismatch",
-                "Expected the node's key, certificate and trusted CAs to match, but "
+                "The node's key, certificate and trusted CAs do not match: "
                         + why
                         + ". Restore the whole data directory, or join again."));
     }

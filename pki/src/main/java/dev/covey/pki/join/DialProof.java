@@ -83,7 +83,7 @@ public final class DialProof {
     }
 
     private static ProblemException malformed() {
-        return new ProblemException(new Problem.Invalid("nonce", "a nonce of 43 characters", "something else"));
+        return new ProblemException(new Problem.Invalid("nonce", "must have 43 characters."));
     }
 
     @Override

@@ -53,9 +53,8 @@ public record JoinAttempt(JoinSecret secret, InetAddress from, Set<NodeRole> rol
     /** Returns the error used for both a wrong secret and a nonexistent join string. */
     public static ProblemException unknown() {
         return new ProblemException(
-                new Problem.Unauthenticated("Expected a join string of this cluster, but it is not recognized: it was"
-                        + " revoked, or created before a restore. Create a new one with 'covey"
-                        + " join-info'."));
+                new Problem.Unauthenticated("This cluster does not recognize the join string: it was revoked, or created before a"
+                        + " restore. Create a new one with 'covey join-info'."));
     }
 
     private static String words(Set<NodeRole> roles) {
@@ -72,7 +71,7 @@ public record JoinAttempt(JoinSecret secret, InetAddress from, Set<NodeRole> rol
     private static ProblemException refused(String code, String why) {
         return new ProblemException(new Problem.Forbidden(
                 code,
-                "Expected a join string that is valid for this machine, but "
+                "The join string is not valid for this machine: "
                         + why
                         + ". Create a new one with 'covey join-info'."));
     }

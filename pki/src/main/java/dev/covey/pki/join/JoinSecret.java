@@ -61,8 +61,8 @@ public final class JoinSecret {
     private static ProblemException malformed() {
         return new ProblemException(new Problem.Malformed(
                 "bad_join_secret",
-                "Expected a join secret of 27 characters, but it is malformed. Use the join"
-                        + " string exactly as it was printed."));
+                "The join secret is malformed: it must have 27 characters. Use the join string exactly as"
+                        + " it was printed."));
     }
 
     @Override

@@ -35,7 +35,7 @@ public record JoinString(
         FieldChecks.that(
                 authorityDigest.matches("[0-9a-f]{64}"), "authorityDigest", "64 hexadecimal digits", authorityDigest);
         FieldChecks.id("secretId", secretId);
-        FieldChecks.that(!roles.isEmpty(), "roles", "at least one role", "none");
+        FieldChecks.require(!roles.isEmpty(), "roles", "must include at least one role.");
         roles = Set.copyOf(roles);
         expiresAt = expiresAt.truncatedTo(ChronoUnit.SECONDS);
     }

@@ -178,9 +178,8 @@ final class JoinStringCodec {
     private static ProblemException refused(String code, String why) {
         return new ProblemException(new Problem.Malformed(
                 "join_string_" + code,
-                "Expected a join string, but "
+                "This is not a valid join string: "
                         + why
-                        + ". Copy the whole line that 'covey join-info' printed, or create"
-                        + " a new one."));
+                        + ". Copy the whole line that 'covey join-info' printed, or create a new one."));
     }
 }

@@ -37,7 +37,7 @@ public record RealityKeys(String privateKey, String publicKey) {
     /** Derives the key pair from a private key. Errors do not quote the input. */
     public static RealityKeys of(String privateKey) {
         boolean form = privateKey.matches("[A-Za-z0-9_-]{43}");
-        FieldChecks.that(form, "privateKey", "32 bytes in base64url", "something else");
+        FieldChecks.require(form, "privateKey", "must be 32 bytes in base64url.");
         return of(Base64.getUrlDecoder().decode(privateKey));
     }
 

@@ -80,8 +80,8 @@ final class PassphraseKey {
         }
         throw new ProblemException(new Problem.Forbidden(
                 "wrong_passphrase",
-                "Expected the passphrase that the file was encrypted with, but it does not"
-                        + " match, or the file header is damaged."));
+                "The passphrase does not match the one that the file was encrypted with, or the file"
+                        + " header is damaged."));
     }
 
     /** Returns the file header. */

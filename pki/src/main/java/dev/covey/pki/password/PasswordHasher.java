@@ -68,7 +68,7 @@ public final class PasswordHasher {
 
     private synchronized byte[] compute(Cost cost, byte[] salt, int length, String password) {
         if (password.length() > 2 * PasswordPolicy.MAX_LENGTH) {
-            throw new ProblemException(new Problem.Invalid("password", "at most 256 characters", "a longer one"));
+            throw new ProblemException(new Problem.Invalid("password", "must have at most 256 characters."));
         }
         var parameters = new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
                 .withVersion(Argon2Parameters.ARGON2_VERSION_13)

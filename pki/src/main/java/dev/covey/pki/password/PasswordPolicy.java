@@ -28,16 +28,15 @@ public final class PasswordPolicy {
     public static void check(String password) {
         int characters = password.codePointCount(0, password.length());
         if (characters < MIN_LENGTH || characters > MAX_LENGTH) {
-            throw refused("it has " + characters);
+            throw refused("must have %d-%d characters, not %d.".formatted(MIN_LENGTH, MAX_LENGTH, characters));
         }
         if (password.codePoints().distinct().count() < 4) {
-            throw refused("too repetitive");
+            throw refused("is too repetitive. Use at least 4 different characters.");
         }
     }
 
-    private static ProblemException refused(String why) {
+    private static ProblemException refused(String reason) {
         // Never include the password in the error.
-        return new ProblemException(new Problem.Invalid(
-                "password", "%d-%d characters, at least 4 different".formatted(MIN_LENGTH, MAX_LENGTH), why));
+        return new ProblemException(new Problem.Invalid("password", reason));
     }
 }

@@ -85,7 +85,7 @@ record PhcString(Cost cost, String salt, String hash) {
     private static ProblemException unreadable() {
         return new ProblemException(new Problem.Failed(
                 "password_hash_unreadable",
-                "Expected a stored Argon2id hash, but it cannot be read as one."
-                        + " Reset the password with 'covey admin'."));
+                "The stored password is not a readable Argon2id hash. Reset the password with 'covey"
+                        + " admin'."));
     }
 }

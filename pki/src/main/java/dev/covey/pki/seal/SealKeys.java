@@ -114,7 +114,6 @@ public record SealKeys(List<SealKey> keys) {
     private static ProblemException unreadable() {
         return new ProblemException(new Problem.Failed(
                 "seal_keys_unreadable",
-                "Expected the cluster's sealing keys, but they cannot be read."
-                        + " Restore them from a backup or another master."));
+                "Cannot read the cluster's sealing keys. Restore them from a backup or another master."));
     }
 }

@@ -116,9 +116,9 @@ public final class SecretSealer {
     private static ProblemException refused(String place) {
         return new ProblemException(new Problem.Failed(
                 "seal_broken",
-                "Expected to open the secret of "
+                "Cannot open the secret of "
                         + place
-                        + ", but it was changed, moved, or sealed with a key that this"
-                        + " master does not have. Set the secret again."));
+                        + ": it was changed, moved, or sealed with a key that this master does not have. Set the"
+                        + " secret again."));
     }
 }

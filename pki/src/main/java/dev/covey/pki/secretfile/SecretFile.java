@@ -98,7 +98,7 @@ public final class SecretFile {
     private static ProblemException failed(String code, String what, IOException cause) {
         return new ProblemException(new Problem.Failed(
                 code,
-                "Expected to %s, but it failed: %s. Check the disk and the file ownership."
+                "Cannot %s: %s. Check the disk and the file ownership."
                         .formatted(what, reason(cause))));
     }
 

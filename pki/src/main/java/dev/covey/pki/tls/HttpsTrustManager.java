@@ -82,10 +82,8 @@ public final class HttpsTrustManager extends ChainTrustManager {
         if (!peer.isValidAt(now)) {
             throw new CertificateException(new ProblemException(new Problem.Failed(
                     "certificate_dates",
-                    ("Expected a certificate that is valid now, but it is valid"
-                                    + " from %s to %s and this clock says %s. Set this"
-                                    + " machine's clock, or wait until the other side has"
-                                    + " renewed its certificate.")
+                    ("The certificate is valid from %s to %s, and this clock says %s. Set this machine's"
+                            + " clock, or wait until the other side has renewed its certificate.")
                             .formatted(peer.from(), peer.until(), now))));
         }
     }

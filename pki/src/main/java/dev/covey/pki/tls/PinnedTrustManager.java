@@ -71,9 +71,9 @@ public final class PinnedTrustManager extends ChainTrustManager {
         String found = chain.length == 0 ? "nothing" : X509Fingerprint.of(chain[chain.length - 1]);
         return new CertificateException(new ProblemException(new Problem.Failed(
                 "authority_unknown",
-                ("Expected the cluster whose CA has the SHA-256 %s, but the server"
-                                + " presents %s. Nothing was sent. Check the address and"
-                                + " create a new join string with 'covey join-info'.")
+                ("The server is not the right cluster: the SHA-256 of its CA should be %s, and it presents"
+                        + " %s. Nothing was sent. Check the address and create a new join string with 'covey"
+                        + " join-info'.")
                         .formatted(digest, found))));
     }
 }

@@ -111,9 +111,9 @@ public final class KeyWrap {
     private static ProblemException refused(String purpose) {
         return new ProblemException(new Problem.Failed(
                 "wrapped_key_unreadable",
-                "Expected to open the "
+                "Cannot open the "
                         + purpose
-                        + " that was encrypted for this node, but it was changed or belongs"
-                        + " to another node. Restore it from a backup, or join again."));
+                        + " that was encrypted for this node: it was changed or belongs to another node. Restore it"
+                        + " from a backup, or join again."));
     }
 }

@@ -95,7 +95,6 @@ public final class P256Curve {
     private static ProblemException refused() {
         return new ProblemException(new Problem.Malformed(
                 "bad_public_key",
-                "Expected a public key on the curve P-256, but it is something else. Create"
-                        + " a new key with this version of covey."));
+                "The public key is not on the curve P-256. Create a new key with this version of covey."));
     }
 }

@@ -77,8 +77,8 @@ public record P256Key(ECPrivateKey privateKey, ECPublicKey publicKey) {
     private static ProblemException unreadable() {
         return new ProblemException(new Problem.Failed(
                 "key_unreadable",
-                "Expected a P-256 private key in PKCS#8, but it cannot be read as one."
-                        + " Restore the file from a backup, or join again."));
+                "The key is not a readable P-256 private key in PKCS#8. Restore the file from a backup, or"
+                        + " join again."));
     }
 
     @Override

@@ -104,7 +104,7 @@ public final class PemCodec {
     private static ProblemException malformed(String why) {
         return new ProblemException(new Problem.Malformed(
                 "bad_pem",
-                "Expected certificates or keys in PEM format, but "
+                "Cannot read certificates or keys in PEM format: "
                         + why
                         + ". Provide the file exactly as the CA issued it."));
     }

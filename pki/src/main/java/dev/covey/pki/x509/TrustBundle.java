@@ -28,11 +28,10 @@ public record TrustBundle(List<X509Certificate> certificates) {
         certificates = List.copyOf(certificates);
         FieldChecks.range("authorities", certificates.size(), 1, MAX_CERTIFICATES);
         for (X509Certificate each : certificates) {
-            FieldChecks.that(
+            FieldChecks.require(
                     isAuthority(each),
                     "authorities",
-                    "self-signed certificate authorities",
-                    "another kind of certificate");
+                    "must be self-signed certificate authorities.");
         }
     }
 

@@ -56,7 +56,7 @@ class PassphraseTest {
         byte[] file = written(content(100), true);
         assertThatThrownBy(() -> read(file, PHRASE + " "))
                 .isInstanceOf(ProblemException.class)
-                .hasMessageContaining("it does not match");
+                .hasMessageContaining("The passphrase does not match");
     }
 
     @Test

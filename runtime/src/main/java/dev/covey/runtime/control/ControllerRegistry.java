@@ -33,7 +33,7 @@ public final class ControllerRegistry {
     private static void claim(Map<ControllerOutput, Controller> writers, ControllerOutput output, Controller claimant) {
         writers.forEach((taken, writer) -> {
             if (taken.overlaps(output) && !writer.name().equals(claimant.name())) {
-                throw new IllegalArgumentException("Expected one writer for '%s', but both '%s' and '%s' claim it."
+                throw new IllegalArgumentException("'%s' must have one writer, and both '%s' and '%s' claim it."
                         .formatted(output.prefix(), writer.name(), claimant.name()));
             }
         });

@@ -79,9 +79,8 @@ public final class EffectScope {
     private ProblemException over() {
         return new ProblemException(new Problem.Conflict(
                 UNCONFIRMED,
-                "Expected to act as the active master of epoch "
+                "Cannot confirm that this is still the active master of epoch "
                         + epoch
-                        + ", but that could not be confirmed. The next active master will"
-                        + " continue."));
+                        + ". The next active master will continue."));
     }
 }

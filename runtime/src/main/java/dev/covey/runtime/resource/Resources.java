@@ -110,7 +110,7 @@ public final class Resources {
 
     /** Returns this cluster, or refuses as unavailable while it is still being created. */
     public Resource<OwnClusterSpec, ClusterStatus> needOwnCluster() {
-        String why = "Expected a cluster, but it is still being created. Try again.";
+        String why = "The cluster is still being created. Try again.";
         return ownCluster()
                 .orElseThrow(() -> new ProblemException(new Problem.Unavailable(why, Duration.ofSeconds(1))));
     }

@@ -26,7 +26,7 @@ public sealed interface StoreRefusal {
 
         @Override
         public String message() {
-            return "Expected '" + key() + "' to be unchanged since it was read, but it changed. Read it again.";
+            return "'" + key() + "' has changed since it was read. Read it again.";
         }
     }
 
@@ -34,7 +34,7 @@ public sealed interface StoreRefusal {
     record StaleEpoch(Optional<Epoch> current) implements StoreRefusal {
         @Override
         public String message() {
-            return "Expected to act in the current epoch, but that is "
+            return "This master's epoch has ended; the current one is "
                     + current.map(Epoch::toString).orElse("not claimed")
                     + ". Stop acting as the active master.";
         }
@@ -44,7 +44,7 @@ public sealed interface StoreRefusal {
     record TooLarge(long bytes) implements StoreRefusal {
         @Override
         public String message() {
-            return "Expected a change of at most %d bytes, but it has %d. Split it."
+            return "The change is too large: the limit is %d bytes, and it has %d. Split it."
                     .formatted(StoreTransaction.MAX_BYTES, bytes);
         }
     }
@@ -53,7 +53,7 @@ public sealed interface StoreRefusal {
     record TooMany(int found) implements StoreRefusal {
         @Override
         public String message() {
-            return "Expected at most %d conditions and changes, but there are %d. Split them."
+            return "Too many conditions and changes: the limit is %d, and there are %d. Split them."
                     .formatted(StoreTransaction.MAX_CHANGES, found);
         }
     }
@@ -62,7 +62,7 @@ public sealed interface StoreRefusal {
     record NoSpace(long used, long quota) implements StoreRefusal {
         @Override
         public String message() {
-            return "Expected free space in the store, but %d of %d bytes are used. Delete unused resources."
+            return "The store is full: %d of %d bytes are used. Delete unused resources."
                     .formatted(used, quota);
         }
     }
@@ -71,7 +71,7 @@ public sealed interface StoreRefusal {
     record RequestIdReused(RequestId id) implements StoreRefusal {
         @Override
         public String message() {
-            return "Expected request id '%s' to be new, but it was used for another request.".formatted(id.id())
+            return "Request id '%s' was already used for another request.".formatted(id.id())
                     + " Choose a new one.";
         }
     }
@@ -80,7 +80,7 @@ public sealed interface StoreRefusal {
     record Malformed(String key) implements StoreRefusal {
         @Override
         public String message() {
-            return "Expected a well-formed change, but '" + key + "' is empty, reserved or repeated.";
+            return "The change is malformed: '" + key + "' is empty, reserved or repeated.";
         }
     }
 }

@@ -43,7 +43,7 @@ public final class WatchRegistry implements AutoCloseable {
     public StoreWatch open(KeyRange keys, long after, Consumer<WatchBatch> consumer) {
         if (feeds.size() >= MAX_WATCHES) {
             throw new ProblemException(new Problem.LimitReached(
-                    "watches", "Expected at most %d watches on a member. Close some first.".formatted(MAX_WATCHES)));
+                    "watches", "The limit of %d watches on a member is reached. Close some first.".formatted(MAX_WATCHES)));
         }
         WatchFeed feed = new WatchFeed(keys, after, states, consumer, executor) {
             @Override

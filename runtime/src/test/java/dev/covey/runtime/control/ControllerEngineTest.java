@@ -340,7 +340,7 @@ class ControllerEngineTest {
         Copier two = new Copier("two", ControllerEngineTest::copy);
 
         assertThatThrownBy(() -> new ControllerRegistry(List.of(one, two)))
-                .hasMessageContaining("one writer for 'out/'")
+                .hasMessageContaining("'out/' must have one writer")
                 .hasMessageContaining("'one'")
                 .hasMessageContaining("'two'");
     }

@@ -154,7 +154,7 @@ public final class SimulatedClient {
     }
 
     private static Problem unavailable(String why) {
-        return new Problem.Unavailable("Expected an active master, but " + why + ".", Duration.ofSeconds(1));
+        return new Problem.Unavailable("Cannot serve the request: " + why + ".", Duration.ofSeconds(1));
     }
 
     private static Result result(@Nullable CommandResult commandResult, @Nullable Throwable failure) {

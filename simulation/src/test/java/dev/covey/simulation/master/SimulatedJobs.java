@@ -95,7 +95,7 @@ public final class SimulatedJobs {
                     context.stage(stage);
                     if (failing.contains(stage)) {
                         throw new ProblemException(
-                                new Problem.Failed("broken", "Expected to " + stage + ", but it broke."));
+                                new Problem.Failed("broken", "Cannot " + stage + ": it broke."));
                     }
                     trace.say(
                             who,

@@ -102,7 +102,7 @@ public final class SimulatedQuorum implements QuorumMembership {
             answer.complete(null);
         } else {
             answer.completeExceptionally(new ProblemException(new Problem.Unavailable(
-                    "Expected " + String.join(", ", new TreeSet<>(concerned)) + " to answer.", TIME)));
+                    "No answer from " + String.join(", ", new TreeSet<>(concerned)) + ".", TIME)));
         }
     }
 }

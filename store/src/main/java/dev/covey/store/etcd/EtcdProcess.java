@@ -44,7 +44,7 @@ public final class EtcdProcess {
         if (!Files.isExecutable(program)) {
             throw new ProblemException(new Problem.Failed(
                     "etcd_missing",
-                    "Expected the database program at %s, but it is missing. Install Covey again.".formatted(program)));
+                    "The database program is missing from %s. Install Covey again.".formatted(program)));
         }
         this.program = program;
         this.directory = directory;

@@ -249,9 +249,9 @@ final class CoreApi implements AutoCloseable {
         } catch (StatusRuntimeException e) {
             String detail = e.getStatus().getDescription();
             throw new DriverException(
-                    "Expected the VPN core to "
+                    "The VPN core failed to "
                             + what
-                            + ", but the call failed: "
+                            + ": "
                             + (detail == null ? e.getStatus().getCode().name() : detail),
                     e);
         }

@@ -86,10 +86,7 @@ final class CoreProcess {
     /** Starts a core; it is not ready yet. */
     Running start() throws DriverException {
         if (!Files.isExecutable(binary)) {
-            throw new DriverException("Expected the VPN core at "
-                    + binary
-                    + ", but there is no such program. Install Xray-core, or specify its"
-                    + " path.");
+            throw new DriverException("There is no VPN core at " + binary + ". Install Xray-core, or specify its path.");
         }
         try {
             stop();

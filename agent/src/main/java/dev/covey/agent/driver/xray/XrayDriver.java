@@ -104,9 +104,9 @@ public final class XrayDriver implements VpnDriver {
     public Optional<String> unsupportedReason(InboundConfig inbound) {
         return inbound.protocol().equals(PROTOCOL)
                 ? Optional.empty()
-                : Optional.of("Expected a protocol that this node's core supports ("
+                : Optional.of("This node's VPN core supports only "
                         + PROTOCOL
-                        + "), but it is '"
+                        + ", not the protocol '"
                         + inbound.protocol()
                         + "'. Update Covey on this node.");
     }
@@ -211,9 +211,9 @@ public final class XrayDriver implements VpnDriver {
             probe.bind(new InetSocketAddress(port));
         } catch (IOException e) {
             throw new DriverException(
-                    "Expected to listen on port "
+                    "Cannot listen on port "
                             + port
-                            + ", but it is unavailable ("
+                            + " ("
                             + e.getMessage()
                             + "). Free it, or choose another port for the inbound.",
                     e);

@@ -63,7 +63,7 @@ final class FirewallConfigParser {
     private int lineNumber;
 
     FirewallConfig parse(String text) {
-        FieldChecks.that(text.length() <= MAX_LENGTH, "text", "at most 131072 characters", text.length());
+        FieldChecks.require(text.length() <= MAX_LENGTH, "text", "must have at most 131072 characters.");
         try {
             split(text).forEach(this::read);
         } catch (ProblemException e) {
@@ -139,7 +139,7 @@ final class FirewallConfigParser {
         FieldChecks.that(line.matches(NAME + " \\S+"), "alias", "NAME ADDRESS", line);
         String[] words = line.split(" ");
         CidrBlock.parse("address", words[1]);
-        FieldChecks.that(addresses.put(words[0], List.of(words[1])) == null, "alias", "defined once", words[0]);
+        FieldChecks.require(addresses.put(words[0], List.of(words[1])) == null, "alias", "'" + words[0] + "' is defined twice.");
     }
 
     /** Checks a network, alias or reference, and returns what it stands for. */
@@ -147,7 +147,7 @@ final class FirewallConfigParser {
         if (FirewallInventory.isReference(word)) {
             references.add(word);
         } else if (word.matches(NAME)) {
-            FieldChecks.that(addresses.containsKey(word), "alias", "defined under [ALIASES]", word);
+            FieldChecks.require(addresses.containsKey(word), "alias", "'" + word + "' is not defined under [ALIASES].");
         } else {
             FieldChecks.that(!word.contains("-"), "range", "a network such as 192.0.2.0/28", word);
             CidrBlock.parse("address", word);
@@ -159,14 +159,13 @@ final class FirewallConfigParser {
         Matcher option = OPTION.matcher(line);
         if (option.matches()) {
             option(heading, option.group(1), option.group(2));
-            FieldChecks.that(
+            FieldChecks.require(
                     section.options().put(option.group(1), option.group(2)) == null,
                     option.group(1),
-                    "given once",
-                    "repeated");
+                    "is given twice.");
         } else if (line.matches("(?i)GROUP .*")) {
             String name = line.split(" ", 2)[1];
-            FieldChecks.that(groups.containsKey(name), "group", "defined as [GROUP name]", name);
+            FieldChecks.require(groups.containsKey(name), "group", "'" + name + "' is not defined. Add a section [GROUP name].");
             add(section, Objects.requireNonNull(groups.get(name)).rules());
         } else {
             add(section, rules(heading, line));
@@ -196,11 +195,10 @@ final class FirewallConfigParser {
 
     private void checkSelector(String word) {
         if (word.startsWith("+")) {
-            FieldChecks.that(
+            FieldChecks.require(
                     addresses.containsKey(word) || word.equals(FirewallCompiler.NODES),
                     "address set",
-                    "defined as [IPSET name]",
-                    word);
+                    "'" + word + "' is not defined. Add a section [IPSET name].");
         } else {
             member(word);
         }
@@ -212,7 +210,7 @@ final class FirewallConfigParser {
             case "policy_in", "policy_out" -> FirewallRuleParser.action(value);
             case "log_level_in", "log_level_out" -> FirewallRuleParser.logs(value);
             case "log_ratelimit" -> {
-                FieldChecks.that(heading.kind() == SectionKind.OPTIONS, name, "under [OPTIONS]", heading.title());
+                FieldChecks.require(heading.kind() == SectionKind.OPTIONS, name, "belongs under [OPTIONS].");
                 Stream.of(value.split(",", -1)).forEach(this::rateLimit);
             }
             default ->

@@ -36,22 +36,20 @@ final class FirewallRuleParser {
         Map<String, String> options = new TreeMap<>(Comparator.reverseOrder());
         for (int i = 2; i < words.length; i += 2) {
             String name = words[i].replaceFirst("^--", "-");
-            FieldChecks.that(
+            FieldChecks.require(
                     options.put(SYNONYMS.getOrDefault(name, name), words[i + 1]) == null,
                     name,
-                    "given once",
-                    "repeated");
+                    "is given twice.");
         }
         options.forEach((name, value) -> option(rule, name, value));
         if (options.containsKey("-dport") || options.containsKey("-sport")) {
-            FieldChecks.that(
+            FieldChecks.require(
                     IpProtocols.hasPorts(rule.getProtocol()),
                     "-p",
-                    "tcp, udp or sctp in a rule with ports",
-                    options.getOrDefault("-p", "missing"));
+                    "must be tcp, udp or sctp in a rule with ports.");
         }
         if (macro.matches()) {
-            FieldChecks.that(rule.getProtocol() == 0, "-p", "left out with a macro", "given");
+            FieldChecks.require(rule.getProtocol() == 0, "-p", "cannot be combined with a macro.");
             return FirewallMacros.expand(macro.group(1), rule.build());
         }
         return List.of(rule.build());

@@ -18,12 +18,10 @@ public final class VolumeRoom {
     public static VolumeSpec grown(Resources resources, PlacedVolume volume, long bytes) {
         VolumeSpec next = volume.spec().withBytes(bytes);
         long more = next.bytes() - volume.spec().bytes();
-        FieldChecks.that(
+        FieldChecks.require(
                 more >= 0,
                 "bytes",
-                "at least %d MiB, because a volume cannot shrink"
-                        .formatted(volume.spec().bytes() >> 20),
-                (bytes >> 20) + " MiB");
+                "must be at least %d MiB, because a volume cannot shrink.".formatted(volume.spec().bytes() >> 20));
         Stream.concat(Stream.of(volume.location().node()), volume.replicaNode().stream())
                 .forEach(node -> require(resources, next, node, more));
         return next;
@@ -38,7 +36,7 @@ public final class VolumeRoom {
         if (bytes > free) {
             throw CommandPreconditions.conflict(
                     "no_room",
-                    "Expected %d MiB of unallocated disk on '%s', but it has %d MiB."
+                    "Not enough disk space: %d MiB are needed on '%s', and %d MiB are unallocated."
                             .formatted(
                                     bytes >> 20,
                                     resources

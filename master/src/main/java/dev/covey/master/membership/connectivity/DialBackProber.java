@@ -60,7 +60,7 @@ public final class DialBackProber {
         limiter.take(joinString);
         if (!turns.tryAcquire()) {
             throw new ProblemException(new Problem.Unavailable(
-                    "Expected fewer machines to be checked at once. Try again in a moment.", Duration.ofSeconds(5)));
+                    "Too many machines are being checked at once. Try again in a moment.", Duration.ofSeconds(5)));
         }
         try {
             return findings(origin, aims, proof);

@@ -34,7 +34,7 @@ final class DialBackRateLimiter {
         if (next.count() > A_MINUTE) {
             throw new ProblemException(new Problem.LimitReached(
                     "too_many_checks",
-                    "Expected at most %d checks a minute with one join string. Wait a minute.".formatted(A_MINUTE)));
+                    "One join string allows at most %d checks a minute. Wait a minute.".formatted(A_MINUTE)));
         }
         windows.put(joinString, next);
         if (windows.size() > MOST) {

@@ -119,7 +119,7 @@ final class InstallSteps {
         } catch (IOException e) {
             throw failed(
                     "package_missing",
-                    "Expected the package of Covey at %s, but it cannot be read. Make it with"
+                    "Cannot read the package of Covey at %s. Make it with"
                                     .formatted(target.bundle())
                             + " './dev package'.");
         }

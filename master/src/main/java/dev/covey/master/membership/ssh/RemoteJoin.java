@@ -51,7 +51,7 @@ record RemoteJoin(
         }
         throw failed(
                 "cluster_unreachable",
-                "Expected the server to reach a master at %s, but it reaches none. Open these ports".formatted(masters)
+                "The server cannot reach any master at %s. Open these ports".formatted(masters)
                         + " towards the masters. If they are behind NAT, run 'covey node update"
                         + " NODE --public-address HOST' for each.");
     }
@@ -93,7 +93,7 @@ record RemoteJoin(
         }
         throw failed(
                 "node_not_ready",
-                "Expected node '%s' to report to the cluster, but it does not. See 'journalctl -u".formatted(node)
+                "Node '%s' does not report to the cluster. See 'journalctl -u".formatted(node)
                         + " covey' or /var/lib/covey/log on the server.");
     }
 

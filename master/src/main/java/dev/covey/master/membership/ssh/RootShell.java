@@ -40,7 +40,7 @@ final class RootShell {
         }
         throw new ProblemException(new Problem.Failed(
                 "not_root",
-                "Expected %s to be root or to use sudo, but neither works. Log in as root or".formatted(target)
+                "%s is not root and cannot use sudo. Log in as root or".formatted(target)
                         + " allow sudo for this user."));
     }
 
@@ -62,7 +62,7 @@ final class RootShell {
         SshSession.Result result = run(command, input, bound);
         if (!result.ok()) {
             throw new ProblemException(new Problem.Failed(
-                    "install_failed", "Expected to %s, but: %s".formatted(what, result.errorLine())));
+                    "install_failed", "Cannot %s: %s".formatted(what, result.errorLine())));
         }
         return result.output();
     }

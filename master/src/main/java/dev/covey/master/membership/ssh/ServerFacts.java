@@ -40,7 +40,7 @@ record ServerFacts(
         String[] lines = root.runChecked("inspect the server", QUESTIONS, "", Duration.ofSeconds(30))
                 .split("\n");
         if (lines.length < 7) {
-            throw refused(List.of("Expected a Linux server, but its responses cannot be parsed."));
+            throw refused(List.of("Cannot parse the server's responses. Check that it runs Linux."));
         }
         ServerFacts facts = new ServerFacts(
                 lines[0].strip(),
@@ -51,7 +51,7 @@ record ServerFacts(
                 lines[5].strip().equals("yes"),
                 lines[6].strip().equals("yes"));
         if (lines.length > 7) {
-            throw refused(List.of("Expected tar, gzip and bash on the server: " + lines[7] + "."));
+            throw refused(List.of("The server must have tar, gzip and bash: " + lines[7] + "."));
         }
         return facts;
     }
@@ -60,20 +60,19 @@ record ServerFacts(
     void check() {
         List<String> faults = new ArrayList<>();
         if (!system.equals("Linux")) {
-            faults.add("Expected Linux, but the server runs " + system + ".");
+            faults.add("The server runs " + system + ", and Covey requires Linux.");
         }
         if (!machine.equals("x86_64")) {
-            faults.add("Expected an x86_64 machine, but it is " + machine + ".");
+            faults.add("The server is " + machine + ", and Covey requires x86_64.");
         }
         if (freeMiB < MIN_FREE_MIB) {
-            faults.add("Expected %d MiB free in /opt and /var, but there are %d.".formatted(MIN_FREE_MIB, freeMiB));
+            faults.add("Covey needs %d MiB free in /opt and /var, and the server has %d.".formatted(MIN_FREE_MIB, freeMiB));
         }
         if (memoryMiB < MIN_MEMORY_MIB) {
-            faults.add("Expected %d MiB of memory, but there are %d.".formatted(MIN_MEMORY_MIB, memoryMiB));
+            faults.add("Covey needs %d MiB of memory, and the server has %d.".formatted(MIN_MEMORY_MIB, memoryMiB));
         }
         if (occupied) {
-            faults.add("Expected a server without a node, but there is one in /var/lib/covey. Run"
-                    + " 'covey uninstall' there first.");
+            faults.add("The server already has a node in /var/lib/covey. Run 'covey uninstall' there first.");
         }
         if (!faults.isEmpty()) {
             throw refused(faults);

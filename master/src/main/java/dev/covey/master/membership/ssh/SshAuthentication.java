@@ -50,6 +50,6 @@ final class SshAuthentication {
     private static ProblemException unreadable(String why) {
         return new ProblemException(new Problem.Malformed(
                 "malformed_private_key",
-                "Expected an unencrypted private key in OpenSSH or PEM form, but " + why + "."));
+                "Cannot use the SSH key: " + why + ". Give an unencrypted private key in OpenSSH or PEM form."));
     }
 }

@@ -104,7 +104,7 @@ public final class SshConnector implements AutoCloseable {
     private static ProblemException unreachable(SshTarget target, IOException e) {
         return new ProblemException(new Problem.Failed(
                 "ssh_unreachable",
-                "Expected an SSH server at %s port %d, but: %s. Check address, port and"
+                "Cannot reach an SSH server at %s port %d: %s. Check address, port and"
                                 .formatted(target.host(), target.port(), reason(e))
                         + " firewall."));
     }
@@ -112,14 +112,14 @@ public final class SshConnector implements AutoCloseable {
     private static ProblemException refused(SshTarget target) {
         return new ProblemException(new Problem.Failed(
                 "ssh_login_refused",
-                "Expected to log in as %s, but the server refused. Check user, password or".formatted(target)
+                "The server refused the login as %s. Check user, password or".formatted(target)
                         + " key."));
     }
 
     private static ProblemException otherKey(SshTarget target, String expected, String found) {
         return new ProblemException(new Problem.Failed(
                 "host_key_changed",
-                "Expected host key %s at %s, but found %s. It may be another machine: make"
+                "The host key at %2$s is %3$s, not %1$s. It may be another machine: make"
                                 .formatted(expected, target.host(), found)
                         + " sure before you accept it."));
     }

@@ -33,7 +33,7 @@ public record ApiCall(
         String id = request.header(REQUEST_ID).orElseGet(ids::id);
         if (!ID.matcher(id).matches()) {
             throw HttpErrors.malformed(
-                    "malformed_header", "Expected header Request-Id to be 1-128 letters, digits or ._:-.");
+                    "malformed_header", "Header Request-Id must be 1-128 letters, digits or ._:-.");
         }
         return id;
     }
@@ -89,7 +89,7 @@ public record ApiCall(
         }
         String plain = header.get().replaceAll("^\"|\"$", "");
         if (!plain.matches("[0-9]{1,18}")) {
-            throw HttpErrors.malformed("malformed_header", "Expected header If-Match to be a revision in quotes.");
+            throw HttpErrors.malformed("malformed_header", "Header If-Match must be a revision in quotes.");
         }
         return OptionalLong.of(Long.parseLong(plain));
     }

@@ -147,8 +147,7 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
 
     private static ProblemException noActiveMaster() {
         return new ProblemException(new Problem.Unavailable(
-                "Expected an active master, but none can be reached from here. Nothing was"
-                        + " done. Try again in a moment.",
+                "No active master can be reached from here. Nothing was done. Try again in a moment.",
                 Duration.ofSeconds(1)));
     }
 
@@ -166,18 +165,18 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
         if (mustChange && access != AccessLevel.OWN) {
             throw new ProblemException(new Problem.Forbidden(
                     "password_change_required",
-                    "Expected the temporary password to be changed first. Use POST" + " /v1/session:password."));
+                    "Change the temporary password first. Use POST /v1/session:password."));
         }
         if (access == AccessLevel.ADMIN && !caller.isAdmin()) {
             throw new ProblemException(new Problem.Forbidden(
-                    "viewer", "Expected the role admin, but " + caller.actor().name() + " has read-only access."));
+                    "viewer", caller.actor().name() + " has read-only access. This requires the role admin."));
         }
         return Optional.of(caller);
     }
 
     private static ProblemException unknown() {
         return new ProblemException(
-                new Problem.Unauthenticated("Expected a valid token or session, but found none. Log in."));
+                new Problem.Unauthenticated("The request has no valid token or session. Log in."));
     }
 
     /** A subscription's path holds its secret. */

@@ -40,7 +40,7 @@ public final class BlobChunks {
         } catch (IOException e) {
             throw new ProblemException(new Problem.Failed(
                     "blob_unreadable",
-                    "Expected to read a file, but: %s. Check this master's disk.".formatted(e.getMessage())));
+                    "Cannot read the file: %s. Check this master's disk.".formatted(e.getMessage())));
         }
     }
 
@@ -48,7 +48,7 @@ public final class BlobChunks {
     public static long offset(ApiCall call) {
         String text = OFFSET.of(call).orElse("0");
         if (!text.matches("[0-9]{1,15}")) {
-            throw HttpErrors.malformed("malformed_offset", "Expected 'offset' to be a number.");
+            throw HttpErrors.malformed("malformed_offset", "'offset' must be a number.");
         }
         return Long.parseLong(text);
     }

@@ -77,7 +77,7 @@ public final class ListHandler {
             return OptionalLong.empty();
         }
         if (!last.matches("[0-9]{1,18}")) {
-            throw HttpErrors.malformed("malformed_header", "Expected header Last-Event-ID to be a revision.");
+            throw HttpErrors.malformed("malformed_header", "Header Last-Event-ID must be a revision.");
         }
         return OptionalLong.of(Long.parseLong(last));
     }

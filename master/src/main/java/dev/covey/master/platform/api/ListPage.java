@@ -103,7 +103,7 @@ record ListPage(List<String> ids, Optional<String> next) {
             return new String(Base64.getUrlDecoder().decode(position), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
             throw HttpErrors.malformed(
-                    "malformed_continue", "Expected 'continue' to be the token from the previous page.");
+                    "malformed_continue", "'continue' must be the token from the previous page.");
         }
     }
 }

@@ -175,8 +175,8 @@ public final class StoreReader {
         boolean allowed = !request.header(ALLOW_STALE).orElse("true").equals("false");
         if (!allowed || (least.isPresent() && least.getAsLong() > stale.view().revision())) {
             throw new ProblemException(new Problem.Unavailable(
-                    "Expected an up-to-date read, but a majority of the masters is"
-                            + " unreachable. Try again, or allow stale reads.",
+                    "Cannot read up-to-date data: a majority of the masters is unreachable. Try again, or"
+                            + " allow stale reads.",
                     AFTER_FAILURE));
         }
         return stale(stale);
@@ -186,11 +186,7 @@ public final class StoreReader {
         if (revision > resources.view().revision()) {
             throw HttpErrors.malformed(
                     "revision_ahead",
-                    "Expected "
-                            + MIN_REVISION_HEADER
-                            + " to be at most "
-                            + resources.view().revision()
-                            + ", the latest revision.");
+                    MIN_REVISION_HEADER + " must be at most " + resources.view().revision() + ", the latest revision.");
         }
     }
 }

@@ -63,7 +63,7 @@ public final class ForwardedHeaders {
         int end = header.get().lastIndexOf(";role=");
         String role = end < 0 ? "" : header.get().substring(end + ";role=".length());
         if (!role.equals("admin") && !role.equals("viewer")) {
-            throw HttpErrors.malformed("malformed_header", "Expected an actor with its role.");
+            throw HttpErrors.malformed("malformed_header", "A forwarded request must name an actor with its role.");
         }
         String name = URLDecoder.decode(header.get().substring(0, end), StandardCharsets.UTF_8);
         return Optional.of(new CommandActor(name, role.equals("admin") ? AccessRole.ADMIN : AccessRole.VIEWER));
@@ -79,7 +79,7 @@ public final class ForwardedHeaders {
         try {
             return InetAddress.ofLiteral(header.get());
         } catch (IllegalArgumentException e) {
-            throw HttpErrors.malformed("malformed_header", "Expected an address in " + PEER + ".");
+            throw HttpErrors.malformed("malformed_header", "Header " + PEER + " must be an address.");
         }
     }
 
@@ -101,7 +101,7 @@ public final class ForwardedHeaders {
                 .isPresent();
         if (!master) {
             throw new ProblemException(
-                    new Problem.Forbidden(NOT_A_MASTER, "Expected a master's client certificate with this header."));
+                    new Problem.Forbidden(NOT_A_MASTER, "This header requires a master's client certificate."));
         }
     }
 

@@ -48,7 +48,7 @@ public final class LoginThrottle {
         if (left.isPositive()) {
             throw new ProblemException(new Problem.LimitReached(
                     "too_many_logins",
-                    "Expected fewer failed logins. Try again in %d s.".formatted(left.toSeconds() + 1)));
+                    "Too many failed logins. Try again in %d s.".formatted(left.toSeconds() + 1)));
         }
     }
 

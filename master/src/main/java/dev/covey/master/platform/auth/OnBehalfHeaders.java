@@ -49,7 +49,7 @@ public final class OnBehalfHeaders {
             FieldChecks.text(WHO, name, 1, LONGEST);
             return name;
         } catch (IllegalArgumentException e) {
-            throw HttpErrors.malformed("malformed_header", "Expected " + WHO + " to be percent-encoded.");
+            throw HttpErrors.malformed("malformed_header", "Header " + WHO + " must be percent-encoded.");
         }
     }
 }

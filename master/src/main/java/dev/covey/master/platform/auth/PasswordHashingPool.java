@@ -108,7 +108,6 @@ public final class PasswordHashingPool {
     private static ProblemException busy() {
         return new ProblemException(new Problem.LimitReached(
                 "too_many_logins",
-                "Expected to check a password, but too many logins are being checked."
-                        + " Try again in a few seconds."));
+                "Too many logins are being checked. Try again in a few seconds."));
     }
 }

@@ -122,9 +122,9 @@ public final class RequestAuthenticator {
         if (!request.method().safe() && !Sha256Digests.constantTimeEquals(SessionCookies.csrf(cookie), repeated)) {
             throw new ProblemException(new Problem.Forbidden(
                     "csrf",
-                    "Expected the session's CSRF token in the header "
+                    "The header "
                             + SessionCookies.CSRF_HEADER
-                            + ". Read it from /v1/session."));
+                            + " must hold the session's CSRF token. Read it from /v1/session."));
         }
         return new ApiCaller(
                 new CommandActor("admin:" + admin.name(), admin.spec().role()),

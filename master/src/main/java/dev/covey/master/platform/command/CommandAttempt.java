@@ -107,7 +107,7 @@ final class CommandAttempt {
 
     private static ProblemException unavailable(String why) {
         return new ProblemException(
-                new Problem.Unavailable("Expected to change the cluster, but " + why + ". Nothing was done.", SOON));
+                new Problem.Unavailable("Cannot change the cluster: " + why + ". Nothing was done.", SOON));
     }
 
     private static RuntimeException refused(StoreRefusal refusal) {

@@ -37,10 +37,9 @@ public final class CommandPreconditions {
         holder(resources).filter(operation -> !operation.id().equals(self)).ifPresent(operation -> {
             throw new ProblemException(new Problem.Locked(
                     operation.id(),
-                    "Expected to change the topology, but operation '"
+                    "Operation '"
                             + operation.name()
-                            + "' has locked it. Wait for it to finish, or"
-                            + " cancel it."));
+                            + "' has locked the topology. Wait for it to finish, or cancel it."));
         });
     }
 

@@ -44,7 +44,7 @@ final class KeyedSerialExecutor {
         Lane lane = lanes.computeIfAbsent(name, _ -> new Lane());
         if (lane.waiting >= MAX_WAITING) {
             throw new ProblemException(new Problem.Unavailable(
-                    "Expected to queue this change, but " + MAX_WAITING + " are already waiting. Try again.",
+                    "Too many changes are queued: " + MAX_WAITING + " are already waiting. Try again.",
                     Duration.ofSeconds(1)));
         }
         lane.waiting++;

@@ -88,7 +88,7 @@ public final class ApiRequest {
             return OptionalLong.empty();
         }
         if (!value.get().matches("[0-9]{1,18}")) {
-            throw HttpErrors.malformed("malformed_header", "Expected header " + header + " to be a number.");
+            throw HttpErrors.malformed("malformed_header", "Header " + header + " must be a number.");
         }
         return OptionalLong.of(Long.parseLong(value.get()));
     }

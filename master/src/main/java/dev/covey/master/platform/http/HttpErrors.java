@@ -32,19 +32,19 @@ public final class HttpErrors {
 
     /** The path exists, but not with this method. */
     public static ProblemException methodNotAllowed(String allowed) {
-        return malformed(METHOD_NOT_ALLOWED, "Expected one of " + allowed + " here. See /v1/openapi.json.");
+        return malformed(METHOD_NOT_ALLOWED, "This path accepts only " + allowed + ". See /v1/openapi.json.");
     }
 
     /** The body is larger than a bound. */
     public static ProblemException tooLarge(int most) {
-        return malformed(TOO_LARGE, "Expected a body of at most " + most + " bytes, but it is larger.");
+        return malformed(TOO_LARGE, "The body is larger than the limit of " + most + " bytes.");
     }
 
     /** The body is not of the right type. */
     public static ProblemException wrongType(String expected) {
         return malformed(
                 UNSUPPORTED_MEDIA_TYPE,
-                "Expected header Content-Type to be " + expected + ", but it is something else.");
+                "Header Content-Type must be " + expected + ".");
     }
 
     /**

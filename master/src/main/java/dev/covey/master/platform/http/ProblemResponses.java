@@ -68,8 +68,8 @@ public final class ProblemResponses {
         ObjectNode details = Json.tree(new ProblemView(
                 "urn:covey:problem:" + problem.code(), title(status), status, problem.code(), problem.message()));
         switch (problem) {
-            case Problem.Invalid(String field, String expected, String found) ->
-                details.put("field", field).put("expected", expected).put("found", found);
+            case Problem.Invalid(String field, String reason) ->
+                details.put("field", field).put("reason", reason);
             case Problem.NotFound(var kind, String name) ->
                 details.put("kind", kind.word()).put("name", name);
             case Problem.AlreadyExists(var kind, String name) ->

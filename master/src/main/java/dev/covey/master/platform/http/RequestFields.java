@@ -135,7 +135,7 @@ final class RequestFields {
         } catch (DateTimeException e) {
             // Refused below, as are years of more than four digits, which RFC 3339 does not have.
         }
-        throw refused(prefix + name, "a date such as 2031-01-31T12:00:00Z", "something else");
+        throw refused(prefix + name, "must be a date such as 2031-01-31T12:00:00Z.");
     }
 
     private List<String> texts(String name, JsonNode list) {
@@ -157,18 +157,18 @@ final class RequestFields {
     }
 
     ProblemException missing(String name) {
-        return refused(prefix + name, "given", "missing");
+        return refused(prefix + name, "is required.");
     }
 
     /** The error omits the rejected value, which may be a secret. */
-    private JsonNode checked(JsonNode value, boolean holds, String name, String expected) {
+    private JsonNode checked(JsonNode value, boolean holds, String name, String allowed) {
         if (!holds) {
-            throw refused(prefix + name, expected, "something else");
+            throw refused(prefix + name, "must be " + allowed + ".");
         }
         return value;
     }
 
-    private static ProblemException refused(String field, String expected, String found) {
-        return new ProblemException(new Problem.Invalid(field, expected, found));
+    private static ProblemException refused(String field, String reason) {
+        return new ProblemException(new Problem.Invalid(field, reason));
     }
 }

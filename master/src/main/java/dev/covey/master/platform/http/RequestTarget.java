@@ -32,10 +32,10 @@ public record RequestTarget(String path, String rawQuery, List<String> segments,
     /** Reads the raw path and the raw query (without question mark, empty for none). */
     public static RequestTarget parse(String path, String query) {
         if (path.length() + query.length() > MAX_LENGTH) {
-            throw bad("Expected a path of at most " + MAX_LENGTH + " characters.");
+            throw bad("The path is longer than " + MAX_LENGTH + " characters.");
         }
         if (!path.startsWith("/")) {
-            throw bad("Expected the path to start with '/'.");
+            throw bad("The path must start with '/'.");
         }
         return new RequestTarget(path, query, segments(path), parameters(query));
     }
@@ -59,7 +59,7 @@ public record RequestTarget(String path, String rawQuery, List<String> segments,
     public boolean flag(String name) {
         String value = query.getOrDefault(name, "false");
         if (!value.equals("true") && !value.equals("false")) {
-            throw bad("Expected the parameter '" + name + "' to be true or false.");
+            throw bad("The parameter '" + name + "' must be true or false.");
         }
         return value.equals("true");
     }
@@ -90,7 +90,7 @@ public record RequestTarget(String path, String rawQuery, List<String> segments,
             String name = decode(equals < 0 ? pair : pair.substring(0, equals), true);
             String value = equals < 0 ? "true" : decode(pair.substring(equals + 1), true);
             if (parameters.put(name, value) != null || parameters.size() > MAX_PARAMETERS) {
-                throw bad("Expected at most 32 query parameters, without duplicates.");
+                throw bad("A query may have at most 32 parameters, without duplicates.");
             }
         }
         return parameters;
@@ -107,7 +107,7 @@ public record RequestTarget(String path, String rawQuery, List<String> segments,
             } else if (c > ' ' && c < 0x7f) {
                 bytes.put((byte) (c == '+' && plusIsBlank ? ' ' : c));
             } else {
-                throw bad("Expected the path to be percent-encoded UTF-8.");
+                throw bad("The path is not percent-encoded UTF-8.");
             }
         }
         return text(bytes.flip());
@@ -117,18 +117,18 @@ public record RequestTarget(String path, String rawQuery, List<String> segments,
         try {
             String text = StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
             if (text.chars().anyMatch(Character::isISOControl)) {
-                throw bad("Expected a path without control characters.");
+                throw bad("The path contains control characters.");
             }
             return text;
         } catch (CharacterCodingException e) {
-            throw bad("Expected the path to be percent-encoded UTF-8.");
+            throw bad("The path is not percent-encoded UTF-8.");
         }
     }
 
     private static int digit(String raw, int at) {
         int digit = at < raw.length() ? Character.digit(raw.charAt(at), 16) : -1;
         if (digit < 0) {
-            throw bad("Expected two hexadecimal digits after '%'.");
+            throw bad("'%' must be followed by two hexadecimal digits.");
         }
         return digit;
     }

@@ -35,9 +35,9 @@ record JettyExchange(
     private static final int WRITE_COST = 5;
 
     private static final Problem TOO_MANY = new Problem.LimitReached(
-            "too_many_requests", "Expected fewer requests without a login. Try again in a minute.");
+            "too_many_requests", "Too many requests without a login. Try again in a minute.");
     private static final Problem MALFORMED =
-            new Problem.Malformed("malformed_http", "Expected an HTTP request (RFC 9110).");
+            new Problem.Malformed("malformed_http", "This is not a valid HTTP request (RFC 9110).");
 
     /** Answers the request, and blocks until the response is sent. */
     void run(Function<ApiRequest, ApiResponse> handler) {

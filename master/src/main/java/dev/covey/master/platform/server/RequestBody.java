@@ -40,7 +40,7 @@ final class RequestBody extends InputStream {
             return bytes;
         } catch (IOException | RuntimeException e) {
             broken = true;
-            throw HttpErrors.malformed("malformed_http", "Expected the body of an HTTP request (RFC 9112).");
+            throw HttpErrors.malformed("malformed_http", "The body of the HTTP request is malformed (RFC 9112).");
         }
     }
 

@@ -52,7 +52,7 @@ public record FeatureLevel(int number, ReleaseVersion minVersion, String feature
                 .filter(release -> release.isBefore(minVersion))
                 .map(release -> new Problem.Conflict(
                         "version_too_old",
-                        "Expected Covey %s or later, because the cluster is at feature level %d, but found %s."
+                        "Covey %3$s is too old: the cluster is at feature level %2$d, which requires Covey %1$s or later."
                                 .formatted(minVersion, number, release)));
     }
 
@@ -62,7 +62,7 @@ public record FeatureLevel(int number, ReleaseVersion minVersion, String feature
         if (current < number) {
             throw CommandPreconditions.conflict(
                     "feature_level",
-                    "Expected feature level %d (%s), but the cluster is at level %d."
+                    "This requires feature level %d (%s), and the cluster is at level %d."
                                     .formatted(number, features, current)
                             + " Upgrade all nodes to Covey %s or later, then run 'covey upgrade finalize'."
                                     .formatted(minVersion));

@@ -104,7 +104,7 @@ public final class SubscriptionService {
         Optional<RequestedFormat> wish = RequestedFormat.of(request.format(), request.accept(), request.userAgent());
         if (wish.isEmpty()) {
             String words = SubscriptionFormat.words() + ", " + RequestedFormat.PAGE;
-            return SubscriptionResponse.refusal(400, "Expected format to be one of " + words + ".");
+            return SubscriptionResponse.refusal(400, "The format must be one of " + words + ".");
         }
         return switch (wish.get()) {
             case RequestedFormat.Page _ -> SubscriptionHeaders.page(profile, SubscriptionPage.html(profile));

@@ -306,7 +306,7 @@ class SubscriptionServiceTest {
 
         assertThat(response.status()).isEqualTo(400);
         assertThat(SubscriptionFixture.text(response))
-                .isEqualTo("Expected format to be one of base64, links, sing-box, sing-box-tun, xray,"
+                .isEqualTo("The format must be one of base64, links, sing-box, sing-box-tun, xray,"
                         + " mihomo, html.\n");
     }
 

@@ -60,7 +60,7 @@ public final class RelayProtocol {
         /** Returns the key after verifying that the sender holds it. */
         public PublicKey verifiedKey() {
             List<byte[]> blocks = PemCodec.blocks(signingRequest, LABEL);
-            FieldChecks.that(blocks.size() == 1, "signingRequest", "one request in PEM", blocks.size());
+            FieldChecks.require(blocks.size() == 1, "signingRequest", "must be exactly one request in PEM.");
             return SigningRequest.read(blocks.getFirst()).key();
         }
     }

@@ -99,7 +99,7 @@ public record SubscriptionRelayEndpoints(
         Optional<Resource<NodeSpec, NodeStatus>> node = ForwardedHeaders.node(request, reader.local());
         if (node.isEmpty()) {
             throw new ProblemException(
-                    new Problem.Forbidden("not_a_member", "Expected the certificate of a node of this cluster."));
+                    new Problem.Forbidden("not_a_member", "This request requires the certificate of a node of this cluster."));
         }
         request.markAuthenticated();
         return node.get();
