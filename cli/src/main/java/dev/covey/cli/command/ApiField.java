@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares the API field that an option or parameter sets, so that a refusal of the field names the option. It is needed
- * only where the names differ: {@code --tls-port} stands for {@code tlsPort} without it.
+ * Declares the API field that an option or parameter sets, so that a refusal of the field names the option. It is
+ * needed only where the names differ: {@code --tls-port} stands for {@code tlsPort} without it.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.FIELD, ElementType.PARAMETER})

@@ -121,10 +121,11 @@ final class SignedReleasesTest {
                 "https://host/?secret",
                 "deb /x ../y main",
                 "deb /x",
-                "/a\0b",
-                "http://[/",
-                "http://127.0.0.1:99999/")) {
+                "/a\0b")) {
             assertRefused(bad, "source must ");
+        }
+        for (String bad : List.of("http://[/", "http://127.0.0.1:99999/")) {
+            assertRefused(bad, "Cannot read a release at " + bad);
         }
     }
 }

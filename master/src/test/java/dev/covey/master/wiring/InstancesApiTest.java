@@ -113,7 +113,7 @@ final class InstancesApiTest {
             TestApiClient.Answer second = root.post(
                     INSTANCES, instance(",\"together\":\"shop\"," + other).replace("blog", "late"));
             assertThat(second.status()).as(second.text()).isEqualTo(400);
-            assertThat(second.text()).contains(other.split("\"")[1], "instance blog");
+            assertThat(second.text()).contains(other.split("\"")[1], "instance 'blog'");
         }
         assertThat(root.post(INSTANCES, instance(",\"together\":\"shop\"").replace("blog", "late"))
                         .json()
