@@ -52,7 +52,10 @@ export function refused(field: string, reason: string): Refusal {
 
 export function invalid(field: string, allowed: string, found: unknown): Refusal {
   const given = String(found);
-  return refused(field, given === "" ? `must be ${allowed}.` : `must be ${allowed}, not '${given}'.`);
+  return refused(
+    field,
+    given === "" ? `must be ${allowed}.` : `must be ${allowed}, not '${given}'.`,
+  );
 }
 
 const NAME = /^[\p{L}\p{N}\p{So}][\p{L}\p{N}\p{So} ._@-]{0,62}$/u;

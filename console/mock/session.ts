@@ -19,11 +19,7 @@ export function startSession(
   const name = String(body["name"] ?? "");
   const password = world.passwords.get(name);
   if (password === undefined || password !== body["password"]) {
-    throw new Refusal(
-      401,
-      "unauthenticated",
-      "Wrong name or password. Try again.",
-    );
+    throw new Refusal(401, "unauthenticated", "Wrong name or password. Try again.");
   }
   const id = hex(Math.random, 32);
   world.sessions.set(id, { admin: name, csrf: hex(Math.random, 16) });
@@ -43,11 +39,7 @@ export function sessionOf(world: World, req: Incoming): Signed {
   const id = /covey_session=(\w+)/.exec(req.headers.cookie ?? "")?.[1] ?? "";
   const session = world.sessions.get(id);
   if (session === undefined) {
-    throw new Refusal(
-      401,
-      "unauthenticated",
-      "There is no session, or it has ended. Log in.",
-    );
+    throw new Refusal(401, "unauthenticated", "There is no session, or it has ended. Log in.");
   }
   const all = shown(world, id);
   return { id, name: session.admin, role: String(all["role"]), csrf: session.csrf, shown: all };

@@ -14,9 +14,7 @@ console.log(
     `with the map ${kilo(first.total + map.total).trim()} kB (gzip)`,
 );
 if (first.total > BUDGET_KILOBYTES * 1000) {
-  console.error(
-    `The first page is larger than ${BUDGET_KILOBYTES} kB. Load more of it later.`,
-  );
+  console.error(`The first page is larger than ${BUDGET_KILOBYTES} kB. Load more of it later.`);
   process.exit(1);
 }
 

@@ -77,11 +77,7 @@ export const listAudit: Handler = ({ world }) =>
 
 export const changePassword: Handler = ({ world, body, actor }) => {
   if (world.passwords.get(actor) !== body["old"]) {
-    throw new Refusal(
-      401,
-      "unauthenticated",
-      "Wrong name or password.",
-    );
+    throw new Refusal(401, "unauthenticated", "Wrong name or password.");
   }
   checkPassword("password", String(body["new"] ?? ""));
   world.passwords.set(actor, String(body["new"]));

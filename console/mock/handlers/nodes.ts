@@ -4,7 +4,8 @@ import {
   Refusal,
   checkMatch,
   checkName,
-  invalid, refused,
+  invalid,
+  refused,
   need,
   ok,
   page,
@@ -122,9 +123,7 @@ export const deleteNode: Handler = ({ world, query, actor }, id = "") => {
   const refusal = last
     ? {
         code: "last_master",
-        detail:
-          `'${row.name}' is the last master. ` +
-          "Add another master first.",
+        detail: `'${row.name}' is the last master. Add another master first.`,
       }
     : undefined;
   if (query.get("plan") === "true") {

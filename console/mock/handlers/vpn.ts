@@ -134,8 +134,7 @@ function checkSite(site: unknown, query: URLSearchParams): void {
     throw new Refusal(
       409,
       "masquerade_no_tls13",
-      `Site '${site}' does not support TLS 1.3. ` +
-        "Choose another site, or use force.",
+      `Site '${site}' does not support TLS 1.3. Choose another site, or use force.`,
     );
   }
 }

@@ -3,8 +3,7 @@ import type { Row, World } from "../world.ts";
 const MINUTE = 60_000;
 const HOST_KEY = "SHA256:6a3mDkmFJ1nQnb1l0e4Vq5Yk2hV9lUx7Zt0a2jVQvB4";
 
-const TAKEN =
-  "Cannot open port 443: nginx listens on it. Stop it or choose another port.";
+const TAKEN = "Cannot open port 443: nginx listens on it. Stop it or choose another port.";
 
 /** What happened lately: events and operations. */
 export function addStory(world: World): void {

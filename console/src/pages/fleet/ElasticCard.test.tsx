@@ -48,7 +48,9 @@ test("an elastic cluster has as many instances as it is told to", async ({ page,
   await open(page, "Scaling…");
   await page.getByLabel("Max").fill("1");
   await page.getByRole("button", { name: "Save" }).click();
-  await expect(page.getByLabel("Max")).toHaveAccessibleDescription(/This field cannot be less than the minimum size/);
+  await expect(page.getByLabel("Max")).toHaveAccessibleDescription(
+    /This field cannot be less than the minimum size/,
+  );
   await page.getByLabel("Max").fill("8");
   await choose(page, "There are", "A fixed number");
   await page.getByLabel("Instances", { exact: true }).fill("7");
