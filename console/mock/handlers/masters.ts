@@ -81,7 +81,7 @@ export const confirm: Handler = ({ world, body }, id = "") => {
     throw new Refusal(
       403,
       "wrong_code",
-      `Wrong code for operation '${row.name}'. It may be tried ` + `${triesLeft} more times.`,
+      `Wrong code for operation '${row.name}'. It may be tried ${triesLeft} more times.`,
     );
   }
   const status = row["status"] as Record<string, unknown>;
