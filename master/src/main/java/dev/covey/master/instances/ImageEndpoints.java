@@ -128,7 +128,7 @@ ApiEndpoint.reads(
                 body.node().orElse(""));
         Optional<String> password = body.password();
         if (start.user().isEmpty() != password.isEmpty()) {
-            throw HttpErrors.malformed("half_a_login", "Expected both 'user' and 'password' for a registry, or none.");
+            throw HttpErrors.malformed("half_a_login", "Give both 'user' and 'password' for a registry, or neither.");
         }
         password.filter(_ -> !call.isDryRun()).ifPresent(each -> passwords.remember(start.id(), each));
         return executor.accept(call, start);
@@ -164,7 +164,7 @@ ApiEndpoint.reads(
         } catch (IOException e) {
             throw new ProblemException(new Problem.Conflict(
                     "image_content",
-                    "Expected to store this part of the image, but: %s. Import it again.".formatted(e.getMessage())));
+                    "Cannot store this part of the image: %s. Import it again.".formatted(e.getMessage())));
         }
     }
 

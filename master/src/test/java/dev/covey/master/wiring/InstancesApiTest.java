@@ -113,7 +113,7 @@ final class InstancesApiTest {
             TestApiClient.Answer second = root.post(
                     INSTANCES, instance(",\"together\":\"shop\"," + other).replace("blog", "late"));
             assertThat(second.status()).as(second.text()).isEqualTo(400);
-            assertThat(second.text()).contains(other.split("\"")[1], "instance blog");
+            assertThat(second.text()).contains(other.split("\"")[1], "instance 'blog'");
         }
         assertThat(root.post(INSTANCES, instance(",\"together\":\"shop\"").replace("blog", "late"))
                         .json()
@@ -132,7 +132,7 @@ final class InstancesApiTest {
             {",\"command\":[7]", "command"},
             {",\"zone\":\"%s\"".formatted("z".repeat(129)), "zone"},
             {",\"class\":\"twin\"", "keep, replica, singleton"},
-            {",\"prefer\":\"w\",\"together\":\"shop\"", "none with node or together"},
+            {",\"prefer\":\"w\",\"together\":\"shop\"", "prefer cannot be combined"},
             {",\"sice\":1", "sice"}
         }) {
             TestApiClient.Answer answer = root.post(INSTANCES, instance(bad[0]));

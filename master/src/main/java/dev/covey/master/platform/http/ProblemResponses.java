@@ -66,8 +66,8 @@ public final class ProblemResponses {
     public static ObjectNode details(Problem problem) {
         ObjectNode details = Json.tree(view(problem));
         switch (problem) {
-            case Problem.Invalid(String field, String expected, String found) ->
-                details.put("field", field).put("expected", expected).put("found", found);
+            case Problem.Invalid(String field, String reason) ->
+                details.put("field", field).put("reason", reason);
             case Problem.NotFound(var kind, String name) ->
                 details.put("kind", kind.word()).put("name", name);
             case Problem.AlreadyExists(var kind, String name) ->
