@@ -26,8 +26,8 @@ export function misfits(schema: Schema, value: unknown, named: Named, at = "it")
     return schema.enum.includes(value) ? [] : [`${at} to be one of ${schema.enum.join(", ")}`];
   }
   const types = [schema.type ?? []].flat();
-  const whole = typeOf(value) === "integer" && types.includes("number");
-  if (types.length > 0 && !types.includes(typeOf(value)) && !whole) {
+  const integral = typeOf(value) === "integer" && types.includes("number");
+  if (types.length > 0 && !types.includes(typeOf(value)) && !integral) {
     return [`${at} to be ${types.join(" or ")}, but it is ${typeOf(value)}`];
   }
   if (Array.isArray(value)) {

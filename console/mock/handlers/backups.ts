@@ -23,7 +23,7 @@ export const list: Handler = ({ world }) => {
     region: "us-east-1",
     lastGoodAt: newest.toISOString(),
     nextAt: new Date(newest.getTime() + DAY).toISOString(),
-    trouble: "",
+    error: "",
     items: times.map((at) => ({
       name: `covey-5f1c0a9e-${at.toISOString().replaceAll(/[-:]|\.\d+/g, "")}.backup`,
       savedAt: at.toISOString(),

@@ -134,7 +134,7 @@ function change(
   at: number,
   state: string,
   log: string[],
-  whole = "Running",
+  overall = "Running",
   result = "",
 ): void {
   const row = world.find("operations", id);
@@ -154,7 +154,7 @@ function change(
       : s,
   );
   world.observe("operations", row, {
-    status: { ...status, state: whole, stages, log: [...status.log, ...log], result },
+    status: { ...status, state: overall, stages, log: [...status.log, ...log], result },
   });
 }
 

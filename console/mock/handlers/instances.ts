@@ -193,7 +193,7 @@ export const pull: Handler = ({ world, body, actor }) => {
     digest: "a7".repeat(32),
     bytes: 71_303_168,
     layout: "archive",
-    whole: true,
+    complete: true,
   });
   const operation = world.create("operations", {
     name: `image-pull-${world.revision}`,
@@ -225,7 +225,7 @@ export const download: Handler = ({ world, body, actor }) => {
     digest: "b8".repeat(32),
     bytes: 346_030_080,
     layout: "qcow2",
-    whole: true,
+    complete: true,
   });
   const operation = world.create("operations", {
     name: `image-download-${world.revision}`,

@@ -20,8 +20,8 @@ interface Stored {
     to: unknown;
     nodeName: unknown;
     schedule: object;
-    trouble: string;
-    verifyTrouble: string;
+    error: string;
+    verifyError: string;
   };
   backups: ReturnType<typeof backup>[];
 }
@@ -45,8 +45,8 @@ function nightly(world: World): Stored {
       to: "s3://aurora-backups/guests",
       nodeName: "",
       schedule,
-      trouble: "",
-      verifyTrouble: "",
+      error: "",
+      verifyError: "",
     },
     backups: [
       backup(world, "3f9a1c07b2e4", "database", 0.3),
@@ -88,8 +88,8 @@ export const add: Handler = ({ world, body }) => {
     to: body["to"],
     nodeName: body["node"] ?? "",
     schedule: SCHEDULE,
-    trouble: "",
-    verifyTrouble: "",
+    error: "",
+    verifyError: "",
   };
   all(world).set(name, { view, backups: [] });
   return { status: 201, body: view };

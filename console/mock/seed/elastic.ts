@@ -1,7 +1,7 @@
 import type { Row, World } from "../world.ts";
 
 /** How it is made, in the words of the API; what is left out is as usual. */
-export interface Wish {
+export interface ElasticSeed {
   image: { id: string; name: string };
   port: number;
   /** The cloud that it runs in, if it does not on workers. */
@@ -23,8 +23,8 @@ const LATELY: readonly [number, number, number, string][] = [
 ];
 
 /** An elastic cluster as it was made. */
-export function addElastic(world: World, name: string, wish: Wish): Row {
-  const { image, port, place, more = {} } = wish;
+export function addElastic(world: World, name: string, seed: ElasticSeed): Row {
+  const { image, port, place, more = {} } = seed;
   const elastic = {
     provider: place === undefined ? "workers" : "openstack",
     cloud: place?.id ?? "",
@@ -102,7 +102,7 @@ export function sized<E extends Record<string, unknown>>(name: string, elastic: 
     nodeName: elastic["cloudName"] || (index % 2 === 0 ? "frankfurt-1" : "helsinki-1"),
     state: "Running",
     why: "",
-    answers: true,
+    healthy: true,
     leaving: false,
     cpu: 0.31 + index / 20,
     address: networked ? `10.200.${index % 2}.${index + 11}` : "",
@@ -110,7 +110,7 @@ export function sized<E extends Record<string, unknown>>(name: string, elastic: 
   const bastion = elastic["createBastion"]
     ? { address: "198.51.100.10", port: 30_004, state: "Running" }
     : null;
-  return { ...elastic, size, answering: size, instances, bastion };
+  return { ...elastic, size, healthy: size, instances, bastion };
 }
 
 /** One that has grown and shrunk all day, with everything that there is. */

@@ -120,7 +120,7 @@ function addInstances(world: World): void {
     digest: "5f".repeat(32),
     bytes: 48_211_968,
     layout: "archive",
-    whole: true,
+    complete: true,
   });
   world.create("flavors", {
     name: "small",

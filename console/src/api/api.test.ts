@@ -8,7 +8,7 @@ afterEach(() => {
   observe(null);
 });
 
-function answering(response: () => Response | Promise<Response>) {
+function respondWith(response: () => Response | Promise<Response>) {
   const asked: { path: string; init: RequestInit & { headers: Headers } }[] = [];
   vi.stubGlobal("fetch", (path: string, init: RequestInit & { headers: Headers }) => {
     asked.push({ path, init });
@@ -19,7 +19,7 @@ function answering(response: () => Response | Promise<Response>) {
 
 describe("a call", () => {
   it("sends the session's counterpart and a request id with writes only", async () => {
-    const asked = answering(() => Response.json({}));
+    const asked = respondWith(() => Response.json({}));
     setCsrf("token");
     await call("/v1/x");
     await call("/v1/x", { method: "PATCH", body: { a: 1 }, ifMatch: 42, requestId: "r" });
@@ -33,7 +33,7 @@ describe("a call", () => {
   });
 
   it("throws the API's refusal with its code and field", async () => {
-    answering(() =>
+    respondWith(() =>
       Response.json({ code: "invalid", detail: "No.", field: "name" }, { status: 400 }),
     );
     const problem = await call("/v1/x").catch((e: unknown) => e);
@@ -42,7 +42,7 @@ describe("a call", () => {
   });
 
   it("knows that the outcome is unknown when no answer comes", async () => {
-    answering(() => Promise.reject(new TypeError("network")));
+    respondWith(() => Promise.reject(new TypeError("network")));
     const problem = (await call("/v1/x", { method: "POST" }).catch(
       (e: unknown) => e,
     )) as ApiProblem;
@@ -52,9 +52,9 @@ describe("a call", () => {
   it("tells that reads are stale, and that they are fresh again", async () => {
     const seen: (number | undefined)[] = [];
     observe({ stale: (s) => seen.push(s), unauthenticated: () => {} });
-    answering(() => Response.json({}, { headers: { "Covey-Stale-Seconds": "12" } }));
+    respondWith(() => Response.json({}, { headers: { "Covey-Stale-Seconds": "12" } }));
     await call("/v1/x");
-    answering(() => Response.json({}));
+    respondWith(() => Response.json({}));
     await call("/v1/x");
     expect(seen).toEqual([12, undefined]);
     expect(staleOf(new Headers({ "Covey-Stale-Seconds": "soon" }))).toBe(0);

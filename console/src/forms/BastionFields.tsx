@@ -8,7 +8,7 @@ import { useOffer } from "./useOffer";
 /** Whether an instance with SSH leads into the network, and what it is made of. */
 export function BastionFields(props: {
   /** Whether one is wished. */
-  wished: boolean;
+  requested: boolean;
   onWish(on: boolean): void;
   image: string;
   onImage(image: string): void;
@@ -19,7 +19,7 @@ export function BastionFields(props: {
 }) {
   const { problem, reason } = props;
   const { images } = useOffer(props.cloud);
-  const on = props.wished && reason === undefined;
+  const on = props.requested && reason === undefined;
   return (
     <>
       <Switch

@@ -11,7 +11,7 @@ import { More } from "~/ui/More";
 import { SelectField } from "~/ui/SelectField";
 import { AccessFields } from "./AccessFields";
 import { BastionFields, noBastion } from "./BastionFields";
-import { EntranceFields, NameFields } from "./EntranceFields";
+import { ListenerFields, NameFields } from "./ListenerFields";
 import { FormDialog } from "./FormDialog";
 import { ImageAndFlavor, missing } from "./ImageAndFlavor";
 import { DEFAULT_PRIVILEGES, PrivilegeFields, privilegesOf } from "./PrivilegeFields";
@@ -63,7 +63,7 @@ const FIRST = {
 export default function NewElastic(props: { onClose(): void }) {
   const images = useItems("images").items;
   const flavors = useItems("flavors").items;
-  const ready = images.find((image) => image.whole);
+  const ready = images.find((image) => image.complete);
   const clouds = useList<Cloud>(paths.clouds).items ?? [];
   const { store } = useLive();
   const { show } = useDialog();
@@ -144,11 +144,11 @@ export default function NewElastic(props: { onClose(): void }) {
       )}
       <ImageAndFlavor fields={fields} set={set} problem={problem} cloud={cloud} />
       <SizeFields fields={fields} set={set} problem={problem} cloud={cloud} />
-      <EntranceFields fields={fields} set={set} problem={problem} cloud={cloud} />
+      <ListenerFields fields={fields} set={set} problem={problem} cloud={cloud} />
       <More label="More" wrong={RARE.has(problem?.field ?? "")}>
         <AccessFields fields={fields} set={set} problem={problem} cloud={cloud} />
         <BastionFields
-          wished={fields.createBastion}
+          requested={fields.createBastion}
           onWish={set("createBastion")}
           image={fields.bastionImage}
           onImage={set("bastionImage")}

@@ -49,7 +49,7 @@ export default function NewInstance(props: { onClose(): void }) {
   const [flavor, setFlavor] = useState<string>();
   const [errors, setErrors] = useState<Errors>({});
   const action = useCreate("instances", paths.instances, props.onClose);
-  const image = images.find(({ id }) => id === typed.image) ?? images.find(({ whole }) => whole);
+  const image = images.find(({ id }) => id === typed.image) ?? images.find(({ complete }) => complete);
   const vm = image !== undefined && isMachineImage(image);
   const fields = {
     ...typed,
@@ -113,11 +113,11 @@ export default function NewInstance(props: { onClose(): void }) {
         placeholder="Choose one"
         hint={image && `It runs as a ${vm ? "virtual machine" : "container"}.`}
         value={fields.image}
-        choices={images.map(({ id, name, layout, whole }) => ({
+        choices={images.map(({ id, name, layout, complete }) => ({
           value: id,
           label: name,
           hint: IMAGE_TYPES[layout],
-          reason: whole ? undefined : "The upload is incomplete.",
+          reason: complete ? undefined : "The upload is incomplete.",
         }))}
         onChange={set("image")}
         error={fieldError(problem, "image")}

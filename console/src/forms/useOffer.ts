@@ -28,7 +28,7 @@ export function useOffer(cloud: string): Offer {
     images: images.map((image) => ({
       value: image.id,
       label: image.name,
-      reason: image.whole ? undefined : "The upload is incomplete.",
+      reason: image.complete ? undefined : "The upload is incomplete.",
     })),
     flavors: flavors.map((flavor) => ({
       value: flavor.id,

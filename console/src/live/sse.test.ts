@@ -9,16 +9,16 @@ describe("the parser of event streams", () => {
 
   it("gives the same messages however the text is cut", () => {
     const text = "id: 1\r\nevent: a\r\ndata: x\r\n\r\n: silence\n\ndata: y\ndata: z\n\n";
-    const whole = new SseParser().feed(text);
+    const atOnce = new SseParser().feed(text);
     for (let size = 1; size <= text.length; size += 1) {
       const parser = new SseParser();
       const parts = [];
       for (let at = 0; at < text.length; at += size) {
         parts.push(...parser.feed(text.slice(at, at + size)));
       }
-      expect(parts).toEqual(whole);
+      expect(parts).toEqual(atOnce);
     }
-    expect(whole.map((m) => m.data)).toEqual(["x", "y\nz"]);
+    expect(atOnce.map((m) => m.data)).toEqual(["x", "y\nz"]);
   });
 
   it("keeps the last id for messages that bring none", () => {

@@ -37,7 +37,7 @@ interface Props {
 
 /** One repository with its schedule and its backups. */
 export function RepositoryCard(props: Props) {
-  const { name, to, nodeName, trouble, verifyTrouble } = props.repository;
+  const { name, to, nodeName, error, verifyError } = props.repository;
   const [dialog, setDialog] = useState<"schedule" | "remove">();
   const reason = useWriteReason();
   const onClose = () => setDialog(undefined);
@@ -64,17 +64,17 @@ export function RepositoryCard(props: Props) {
           </Button>
         </div>
       </div>
-      {trouble ? (
+      {error ? (
         <div className={styles["inside"]}>
           <Notice tone="bad" title="The latest backup failed.">
-            {trouble}
+            {error}
           </Notice>
         </div>
       ) : null}
-      {verifyTrouble ? (
+      {verifyError ? (
         <div className={styles["inside"]}>
           <Notice tone="bad" title="The latest verification failed.">
-            {verifyTrouble}
+            {verifyError}
           </Notice>
         </div>
       ) : null}

@@ -39,7 +39,7 @@ export function ElasticCard(props: { cluster: Cluster; elastic: Elastic }) {
         </div>
       ))}
       <dl className={styles["counts"]}>
-        <Count name="Healthy" value={elastic.answering} />
+        <Count name="Healthy" value={elastic.healthy} />
         <Count name={elastic.fixedSize === 0 ? "Desired" : "Fixed"} value={elastic.size} />
         <Count name="Min" value={elastic.minSize} />
         <Count name="Max" value={elastic.maxSize} />

@@ -38,7 +38,7 @@ function stateOf(instance: Elastic["instances"][number]) {
   if (instance.leaving) {
     return { state: "Leaving", tone: "busy" } as const;
   }
-  return instance.answers
+  return instance.healthy
     ? ({ state: "Healthy", tone: "ok" } as const)
     : ({ state: instance.state } as const);
 }

@@ -104,7 +104,7 @@ function ImageField(props: SettingsForm & { vm: boolean; current: string }) {
     .items.filter(
       (image) =>
         image.id === current ||
-        (image.whole && (vm ? image.layout === "iso" : !isMachineImage(image))),
+        (image.complete && (vm ? image.layout === "iso" : !isMachineImage(image))),
     )
     .map(({ id, name }) => ({ value: id, label: name }));
   return (

@@ -1,40 +1,40 @@
-import type { LinkSight } from "~/api/types/cluster";
+import type { LinkReport } from "~/api/types/cluster";
 import { useHistory, useItem } from "~/live/hooks";
 import { Dot } from "~/ui/State";
 import styles from "./panel.module.css";
 
 /** How a server reaches the masters over each of their links, where they have several. */
 export function NodeLinks(props: { node: string }) {
-  const sights = useHistory(props.node)?.latest.links ?? [];
-  if (sights.length === 0) {
+  const reports = useHistory(props.node)?.latest.links ?? [];
+  if (reports.length === 0) {
     return null;
   }
   return (
     <section className={styles["section"]}>
       <h3>Links to masters</h3>
       <div className={styles["rows"]}>
-        {sights.map((sight) => (
-          <Sight key={`${sight.master} ${sight.address}`} sight={sight} />
+        {reports.map((report) => (
+          <LinkReportLine key={`${report.master} ${report.address}`} report={report} />
         ))}
       </div>
     </section>
   );
 }
 
-function Sight({ sight }: { sight: LinkSight }) {
-  const master = useItem("nodes", sight.master);
-  const late = Math.round(sight.late * 100);
-  const trip = `${(sight.roundTripMicros / 1000).toFixed(1)} ms`;
+function LinkReportLine({ report }: { report: LinkReport }) {
+  const master = useItem("nodes", report.master);
+  const late = Math.round(report.late * 100);
+  const trip = `${(report.roundTripMicros / 1000).toFixed(1)} ms`;
   return (
     <div className={styles["row"]}>
-      <Dot tone={sight.answers ? "ok" : "bad"} />
+      <Dot tone={report.reachable ? "ok" : "bad"} />
       <span className={styles["rowName"]}>
-        {master?.name ?? "A master"} <span className={styles["mono"]}>{sight.address}</span>
+        {master?.name ?? "A master"} <span className={styles["mono"]}>{report.address}</span>
       </span>
       <span className={styles["muted"]} style={{ marginLeft: "auto" }}>
-        {sight.answers ? trip : "No answer"}
-        {sight.answers && late > 0 ? `, ${late} % late` : ""}
-        {sight.carries ? ", in use" : ""}
+        {report.reachable ? trip : "No answer"}
+        {report.reachable && late > 0 ? `, ${late} % late` : ""}
+        {report.inUse ? ", in use" : ""}
       </span>
     </div>
   );

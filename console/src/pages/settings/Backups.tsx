@@ -89,11 +89,11 @@ function start(_: undefined, requestId: string) {
 }
 
 function Saved(props: { shown: Shown }) {
-  const { to, lastGoodAt, nextAt, items, trouble } = props.shown;
+  const { to, lastGoodAt, nextAt, items, error } = props.shown;
   const newest = items[0];
   return (
     <>
-      {trouble === "" ? null : <Notice tone="bad">{trouble}</Notice>}
+      {error === "" ? null : <Notice tone="bad">{error}</Notice>}
       <Facts>
         <Fact name="Destination">
           <code>{to}</code>

@@ -20,7 +20,7 @@ import { useList } from "~/live/useList";
 
 const USES = {
   authority: "Authority",
-  bought: "Console, bought",
+  provided: "Console, provided",
   console: "Console",
   node: "Node",
 };

@@ -60,7 +60,7 @@ const EMPTY = { name: "", reference: "", user: "", password: "", checksum: "" };
 
 const isUrl = (reference: string) => /^\s*https?:\/\//i.test(reference);
 
-function wish(fields: typeof EMPTY) {
+function toRequest(fields: typeof EMPTY) {
   if (isUrl(fields.reference)) {
     const checksum = fields.checksum.trim();
     return { name: fields.name.trim(), url: fields.reference.trim(), checksum };
@@ -107,7 +107,7 @@ function PullImage(props: Ends) {
       aside={<Button onClick={() => setUploading(true)}>Upload a file…</Button>}
       action={action}
       fields={["name", "reference", "url", "checksum"]}
-      onSubmit={() => void action.run(wish(fields))}
+      onSubmit={() => void action.run(toRequest(fields))}
       onClose={props.onClose}
     >
       <TextField

@@ -51,7 +51,7 @@ export default function SettingsPage() {
         {TABS.map((tab) => (
           <NavLink
             key={tab.to}
-            ref={inSight}
+            ref={scrollIntoView}
             to={tab.to}
             end
             className={({ isActive }) => cx(styles["tab"], isActive && styles["on"])}
@@ -124,7 +124,7 @@ export default function SettingsPage() {
 }
 
 /** On a phone the tabs are wider than the page. */
-function inSight(tab: HTMLElement | null) {
+function scrollIntoView(tab: HTMLElement | null) {
   if (tab?.getAttribute("aria-current") === "page") {
     tab.scrollIntoView({ block: "nearest" });
   }

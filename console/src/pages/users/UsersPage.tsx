@@ -33,14 +33,14 @@ export default function UsersPage() {
   const filter = asFilter(state);
   const sought = useSettled((query ?? "").trim(), SETTLED_MILLIS);
   const users = useUsers(sought, ended);
-  const { items, synced, whole } = users;
+  const { items, synced, allLoaded } = users;
   const counts = useMemo(() => countsOf(items), [items]);
   const found = useMemo(
     () =>
-      whole ? items.filter((u) => fits(u, filter) && matches(u, (query ?? "").trim())) : items,
-    [whole, items, filter, query],
+      allLoaded ? items.filter((u) => fits(u, filter) && matches(u, (query ?? "").trim())) : items,
+    [allLoaded, items, filter, query],
   );
-  const some = whole ? items.length > 0 : users.total > 0;
+  const some = allLoaded ? items.length > 0 : users.total > 0;
   const secret =
     session.role === "viewer" ? "Links are secrets: a viewer does not see them." : undefined;
   const open = useCallback(
@@ -76,7 +76,7 @@ export default function UsersPage() {
       ) : null}
       {synced && some ? (
         <div className={styles["filters"]}>
-          {whole ? (
+          {allLoaded ? (
             <Segments
               label="State"
               value={filter}
@@ -97,7 +97,7 @@ export default function UsersPage() {
           reason={reason}
           secret={secret}
           progress={progress}
-          whole={whole}
+          allLoaded={allLoaded}
           more={users.more}
           busy={users.busy}
           onOpen={open}
@@ -118,7 +118,7 @@ export default function UsersPage() {
             </Button>
           }
         >
-          {whole ? "Try a part of the name or of the note." : "Try a part of the name."}
+          {allLoaded ? "Try a part of the name or of the note." : "Try a part of the name."}
         </Empty>
       ) : null}
     </Page>

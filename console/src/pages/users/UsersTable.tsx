@@ -23,24 +23,24 @@ export function UsersTable(props: {
   secret: string | undefined;
   progress: { done: number; of: number } | null;
   /** False where these are pages of many: they stay in the order in which they came. */
-  whole: boolean;
+  allLoaded: boolean;
   more: (() => void) | undefined;
   busy: boolean;
   onOpen(user: User, dialog: "edit-user" | "user-link"): void;
   onVerb(users: readonly User[], verb: UserVerb): void;
 }) {
-  const { users, reason, whole, more, onOpen, onVerb } = props;
+  const { users, reason, allLoaded, more, onOpen, onVerb } = props;
   const now = useNow();
   const [sort, setSort] = useParam("sort", { replace: true });
   const [rowSelection, setRowSelection] = useState<RowSelectionState>({});
   const [shown, setShown] = useState(PAGE);
-  const sorting = useMemo(() => (whole ? [parseSort(sort)] : []), [whole, sort]);
+  const sorting = useMemo(() => (allLoaded ? [parseSort(sort)] : []), [allLoaded, sort]);
   const table = useTable({
     features,
     columns,
     data: users,
     getRowId: (user) => user.id,
-    enableSorting: whole,
+    enableSorting: allLoaded,
     enableSortingRemoval: false,
     enableMultiSort: false,
     state: { sorting, rowSelection },
@@ -51,7 +51,7 @@ export function UsersTable(props: {
     onRowSelectionChange: setRowSelection,
   });
   const rows = table.getRowModel().rows;
-  const hidden = whole ? Math.max(0, rows.length - shown) : 0;
+  const hidden = allLoaded ? Math.max(0, rows.length - shown) : 0;
   const chosen = rows.filter((row) => row.getIsSelected()).map((row) => row.original);
   return (
     <>
@@ -101,7 +101,7 @@ export function UsersTable(props: {
                     order === "asc" ? "ascending" : order === "desc" ? "descending" : "none"
                   }
                 >
-                  {whole ? (
+                  {allLoaded ? (
                     <button
                       type="button"
                       className={styles["sort"]}
@@ -123,7 +123,7 @@ export function UsersTable(props: {
           </tr>
         </thead>
         <tbody>
-          {(whole ? rows.slice(0, shown) : rows).map((row) => (
+          {(allLoaded ? rows.slice(0, shown) : rows).map((row) => (
             <UserRow
               key={row.id}
               user={row.original}

@@ -15,9 +15,9 @@ export interface Users {
   items: readonly User[];
   synced: boolean;
   error: Error | null;
-  /** How many there are; counts, filters and sorting by column need `whole`. */
+  /** How many there are; counts, filters and sorting by column need `allLoaded`. */
   total: number;
-  whole: boolean;
+  allLoaded: boolean;
   /** Fetches the next page; undefined when there is none. */
   more: (() => void) | undefined;
   busy: boolean;
@@ -27,24 +27,24 @@ export interface Users {
 export function useUsers(sought: string, onSignedOut: () => void): Users {
   const self = useItems("clusters").items.find((c) => c.self);
   const total = self?.counts?.users;
-  const whole = total !== undefined && total <= MOST_FOLLOWED;
-  const pages = usePages(sought, total !== undefined && !whole);
-  useUsersStream(whole, onSignedOut);
+  const allLoaded = total !== undefined && total <= MOST_FOLLOWED;
+  const pages = usePages(sought, total !== undefined && !allLoaded);
+  useUsersStream(allLoaded, onSignedOut);
   const followed = useItems("users");
   const items = useMemo(() => {
-    if (whole) {
+    if (allLoaded) {
       return followed.items;
     }
     const known = new Map(followed.items.map((user) => [user.id, user]));
     return pages.ids.map((id) => known.get(id)).filter((user) => user !== undefined);
-  }, [whole, followed.items, pages.ids]);
+  }, [allLoaded, followed.items, pages.ids]);
   return {
     items,
-    synced: whole ? followed.synced : pages.synced,
-    error: whole ? null : pages.error,
+    synced: allLoaded ? followed.synced : pages.synced,
+    error: allLoaded ? null : pages.error,
     total: total ?? 0,
-    whole,
-    more: whole ? undefined : pages.more,
+    allLoaded,
+    more: allLoaded ? undefined : pages.more,
     busy: pages.busy,
   };
 }

@@ -58,9 +58,9 @@ final class AnswersTest {
         assertThat(ended.lastLine()).startsWith("u2999");
 
         CliRunner.Ended json = CliRunner.run(directory, "user", "list", "-o", "json");
-        var whole = Json.readTree(Json.utf8(json.out()));
-        assertThat(whole.path("items").size()).isEqualTo(3000);
-        assertThat(whole.has("continue")).isFalse();
+        var merged = Json.readTree(Json.utf8(json.out()));
+        assertThat(merged.path("items").size()).isEqualTo(3000);
+        assertThat(merged.has("continue")).isFalse();
     }
 
     @ParameterizedTest

@@ -71,10 +71,10 @@ final class FleetCommandsTest {
         String digest = "sha256:" + "ab".repeat(32);
         String[] command = {"cluster", "link", "https://h:8443", "https://i", "--ca-digest", digest, "--no-wait"};
         assertThat(CliRunner.run(directory, command).exit()).isEqualTo(2);
-        String[] whole = java.util.Arrays.copyOf(command, command.length + 2);
-        whole[command.length] = "--token-file";
-        whole[command.length + 1] = file.toString();
-        CliRunner.Ended ended = CliRunner.run(directory, whole);
+        String[] fullCommand = java.util.Arrays.copyOf(command, command.length + 2);
+        fullCommand[command.length] = "--token-file";
+        fullCommand[command.length + 1] = file.toString();
+        CliRunner.Ended ended = CliRunner.run(directory, fullCommand);
         assertThat(ended.exit()).as(ended.err()).isZero();
         var link = Json.readTree(Json.utf8(master.asked().getLast().body())).path("link");
         assertThat(link.path("address").asString()).isEqualTo("https://h:8443");

@@ -29,7 +29,7 @@ final class ElasticBench {
             LabHost master = place(lab, 4);
             long began = System.nanoTime();
             List<RunningProcess> clients = ask(master, "cgi-bin/work");
-            TwoNetworkLab.until(() -> web(master).path("answering").asInt(0) > 2);
+            TwoNetworkLab.until(() -> web(master).path("healthy").asInt(0) > 2);
             report.tell(BenchResult.alone(
                     "elastic/growth", (System.nanoTime() - began) / 1e9, "s", BenchTarget.atMost(PEER_SECONDS)));
             clients.forEach(RunningProcess::close);

@@ -93,12 +93,12 @@ final class MembershipBench {
         List<Double> gaps = new ArrayList<>();
         for (int i = 0; i < report.times(3, 7); i++) {
             lead(one);
-            TwoNetworkLab.until(() -> carries(one, 0));
+            TwoNetworkLab.until(() -> inUse(one, 0));
             gaps.add(writing.gap(() -> {
                 one.run("nft 'add table ip dead; add chain ip dead in { type filter"
                         + " hook input priority 0; }; add rule ip dead in ip"
                         + " daddr 10.77.0.1 drop'");
-                TwoNetworkLab.until(() -> carries(one, 1));
+                TwoNetworkLab.until(() -> inUse(one, 1));
             }));
             one.run("nft delete table ip dead");
         }
@@ -106,14 +106,14 @@ final class MembershipBench {
     }
 
     /** Whether both other masters reach the first one over a link. */
-    private static boolean carries(LabHost one, int link) {
+    private static boolean inUse(LabHost one, int link) {
         return TwoNetworkLab.document(one, "links")
                         .path("items")
                         .valueStream()
                         .filter(item -> item.path("node").asString().equals("one"))
                         .filter(item -> item.path("number").asInt() == link)
                         .flatMap(item -> item.path("seenBy").valueStream())
-                        .filter(seen -> seen.path("carries").asBoolean())
+                        .filter(seen -> seen.path("inUse").asBoolean())
                         .count()
                 == 2;
     }

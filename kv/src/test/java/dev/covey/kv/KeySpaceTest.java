@@ -50,11 +50,11 @@ class KeySpaceTest {
     void aSnapshotComesBackWholeOrIsRefused() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         SnapshotCodec.write(keys, new DataOutputStream(out));
-        byte[] whole = out.toByteArray();
-        assertThat(read(whole).revision()).isEqualTo(keys.revision());
-        assertThat(read(whole).list(KeyRange.all())).isEqualTo(keys.list(KeyRange.all()));
-        for (int length = 0; length <= whole.length; length++) {
-            byte[] wrong = Arrays.copyOf(whole, length == whole.length ? length + 1 : length);
+        byte[] original = out.toByteArray();
+        assertThat(read(original).revision()).isEqualTo(keys.revision());
+        assertThat(read(original).list(KeyRange.all())).isEqualTo(keys.list(KeyRange.all()));
+        for (int length = 0; length <= original.length; length++) {
+            byte[] wrong = Arrays.copyOf(original, length == original.length ? length + 1 : length);
             assertThatThrownBy(() -> read(wrong)).isInstanceOf(IOException.class);
         }
     }

@@ -11,7 +11,7 @@ import java.util.OptionalInt;
  *     for the cluster's row
  * @param version the template version, from 1; incremented whenever {@code member} changes
  * @param scale the scaling policy
- * @param entrance the load balancer's listener
+ * @param listener the load balancer's listener
  * @param rollout how instances are updated to a new template
  * @param dnsName the label in the cluster's DNS zone; empty to use the elastic cluster's name
  * @param bastion the SSH bastion for the instances' network, if any
@@ -21,7 +21,7 @@ public record ElasticSpec(
         InstanceSpec member,
         int version,
         ScalingPolicy scale,
-        ListenerSpec entrance,
+        ListenerSpec listener,
         Rollout rollout,
         String dnsName,
         Optional<Bastion> bastion,
@@ -81,7 +81,7 @@ public record ElasticSpec(
         // VPN workers have no load balancer, so only they can omit its ports.
         FieldChecks.that(
                 vpn.isPresent()
-                        || (entrance.port().isPresent() && entrance.inside().isPresent()),
+                        || (listener.port().isPresent() && listener.inside().isPresent()),
                 "port",
                 "a port",
                 "none");
@@ -100,7 +100,7 @@ public record ElasticSpec(
 
     /** Returns a copy with another version number. */
     public ElasticSpec withVersion(int number) {
-        return new ElasticSpec(member, number, scale, entrance, rollout, dnsName, bastion, vpn);
+        return new ElasticSpec(member, number, scale, listener, rollout, dnsName, bastion, vpn);
     }
 
     /** Returns a copy at an earlier version. A bastion that this version cannot have is dropped. */
@@ -108,7 +108,7 @@ public record ElasticSpec(
         LaunchSettings setting = earlier.setting();
         Optional<Bastion> kept = bastion.filter(
                 _ -> !setting.keypair().isEmpty() && !setting.network().isEmpty());
-        return new ElasticSpec(earlier, number, scale, entrance, rollout.withoutCanary(), dnsName, kept, vpn);
+        return new ElasticSpec(earlier, number, scale, listener, rollout.withoutCanary(), dnsName, kept, vpn);
     }
 
     /**

@@ -6,9 +6,9 @@ package dev.covey.model;
  * @param digest SHA-256 of the content, hexadecimal
  * @param bytes size of the content
  * @param layout the file format
- * @param whole whether the upload is complete
+ * @param complete whether the upload is complete
  */
-public record ImageSpec(String digest, long bytes, Layout layout, boolean whole) implements ResourceSpec {
+public record ImageSpec(String digest, long bytes, Layout layout, boolean complete) implements ResourceSpec {
 
     /** Maximum image size: 64 GiB. */
     public static final long MAX_BYTES = 64L << 30;

@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param cluster id
  * @param node id of the worker
- * @param entrance how it serves
+ * @param listener how it serves
  * @param members ordered by instance
  * @param domains whose certificates it shows, ordered by id
  * @param account digest of the key of the cluster's account at ACME services, for which it answers questions (RFC 8555,
@@ -18,7 +18,7 @@ import java.util.Optional;
 public record LoadBalancerSpec(
         String cluster,
         String node,
-        ElasticSpec.ListenerSpec entrance,
+        ElasticSpec.ListenerSpec listener,
         List<Member> members,
         List<ServedDomain> domains,
         String account,
@@ -66,7 +66,7 @@ public record LoadBalancerSpec(
 
     /** The same in another phase of a drain, or back in service. */
     public LoadBalancerSpec withDrain(Optional<BalancerDrain> next) {
-        return new LoadBalancerSpec(cluster, node, entrance, members, domains, account, next);
+        return new LoadBalancerSpec(cluster, node, listener, members, domains, account, next);
     }
 
     /** Whether it is in this phase of a drain. */
@@ -77,7 +77,7 @@ public record LoadBalancerSpec(
     /** Returns the ports that it listens on. */
     public List<Integer> ports() {
         return domains.isEmpty()
-                ? List.of(entrance.port().orElseThrow())
-                : List.of(entrance.port().orElseThrow(), entrance.tlsPort());
+                ? List.of(listener.port().orElseThrow())
+                : List.of(listener.port().orElseThrow(), listener.tlsPort());
     }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param flavor its id; empty if the instance has a size of its own
  * @param command the program and its arguments; empty for the image's default
  * @param environment variables, whose values may be secrets
- * @param wish placement constraints
+ * @param placement placement constraints
  * @param kind what happens to the container when its worker is lost
  */
 public record WorkerInstanceSpec(
@@ -22,7 +22,7 @@ public record WorkerInstanceSpec(
         List<String> command,
         Map<String, SealedSecret> environment,
         List<PublishedPort> ports,
-        Placement wish,
+        Placement placement,
         InstanceClass kind,
         Optional<Owner> owner,
         LaunchSettings setting,
@@ -103,13 +103,13 @@ public record WorkerInstanceSpec(
     @Override
     public WorkerInstanceSpec running(boolean now) {
         return new WorkerInstanceSpec(
-                image, flavor, now, command, environment, ports, wish, kind, owner, setting, options);
+                image, flavor, now, command, environment, ports, placement, kind, owner, setting, options);
     }
 
     /** Returns a copy with other options. */
     public WorkerInstanceSpec with(InstanceOptions others) {
         return new WorkerInstanceSpec(
-                image, flavor, running, command, environment, ports, wish, kind, owner, setting, others);
+                image, flavor, running, command, environment, ports, placement, kind, owner, setting, others);
     }
 
     /** Returns a copy with other placement constraints. */
@@ -122,7 +122,7 @@ public record WorkerInstanceSpec(
     public WorkerInstanceSpec started(String variable, SealedSecret value) {
         Map<String, SealedSecret> more = new HashMap<>(environment);
         more.put(variable, value);
-        return new WorkerInstanceSpec(image, flavor, true, command, more, ports, wish, kind, owner, setting, options);
+        return new WorkerInstanceSpec(image, flavor, true, command, more, ports, placement, kind, owner, setting, options);
     }
 
     @Override
@@ -134,7 +134,7 @@ public record WorkerInstanceSpec(
                 command,
                 environment,
                 List.of(port),
-                wish,
+                placement,
                 kind,
                 Optional.of(cluster),
                 setting.at(address),

@@ -19,15 +19,15 @@ final class ScalingPolicyTest {
 
     @Test
     void thereAreMoreAtSomeTimesOfTheWeek() {
-        ScalingPolicy office = with("mon-fri 08:00-18:00 6 Europe/Berlin", "sat 22:00-02:00 4");
-        assertThat(least(office, "2026-12-21T06:59:59Z"))
+        ScalingPolicy workingHours = with("mon-fri 08:00-18:00 6 Europe/Berlin", "sat 22:00-02:00 4");
+        assertThat(least(workingHours, "2026-12-21T06:59:59Z"))
                 .as("monday, before eight")
                 .isEqualTo(2);
-        assertThat(least(office, "2026-12-21T07:00:00Z")).isEqualTo(6);
-        assertThat(least(office, "2026-12-21T17:00:00Z")).isEqualTo(2);
-        assertThat(least(office, "2026-12-26T23:00:00Z")).as("saturday night").isEqualTo(4);
-        assertThat(least(office, "2026-12-27T01:59:00Z")).isEqualTo(4);
-        assertThat(least(office, "2026-12-27T22:30:00Z")).as("sunday").isEqualTo(2);
+        assertThat(least(workingHours, "2026-12-21T07:00:00Z")).isEqualTo(6);
+        assertThat(least(workingHours, "2026-12-21T17:00:00Z")).isEqualTo(2);
+        assertThat(least(workingHours, "2026-12-26T23:00:00Z")).as("saturday night").isEqualTo(4);
+        assertThat(least(workingHours, "2026-12-27T01:59:00Z")).isEqualTo(4);
+        assertThat(least(workingHours, "2026-12-27T22:30:00Z")).as("sunday").isEqualTo(2);
         assertThat(least(with("fri-mon 00:00-00:00 5"), "2026-12-27T12:00:00Z")).isEqualTo(5);
         assertThat(least(with("fri-mon 00:00-00:00 5"), "2026-12-30T12:00:00Z")).isEqualTo(2);
     }

@@ -94,7 +94,7 @@ public final class ClusterSimulation {
         this.parser = new ScriptCommandParser(new SeededIdGenerator(seed));
         this.recovery = new SimulatedRecovery(world, new SeededIdGenerator(seed));
         this.client = new SimulatedClient(new SimulatedClient.Surroundings(
-                network, trace, names, name -> world.machine(name).flatMap(SimulatedMachine::office), faults::add));
+                network, trace, names, name -> world.machine(name).flatMap(SimulatedMachine::runningMaster), faults::add));
         seed().cluster("covey");
         machines.values().forEach(m -> seed().node(m.name(), m.roles().toArray(NodeRole[]::new)));
     }
@@ -113,7 +113,7 @@ public final class ClusterSimulation {
     public void addBlankMaster(String name) {
         parser.allowJoining(seed());
         add(name, NodeRole.MASTER);
-        seat(name);
+        votingRole(name);
     }
 
     /** Adds a machine that is no node yet and will be a witness. */
@@ -125,7 +125,7 @@ public final class ClusterSimulation {
     }
 
     /** A node may become a member of the masters' group. */
-    public void seat(String name) {
+    public void votingRole(String name) {
         world.group().prepare(name);
         history.join(name, world.group());
     }

@@ -111,9 +111,9 @@ public final class SimulatedMachine {
     }
 
     /** Its master with its process, where requests come in. */
-    Optional<SimulatedClient.Office> office() {
+    Optional<SimulatedClient.RunningMaster> runningMaster() {
         SimulatedProcess now = process;
-        return now == null || !now.isAlive() ? Optional.empty() : master().map(m -> new SimulatedClient.Office(now, m));
+        return now == null || !now.isAlive() ? Optional.empty() : master().map(m -> new SimulatedClient.RunningMaster(now, m));
     }
 
     /** Starts the process unless it runs. */
@@ -133,8 +133,8 @@ public final class SimulatedMachine {
 
     private SimulatedMaster master(SimulatedProcess now) {
         MasterStore store = new MasterStore(name, world.group(), now, world.trace(), world.checker());
-        SimulatedQuorum door = new SimulatedQuorum(name, world.group());
-        return new SimulatedMaster(body, store, door, world.jobs(), now);
+        SimulatedQuorum quorum = new SimulatedQuorum(name, world.group());
+        return new SimulatedMaster(body, store, quorum, world.jobs(), now);
     }
 
     /** The active master says what this node is to be; it takes a moment to be so. */
@@ -184,7 +184,7 @@ public final class SimulatedMachine {
         world.connections().removeIf(SimulatedConnection::isOver);
         world.connections().add(connection);
         boolean there = to.equals(name) || at.host().equals(world.network().host(to));
-        return connection.dial(() -> world.machine(to).filter(_ -> there).flatMap(SimulatedMachine::door));
+        return connection.dial(() -> world.machine(to).filter(_ -> there).flatMap(SimulatedMachine::agentPort));
     }
 
     /** Gives the machine another address. */
@@ -193,8 +193,8 @@ public final class SimulatedMachine {
         List.copyOf(world.connections()).forEach(c -> c.moved(name));
     }
 
-    private Optional<SimulatedConnection.Port.Open> door() {
-        return office().map(o ->
+    private Optional<SimulatedConnection.Port.Open> agentPort() {
+        return runningMaster().map(o ->
                 new SimulatedConnection.Port.Open(o.process(), o.master().reception()));
     }
 

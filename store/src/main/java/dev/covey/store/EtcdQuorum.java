@@ -63,7 +63,7 @@ final class EtcdQuorum implements QuorumMembership {
         MemberStatus own = local.status();
         List<QuorumMember> members = own.getMembersMap().keySet().stream()
                 .map(node -> member(node, own))
-                .sorted(Comparator.comparing(QuorumMember::seat).thenComparing(QuorumMember::node))
+                .sorted(Comparator.comparing(QuorumMember::votingRole).thenComparing(QuorumMember::node))
                 .toList();
         return new QuorumView(
                 local.node(),

@@ -105,7 +105,7 @@ public final class EtcdStore implements Store, AutoCloseable {
     }
 
     /**
-     * Starts or adopts etcd, and blocks until its rows are readable or {@link #trouble} says why not. It does not wait
+     * Starts or adopts etcd, and blocks until its rows are readable or {@link #failure} says why not. It does not wait
      * for a quorum.
      *
      * @throws ProblemException if the port is taken, or the only copy of the database is damaged
@@ -115,7 +115,7 @@ public final class EtcdStore implements Store, AutoCloseable {
         mirroring.start();
         long since = clock.nanos();
         while (!local.mirror.isLoaded()
-                && trouble().isEmpty()
+                && failure().isEmpty()
                 && local.record.membership().catchUpTo() == 0
                 && clock.since(since).compareTo(START_TIMEOUT) < 0) {
             TaskRunner.pause(UNSETTLED_POLL);
@@ -262,8 +262,8 @@ public final class EtcdStore implements Store, AutoCloseable {
     }
 
     /** Says in a sentence for operators why the local etcd does not run; empty if it does. */
-    public Optional<String> trouble() {
-        return Optional.of(supervisor.trouble()).filter(words -> !words.isEmpty());
+    public Optional<String> failure() {
+        return Optional.of(supervisor.failure()).filter(message -> !message.isEmpty());
     }
 
     /** Says why this copy must be replaced; empty if it is sound. */

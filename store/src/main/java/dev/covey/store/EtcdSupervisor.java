@@ -43,7 +43,7 @@ final class EtcdSupervisor {
     private int starts;
     private int crashes;
     private boolean restartedWithoutLeader;
-    private volatile String trouble = "";
+    private volatile String failure = "";
 
     EtcdSupervisor(LocalMember local, PeerNetwork peers, EtcdProcess process, Clock clock, IdGenerator ids) {
         this.local = local;
@@ -58,11 +58,11 @@ final class EtcdSupervisor {
     }
 
     /** Says why etcd does not run, for operators; empty if it runs or is starting. Thread-safe. */
-    String trouble() {
+    String failure() {
         return local.isDiskStalled()
                 ? "The disk of %s does not complete writes. The database continues when it does."
                         .formatted(directory.root())
-                : trouble;
+                : failure;
     }
 
     void step() {
@@ -139,7 +139,7 @@ final class EtcdSupervisor {
             flags.add("--join="
                     + String.join(",", leader.orElseThrow().getMembersMap().keySet()));
         } else {
-            trouble = "This node has no copy of the database and is waiting for the active master.";
+            failure = "This node has no copy of the database and is waiting for the active master.";
             return;
         }
         starts++;
@@ -162,7 +162,7 @@ final class EtcdSupervisor {
             LOG.warn("etcd exited; restarting it: {}", error);
             if (++crashes >= CRASHES_UNTIL_DAMAGED) {
                 local.setCrashLoop(error);
-                trouble = "The database cannot start: " + error;
+                failure = "The database cannot start: " + error;
             }
         }
     }
@@ -184,7 +184,7 @@ final class EtcdSupervisor {
             }
             return;
         }
-        trouble = "";
+        failure = "";
         answeredAt = clock.nanos();
         if (clock.since(startedAt).compareTo(STABLE_AFTER) > 0) {
             forgetCrashes();
@@ -227,10 +227,10 @@ final class EtcdSupervisor {
         process.stop();
     }
 
-    private void report(String words) {
-        if (!words.equals(trouble)) {
-            LOG.error(words);
+    private void report(String message) {
+        if (!message.equals(failure)) {
+            LOG.error(message);
         }
-        trouble = words;
+        failure = message;
     }
 }

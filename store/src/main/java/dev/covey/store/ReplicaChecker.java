@@ -32,7 +32,7 @@ final class ReplicaChecker {
     private final PeerNetwork peers;
     private final QuorumMembership quorum;
     private final Clock clock;
-    private int duplicateSightings;
+    private int duplicateObservations;
     private long applied;
     private int idleChecks;
     private int mismatches;
@@ -67,9 +67,9 @@ final class ReplicaChecker {
             others.forEach(this::replaceIfDamaged);
         }
         // A peer remembers this node's previous process for up to five election timeouts.
-        duplicateSightings =
-                seen.stream().allMatch(as -> as.getProcess().equals(own.getProcess())) ? 0 : duplicateSightings + 1;
-        return duplicateSightings
+        duplicateObservations =
+                seen.stream().allMatch(as -> as.getProcess().equals(own.getProcess())) ? 0 : duplicateObservations + 1;
+        return duplicateObservations
                         > (OwnClusterSpec.SLOW_NODE_FACTOR + 1)
                                         * local.record.electionTimeout().toSeconds()
                                 + 2

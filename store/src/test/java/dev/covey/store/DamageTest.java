@@ -88,7 +88,7 @@ class DamageTest {
             // These two are a majority, and neither has the last write.
             cluster.member("b").start();
             c.start();
-            until("c is refused", () -> c.store().trouble().orElse("").contains("outdated copy"));
+            until("c is refused", () -> c.store().failure().orElse("").contains("outdated copy"));
 
             cluster.member("a").start();
             cluster.awaitRemoval("c");

@@ -82,7 +82,7 @@ class FrozenDiskTest {
                             .anyMatch(store -> commits(store, "round", value)));
             outage = clock.since(since);
             until("the disk is named", () -> health(cluster, node) == MemberHealth.DISK_STALLED);
-            assertThat(frozen.store().trouble().orElseThrow()).contains("does not complete writes");
+            assertThat(frozen.store().failure().orElseThrow()).contains("does not complete writes");
             TaskRunner.pause(Duration.ofNanos(
                     Math.max(0, frozenFor.minus(clock.since(since)).toNanos())));
         } finally {

@@ -171,7 +171,7 @@ class RestartTest {
                 for (int i = 0; i < 30 && b.etcd().isPresent(); i++) {
                     cluster.write("big", "x".repeat(1 << 20));
                 }
-                until("b says why", () -> b.store().trouble().orElse("").contains("is full"));
+                until("b says why", () -> b.store().failure().orElse("").contains("is full"));
                 cluster.write("k", "without b");
                 until(
                         "b can forward",

@@ -83,7 +83,7 @@ final class TestMember implements PeerDirectory {
     void printState() {
         running()
                 .ifPresent(up ->
-                        System.out.println(up.trouble() + " " + up.quorum().view()));
+                        System.out.println(up.failure() + " " + up.quorum().view()));
         TestCluster.shell("tail -n 8 " + directory.log());
     }
 

@@ -28,10 +28,10 @@ public final class CertificateMessages {
      * Builds a node's report of its certificates.
      *
      * @param certificates DER, the node's own first
-     * @param believed SHA-256 of the trusted CAs, hex, the issuing one first
+     * @param trusted SHA-256 of the trusted CAs, hex, the issuing one first
      */
-    public static HeldCertificates held(List<byte[]> certificates, List<String> believed) {
-        HeldCertificates.Builder held = HeldCertificates.newBuilder().addAllBelieved(believed);
+    public static HeldCertificates held(List<byte[]> certificates, List<String> trusted) {
+        HeldCertificates.Builder held = HeldCertificates.newBuilder().addAllTrusted(trusted);
         certificates.forEach(c -> held.addCertificates(ByteString.copyFrom(c)));
         return held.build();
     }

@@ -52,7 +52,7 @@ final class StarvationDetector {
         }
         CpuTimes timesNow = times.get();
         ResourceWaits waitsNow = waits.get();
-        judge(cause(timesNow, waitsNow, Duration.ofNanos(now - windowAt)), now);
+        evaluate(cause(timesNow, waitsNow, Duration.ofNanos(now - windowAt)), now);
         timesBefore = timesNow;
         waitsBefore = waitsNow;
         windowAt = now;
@@ -60,7 +60,7 @@ final class StarvationDetector {
         lateSteps = 0;
     }
 
-    private void judge(Optional<String> cause, long now) {
+    private void evaluate(Optional<String> cause, long now) {
         starvedWindows = cause.isPresent() ? starvedWindows + 1 : 0;
         if (starvedWindows >= WINDOWS_TO_BE_SURE) {
             starvedAt = now;
@@ -95,8 +95,8 @@ final class StarvationDetector {
                         : "Covey runs late again and again (%s).".formatted(timesNow.explain(timesBefore, window)));
     }
 
-    private static long percent(Duration part, Duration whole) {
-        return Math.min(100, part.multipliedBy(100).dividedBy(whole));
+    private static long percent(Duration part, Duration total) {
+        return Math.min(100, part.multipliedBy(100).dividedBy(total));
     }
 
     Optional<HostAlert> alert() {

@@ -56,8 +56,8 @@ public final class ArpClient {
     /** Returns the MAC address ({@code aa:bb:…}) of another machine that uses an address. */
     public Optional<String> owner(InetAddress address) throws IOException {
         try (KernelSocket socket = open()) {
-            for (int look = 0; look < PROBES * POLLS_PER_PROBE; look++) {
-                if (look % POLLS_PER_PROBE == 0) {
+            for (int attempt = 0; attempt < PROBES * POLLS_PER_PROBE; attempt++) {
+                if (attempt % POLLS_PER_PROBE == 0) {
                     socket.send(arpRequest(UNKNOWN, address));
                 }
                 TaskRunner.pause(POLL_INTERVAL);

@@ -109,8 +109,8 @@ public final class HostMetricsReader implements HostMetrics.Source {
         return Long.parseLong(line.replaceAll("\\D", "")) * 1024;
     }
 
-    private static double share(long part, long whole) {
-        return whole <= 0 ? 0 : Math.clamp((double) part / whole, 0, 1);
+    private static double share(long part, long total) {
+        return total <= 0 ? 0 : Math.clamp((double) part / total, 0, 1);
     }
 
     // The totals drop when an interface is removed; report zero instead of a negative rate.

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class BootSequence {
 
     /** How long an instance waits for one that neither starts nor fails, as without a master. */
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /** When each instance stops holding up those with a higher order, on the monotonic clock. */
     private final Map<String, Long> releasedAt = new ConcurrentHashMap<>();
@@ -46,7 +46,7 @@ public final class BootSequence {
                 .filter(other -> other.getRunning()
                         && other.getBootOrder() > 0
                         && other.getBootOrder() < instance.getBootOrder())
-                .filter(other -> now - releasedAt.getOrDefault(other.getId(), since + PATIENCE.toNanos()) < 0)
+                .filter(other -> now - releasedAt.getOrDefault(other.getId(), since + TIMEOUT.toNanos()) < 0)
                 .findFirst();
     }
 }

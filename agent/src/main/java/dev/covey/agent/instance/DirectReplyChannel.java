@@ -23,7 +23,7 @@ final class DirectReplyChannel implements ReplyChannel {
     public synchronized boolean send(NodeReply.Builder reply) throws InterruptedException {
         if (!begun) {
             begun = true;
-            reply.setErrand(request);
+            reply.setRequestId(request);
         }
         return master.send(reply.build());
     }

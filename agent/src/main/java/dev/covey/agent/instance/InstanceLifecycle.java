@@ -24,7 +24,7 @@ final class InstanceLifecycle {
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
     private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
-    private final InstanceReconciler.Ports ports;
+    private final InstanceReconciler.Dependencies dependencies;
     private final InstanceEngine engine;
     private final InstanceMarks marks;
 
@@ -59,10 +59,10 @@ final class InstanceLifecycle {
         void run() throws InstanceException;
     }
 
-    InstanceLifecycle(InstanceReconciler.Ports ports) {
-        this.ports = ports;
-        this.engine = ports.engine();
-        this.marks = ports.marks();
+    InstanceLifecycle(InstanceReconciler.Dependencies dependencies) {
+        this.dependencies = dependencies;
+        this.engine = dependencies.engine();
+        this.marks = dependencies.marks();
     }
 
     /** Returns whether the next step should come soon. */
@@ -88,7 +88,7 @@ final class InstanceLifecycle {
             return migrating(one);
         }
         try {
-            Optional<CompletableFuture<String>> restart = ports.restarts().take(one.getId());
+            Optional<CompletableFuture<String>> restart = dependencies.restarts().take(one.getId());
             // A restart is the way out if a restored cluster has forgotten the migration.
             boolean overruled = restart.isPresent() && one.getMigration().getPhase() == MigrationItem.Phase.ENDED;
             if (marks.isInDoubt(one) && !overruled) {
@@ -110,7 +110,7 @@ final class InstanceLifecycle {
                     .map(longer -> longer.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : longer)
                     .orElse(FIRST_PAUSE);
             retry = Optional.of(new RetryState(why, pause, now + pause.toNanos(), one.getGeneration()));
-            ports.boot().settled(one, now);
+            dependencies.boot().settled(one, now);
             return failed(one, why);
         } finally {
             marks.unlock(one.getId());
@@ -133,8 +133,8 @@ final class InstanceLifecycle {
         restart.ifPresent(
                 asked -> asked.complete(one.getRunning() ? "" : "The instance is stopped. Start it instead."));
         Optional<InstanceEngine.Container> container = work.isPresent() ? finishWork(one) : listed;
-        if (!one.getTrouble().isEmpty()) {
-            throw new InstanceException(one.getTrouble());
+        if (!one.getError().isEmpty()) {
+            throw new InstanceException(one.getError());
         }
         if (isArriving(one) || (isSwitched(one) && marks.has(one, InstanceMarks.Mark.REFUSED))) {
             return takeOver(one, container, now);
@@ -155,14 +155,14 @@ final class InstanceLifecycle {
         if (firstStep && !running && one.getRunning() && !marks.hasExited(one.getId())) {
             // It may have ended while no agent ran, or never have started.
             lastExit = container
-                    .map(_ -> ports.exits().inspect(one, listed))
+                    .map(_ -> dependencies.exits().inspect(one, listed))
                     .filter(exit -> exit.reason() == InstanceExit.ExitReason.OUT_OF_MEMORY
                             || exit.code().orElse(0) > 0);
         }
         firstStep = false;
         if (!one.getRunning() || restart.isPresent()) {
             started = false;
-            ports.boot().forget(one.getId());
+            dependencies.boot().forget(one.getId());
             if (one.getMigration().getPhase() == MigrationItem.Phase.ENDED) {
                 marks.clear(one.getId());
             }
@@ -196,15 +196,15 @@ final class InstanceLifecycle {
         if (!mayRun(one, container)) {
             return waitingForLease(one);
         }
-        Optional<String> overQuota = ports.disks().enforce(one);
+        Optional<String> overQuota = dependencies.disks().enforce(one);
         if (overQuota.isPresent()) {
             int code = current(one).map(InstanceEngine.Container::exitCode).orElse(-1);
-            lastExit = Optional.of(ports.exits().exit(InstanceExit.ExitReason.DISK_QUOTA, code, overQuota.get()));
+            lastExit = Optional.of(dependencies.exits().exit(InstanceExit.ExitReason.DISK_QUOTA, code, overQuota.get()));
             throw new InstanceException(lastExit.get().message());
         }
         awaitsImage = one.hasMachine() && !loadImage(one); // a new ISO is inserted at once
         details = engine.update(one);
-        ports.boot().settled(one, now);
+        dependencies.boot().settled(one, now);
         started = true;
         boolean changesIso = one.hasMachine() && details.afterRestart().contains("image");
         return report(one, "active", changesIso ? "Changing its ISO." : "");
@@ -220,7 +220,7 @@ final class InstanceLifecycle {
         }
         started = false;
         if (marks.hasExited(one.getId()) && restartsOnlyOnRequest(one)) {
-            ports.boot().settled(one, now);
+            dependencies.boot().settled(one, now);
             return report(
                     one,
                     "stopped",
@@ -251,7 +251,7 @@ final class InstanceLifecycle {
             return waitingForLease(one);
         }
         readySince = readySince.or(() -> Optional.of(now));
-        Optional<InstanceItem> predecessor = ports.boot().predecessor(one, neighbours, readySince.get(), now);
+        Optional<InstanceItem> predecessor = dependencies.boot().predecessor(one, neighbours, readySince.get(), now);
         if (predecessor.isPresent()) {
             awaitsPredecessor = true;
             return report(
@@ -264,7 +264,7 @@ final class InstanceLifecycle {
         started = true;
         neverStarted = false;
         readySince = Optional.empty();
-        ports.boot().started(one, now);
+        dependencies.boot().started(one, now);
         if (marks.hasExited(one.getId())) {
             marks.clear(one.getId());
         }
@@ -273,7 +273,7 @@ final class InstanceLifecycle {
 
     private void noteExit(InstanceItem one, Optional<InstanceEngine.Container> container) throws InstanceException {
         started = false;
-        InstanceExit exit = ports.exits().inspect(one, container);
+        InstanceExit exit = dependencies.exits().inspect(one, container);
         lastExit = Optional.of(exit);
         if (one.getRestartPolicy().equals("never") || (exit.endedCleanly() && restartsOnlyOnRequest(one))) {
             marks.set(one, InstanceMarks.Mark.EXITED);
@@ -322,7 +322,7 @@ final class InstanceLifecycle {
             return report(one, "refused", refusal);
         }
         started = true;
-        ports.boot().settled(one, now);
+        dependencies.boot().settled(one, now);
         return report(one, "active", "");
     }
 
@@ -331,7 +331,7 @@ final class InstanceLifecycle {
         if (!engine.needsImage(one)) {
             return true;
         }
-        Optional<Path> content = ports.images().get(one.getImage(), one.getImageLength());
+        Optional<Path> content = dependencies.images().get(one.getImage(), one.getImageLength());
         if (content.isPresent()) {
             engine.load(one.getImage(), one.getLayout(), content.get());
         }
@@ -343,7 +343,7 @@ final class InstanceLifecycle {
             throws InstanceException {
         CompletableFuture<Optional<InstanceException>> result = new CompletableFuture<>();
         work = Optional.of(new BackgroundWork(result, state, why));
-        ports.background().execute(() -> {
+        dependencies.background().execute(() -> {
             try {
                 call.run();
                 result.complete(Optional.empty());
@@ -378,7 +378,7 @@ final class InstanceLifecycle {
         Optional<InstanceEngine.Container> container = known.isPresent() ? known : current(one);
         try {
             return container.isPresent()
-                    && ports.leases().watchAndCheck(one.getId(), container.get().id());
+                    && dependencies.leases().watchAndCheck(one.getId(), container.get().id());
         } catch (IOException e) {
             if (container.get().running()) {
                 engine.stop(one.getId(), 1);

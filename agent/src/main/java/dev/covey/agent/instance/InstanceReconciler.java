@@ -41,7 +41,7 @@ public final class InstanceReconciler implements StepLoop.Step {
     private static final Duration IDLE = Duration.ofSeconds(30);
 
     private final DesiredState desired;
-    private final Ports ports;
+    private final Dependencies dependencies;
     private final InstanceEngine engine;
     private final StatusReporter report;
     private final AssignmentHistory history;
@@ -63,7 +63,7 @@ public final class InstanceReconciler implements StepLoop.Step {
      * @param disks enforces disk limits
      * @param background runs shutdowns and rebuilds, which must not hold up other instances
      */
-    public record Ports(
+    public record Dependencies(
             InstanceEngine engine,
             ImageFetcher images,
             Supplier<Capacity> capacity,
@@ -83,21 +83,21 @@ public final class InstanceReconciler implements StepLoop.Step {
      * @param memory persists which instances were assigned
      */
     public InstanceReconciler(
-            DesiredState desired, Ports ports, StatusReporter report, MasterAddressBook.TextStorage memory) {
+            DesiredState desired, Dependencies dependencies, StatusReporter report, MasterAddressBook.TextStorage memory) {
         this.desired = desired;
-        this.ports = ports;
-        this.engine = ports.engine();
+        this.dependencies = dependencies;
+        this.engine = dependencies.engine();
         this.report = report;
         this.history = new AssignmentHistory(memory);
-        this.grace = new UnassignedGrace(ports.inTouch());
+        this.grace = new UnassignedGrace(dependencies.inTouch());
         this.source = PREFIX + engine.workload();
     }
 
     @Override
     public Duration step(long now) {
-        report.capacity(ports.capacity().get());
+        report.capacity(dependencies.capacity().get());
         DesiredState.Section section = desired.withPrefixes(PREFIX, HELD_PREFIX);
-        ports.leases()
+        dependencies.leases()
                 .setDesired(instances(section, "")
                         .filter(InstanceItem::getSingleton)
                         .map(InstanceItem::getId)
@@ -113,11 +113,11 @@ public final class InstanceReconciler implements StepLoop.Step {
             remember(assigned.keySet(), section.said());
             Map<String, InstanceEngine.Container> containers = engine.containers();
             unwatch(assigned, containers.keySet());
-            ports.sampler().watch(engine.workload(), wanted, containers);
+            dependencies.sampler().watch(engine.workload(), wanted, containers);
             List<InstanceItem> neighbours = instances(section, PREFIX).toList();
             for (InstanceItem one : wanted.values()) {
                 InstanceLifecycle lifecycle =
-                        lifecycles.computeIfAbsent(one.getId(), _ -> new InstanceLifecycle(ports));
+                        lifecycles.computeIfAbsent(one.getId(), _ -> new InstanceLifecycle(dependencies));
                 statuses.put(
                         PREFIX + one.getId(),
                         lifecycle.step(one, Optional.ofNullable(containers.get(one.getId())), neighbours, now));
@@ -151,7 +151,7 @@ public final class InstanceReconciler implements StepLoop.Step {
         free.removeIf(id -> there.contains(id)
                 && (!assigned.containsKey(id) || assigned.get(id).getSingleton()));
         try {
-            ports.leases().watchdog().unwatch(free);
+            dependencies.leases().watchdog().unwatch(free);
         } catch (IOException e) {
             throw new InstanceException("Cannot update the singleton watchdog on this worker: " + e.getMessage(), e);
         }
@@ -170,7 +170,7 @@ public final class InstanceReconciler implements StepLoop.Step {
         try {
             remove(assigned.keySet(), there, said, now);
             boolean told =
-                    assigned.values().stream().allMatch(one -> one.getTrouble().isEmpty());
+                    assigned.values().stream().allMatch(one -> one.getError().isEmpty());
             if (told && assigned.keySet().containsAll(there)) {
                 pruneImages(assigned);
                 forgetOthers(assigned.keySet());
@@ -183,8 +183,8 @@ public final class InstanceReconciler implements StepLoop.Step {
     private void forgetOthers(Set<String> assigned) throws InstanceException, IOException {
         for (String instance : history.known()) {
             if (!assigned.contains(instance)) {
-                ports.marks().clear(instance);
-                ports.boot().forget(instance);
+                dependencies.marks().clear(instance);
+                dependencies.boot().forget(instance);
             }
         }
         history.keepOnly(assigned);
@@ -198,11 +198,11 @@ public final class InstanceReconciler implements StepLoop.Step {
         report.warnings(source, forgotten.isEmpty() ? List.of() : List.of(orphanWarning(forgotten)));
         forgotten.forEach(unnamed::remove);
         for (String instance : grace.expired(unnamed, now)) {
-            if (ports.marks().tryLock(instance)) {
+            if (dependencies.marks().tryLock(instance)) {
                 try {
                     engine.remove(instance);
                 } finally {
-                    ports.marks().unlock(instance);
+                    dependencies.marks().unlock(instance);
                 }
             }
         }
@@ -229,7 +229,7 @@ public final class InstanceReconciler implements StepLoop.Step {
             kept = Optional.of(digests);
         }
         // The target of a migration may be downloading an image, too.
-        ports.images()
+        dependencies.images()
                 .keepOnly(assigned.values().stream()
                         .filter(one -> !lifecycles.containsKey(one.getId())
                                 || lifecycles.get(one.getId()).awaitsImage())

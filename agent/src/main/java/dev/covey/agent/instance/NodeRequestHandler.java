@@ -65,8 +65,8 @@ public final class NodeRequestHandler implements NodeRequestListener {
         }
     }
 
-    private NodeReply.Builder execute(NodeRequest errand, NodeReplyStream reply) {
-        NodeTask task = handlers.get(errand.getTaskCase());
+    private NodeReply.Builder execute(NodeRequest request, NodeReplyStream reply) {
+        NodeTask task = handlers.get(request.getTaskCase());
         if (task == null) {
             return failure("The worker runs an older version of Covey.");
         }
@@ -74,7 +74,7 @@ public final class NodeRequestHandler implements NodeRequestListener {
             return failure("Too many requests are running on the worker. Try again later.");
         }
         try {
-            return NodeReply.newBuilder().setExitCode(task.run(errand, reply));
+            return NodeReply.newBuilder().setExitCode(task.run(request, reply));
         } catch (InstanceException | IOException | ProblemException e) {
             return failure(InstanceException.reason(e));
         } finally {

@@ -60,7 +60,7 @@ final class ResumableRequest implements ReplyChannel {
         callId = request.getId();
         unattended = Duration.ZERO;
         call.sendNow(NodeReply.newBuilder()
-                .setErrand(callId)
+                .setRequestId(callId)
                 .setAcknowledged(inputRead)
                 .build());
         tasks.execute(() -> write(call, request.getAttachment().getAfter()));

@@ -48,7 +48,7 @@ final class ResumableRequests {
         if (isNew && request.getAttachment().getStarted()) {
             try (var master = answer.get()) {
                 master.sendNow(NodeReply.newBuilder()
-                        .setErrand(request.getId())
+                        .setRequestId(request.getId())
                         .setUnknownKey(true)
                         .build());
             }

@@ -25,7 +25,7 @@ public final class TrafficMeter implements StepLoop.Step {
     private final VpnDriver driver;
     private final UsageJournal journal;
     private final HeartbeatMetrics metrics;
-    private final HostMetrics.Source vitals;
+    private final HostMetrics.Source hostMetricsSource;
     private final StatusReporter report;
     private Runnable listener = () -> {};
 
@@ -34,12 +34,12 @@ public final class TrafficMeter implements StepLoop.Step {
             VpnDriver driver,
             UsageJournal journal,
             HeartbeatMetrics metrics,
-            HostMetrics.Source vitals,
+            HostMetrics.Source hostMetricsSource,
             StatusReporter report) {
         this.driver = driver;
         this.journal = journal;
         this.metrics = metrics;
-        this.vitals = vitals;
+        this.hostMetricsSource = hostMetricsSource;
         this.report = report;
     }
 
@@ -93,7 +93,7 @@ public final class TrafficMeter implements StepLoop.Step {
 
     private HostMetrics readHostMetrics(long now) {
         try {
-            return vitals.read(now);
+            return hostMetricsSource.read(now);
         } catch (IOException | RuntimeException e) {
             LOG.warn("cannot read the host metrics", e);
             return HostMetrics.NONE;

@@ -36,18 +36,18 @@ public final class NetworkReconciler implements StepLoop.Step {
                 .map(Item::getSegment)
                 .toList();
         // Tunnels and hosts files are independent: a failure of one must not block the other.
-        List<String> troubles = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
         try {
             tunnels.reconcile(segments);
         } catch (TunnelException e) {
-            troubles.add(String.valueOf(e.getMessage()));
+            warnings.add(String.valueOf(e.getMessage()));
         }
         try {
             files.update(segments);
         } catch (IOException e) {
-            troubles.add("Cannot update the instances' hosts files: " + e.getMessage());
+            warnings.add("Cannot update the instances' hosts files: " + e.getMessage());
         }
-        report.warnings("networks", troubles);
+        report.warnings("networks", warnings);
         return segments.isEmpty() ? IDLE : POLL_INTERVAL;
     }
 }

@@ -111,25 +111,25 @@ public final class MasterAddressBook {
      * @param avoided a master to try after the others, even if listed as active; empty for none
      */
     List<DialTarget> dialTargets(String avoided) {
-        List<DialTarget> doors = new ArrayList<>();
+        List<DialTarget> targets = new ArrayList<>();
         list.getMastersList().stream()
                 .sorted(Comparator.comparing(Master::getActive).reversed())
-                .forEach(master -> addTargets(doors, master));
+                .forEach(master -> addTargets(targets, master));
         if (list.getMastersCount() == 0) {
-            own.ifPresent(doors::add);
+            own.ifPresent(targets::add);
         }
         Map<HostPort, Long> owners =
-                doors.stream().collect(Collectors.groupingBy(DialTarget::address, Collectors.counting()));
-        doors.sort(Comparator.comparing((DialTarget target) -> owners.getOrDefault(target.address(), 0L) > 1)
+                targets.stream().collect(Collectors.groupingBy(DialTarget::address, Collectors.counting()));
+        targets.sort(Comparator.comparing((DialTarget target) -> owners.getOrDefault(target.address(), 0L) > 1)
                 .thenComparing(target -> target.master().equals(avoided)));
-        return doors;
+        return targets;
     }
 
-    private void addTargets(List<DialTarget> doors, Master master) {
+    private void addTargets(List<DialTarget> targets, Master master) {
         if (own.isPresent() && own.get().master().equals(master.getId())) {
-            doors.add(own.get());
+            targets.add(own.get());
             return;
         }
-        MastersList.addresses(master).forEach(address -> doors.add(new DialTarget(master.getId(), address)));
+        MastersList.addresses(master).forEach(address -> targets.add(new DialTarget(master.getId(), address)));
     }
 }

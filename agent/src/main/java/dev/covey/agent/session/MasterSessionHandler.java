@@ -237,14 +237,14 @@ public final class MasterSessionHandler {
             case USAGE -> committed(message.getUsage().getCommitted());
             case RENEWED -> renewed(message.getRenewed());
             case MASTERS -> book.learn(message.getMasters());
-            case OFFICE ->
+            case ROLES ->
                 dependencies
                         .roles()
                         .onAssigned(
-                                message.getOffice().getMaster(),
-                                message.getOffice().getMember());
+                                message.getRoles().getMaster(),
+                                message.getRoles().getMember());
             case TRUST -> trust(message.getTrust());
-            case ERRAND -> dependencies.requests().onRequest(message.getErrand(), stream::openReply);
+            case NODE_REQUEST -> dependencies.requests().onRequest(message.getNodeRequest(), stream::openReply);
             case PROBES ->
                 dependencies.probes().ifPresent(runner -> runner.start(message.getProbes(), probeReport::set));
             case MESSAGE_NOT_SET -> LOG.debug("ignoring an unknown message from a newer master");

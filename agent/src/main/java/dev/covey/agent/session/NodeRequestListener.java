@@ -14,14 +14,14 @@ import java.util.function.Supplier;
 public interface NodeRequestListener {
 
     /** Ignores all requests. */
-    NodeRequestListener NONE = (errand, answer) -> {};
+    NodeRequestListener NONE = (request, answer) -> {};
 
     /**
      * Handles a request. Must not block.
      *
      * @param answer opens the reply stream; call it at most once
      */
-    void onRequest(NodeRequest errand, Supplier<BlockingBidiStream<NodeRequestInput, NodeReply>> answer);
+    void onRequest(NodeRequest request, Supplier<BlockingBidiStream<NodeRequestInput, NodeReply>> answer);
 
     /**
      * Reports that a master has accepted a new session. Must not block.

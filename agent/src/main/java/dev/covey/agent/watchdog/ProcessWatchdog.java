@@ -32,7 +32,7 @@ public final class ProcessWatchdog implements SingletonWatchdog {
     private static final Duration FRESH = Duration.ofSeconds(1);
 
     /** Detaches the script from this process and its session, so stopping the agent does not stop it. */
-    static final List<String> DETACHED = List.of("/bin/sh", "-c", "setsid \"$@\" &", "covey-leash");
+    static final List<String> DETACHED = List.of("/bin/sh", "-c", "setsid \"$@\" &", "covey-watchdog");
 
     private static final Duration STARTED_WITHIN = Duration.ofSeconds(3);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
@@ -79,7 +79,7 @@ public final class ProcessWatchdog implements SingletonWatchdog {
         // systemd kills a service's leftover processes, so the watchdog gets its own unit.
         List<String> launcher = Files.isDirectory(Path.of("/run/systemd/system"))
                 ? Stream.concat(
-                                Stream.of("systemd-run", "--quiet", "--collect", "--unit=covey-leash-" + node),
+                                Stream.of("systemd-run", "--quiet", "--collect", "--unit=covey-watchdog-" + node),
                                 DetachedCommand.shutdownOrder().stream())
                         .toList()
                 : DETACHED;
@@ -168,10 +168,10 @@ public final class ProcessWatchdog implements SingletonWatchdog {
     }
 
     private void start() throws IOException {
-        Path script = directory.resolve("leash.sh");
-        try (InputStream in = ProcessWatchdog.class.getResourceAsStream("leash.sh")) {
+        Path script = directory.resolve("watchdog.sh");
+        try (InputStream in = ProcessWatchdog.class.getResourceAsStream("watchdog.sh")) {
             if (in == null) {
-                throw new IOException("the installation is damaged: leash.sh is missing");
+                throw new IOException("the installation is damaged: watchdog.sh is missing");
             }
             Files.copy(in, script, StandardCopyOption.REPLACE_EXISTING);
         }

@@ -36,8 +36,8 @@ public final class SingletonLeases {
     }
 
     /** Registers two listeners: for a change of the desired singletons, and for a newly granted lease. */
-    public void onChange(Runnable wished, Runnable granted) {
-        requestListener = wished;
+    public void onChange(Runnable requested, Runnable granted) {
+        requestListener = requested;
         grantListener = granted;
     }
 

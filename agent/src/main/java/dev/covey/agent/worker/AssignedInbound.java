@@ -15,6 +15,6 @@ record AssignedInbound(
 
     @Override
     public String toString() {
-        return "Entrance[" + inbound + "]";
+        return "AssignedInbound[" + inbound + "]";
     }
 }

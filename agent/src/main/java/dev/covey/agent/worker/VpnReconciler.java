@@ -231,12 +231,12 @@ public final class VpnReconciler implements StepLoop.Step {
         }
     }
 
-    private void converge(AssignedInbound assignedInbound, boolean whole, long clusterMillis) throws DriverException {
+    private void converge(AssignedInbound assignedInbound, boolean fullSync, long clusterMillis) throws DriverException {
         InboundConfig inbound = assignedInbound.inbound().orElseThrow();
         String route = assignedInbound.route();
         if (!inbounds.isOpen(inbound.id(), inbound.fingerprint())) {
             inbounds.open(inbound, table.admitted(assignedInbound, clusterMillis));
-        } else if (whole) {
+        } else if (fullSync) {
             inbounds.syncUsers(inbound.id(), table.admitted(assignedInbound, clusterMillis));
         } else if (!dirtyUsers.isEmpty()) {
             inbounds.syncUsers(inbound.id(), changedCredentials(route, clusterMillis), dirtyUsers);

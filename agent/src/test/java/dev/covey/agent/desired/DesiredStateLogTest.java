@@ -59,9 +59,9 @@ final class DesiredStateLogTest {
             save(log, before);
             saved.add(before.hash());
         }
-        byte[] whole = Files.readAllBytes(file());
-        for (int length = 0; length <= whole.length; length++) {
-            Files.write(file(), Arrays.copyOf(whole, length));
+        byte[] original = Files.readAllBytes(file());
+        for (int length = 0; length <= original.length; length++) {
+            Files.write(file(), Arrays.copyOf(original, length));
             DesiredState cut = new DesiredState();
             try (DesiredStateLog log = open(cut)) {
                 assertThat(cut.hash()).as("cut at %d", length).isIn(saved);

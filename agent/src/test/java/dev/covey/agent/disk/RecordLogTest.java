@@ -43,9 +43,9 @@ final class RecordLogTest {
     @Test
     void aLogCutAtAnyByteGivesAPrefixAndIsNotCalledDamaged() throws IOException {
         write("first", "second", "third");
-        byte[] whole = Files.readAllBytes(file);
-        for (int length = 0; length < whole.length; length++) {
-            Files.write(file, Arrays.copyOf(whole, length));
+        byte[] original = Files.readAllBytes(file);
+        for (int length = 0; length < original.length; length++) {
+            Files.write(file, Arrays.copyOf(original, length));
             assertThat(damaged()).as("cut at byte %d", length).isFalse();
             isPrefix(replay(), List.of("first", "second", "third"));
             append("more");
@@ -56,10 +56,10 @@ final class RecordLogTest {
     @Test
     void anyFlippedBitGivesAPrefixAndIsCalledDamageUnlessItMayBeATornEnd() throws IOException {
         write("first", "second", "third");
-        byte[] whole = Files.readAllBytes(file);
-        int lastBody = whole.length - "third".length() - 1 - Integer.BYTES;
-        for (int bit = 0; bit < whole.length * 8; bit++) {
-            byte[] bad = whole.clone();
+        byte[] original = Files.readAllBytes(file);
+        int lastBody = original.length - "third".length() - 1 - Integer.BYTES;
+        for (int bit = 0; bit < original.length * 8; bit++) {
+            byte[] bad = original.clone();
             bad[bit / 8] ^= (byte) (1 << (bit % 8));
             Files.write(file, bad);
             assertThat(damaged()).as("bit %d", bit).isEqualTo(bit / 8 < lastBody);
@@ -80,8 +80,8 @@ final class RecordLogTest {
     @Test
     void anEndOfZerosIsTrimmedSilently() throws IOException {
         write("first");
-        byte[] whole = Files.readAllBytes(file);
-        Files.write(file, Arrays.copyOf(whole, whole.length + 4096));
+        byte[] original = Files.readAllBytes(file);
+        Files.write(file, Arrays.copyOf(original, original.length + 4096));
         assertThat(damaged()).isFalse();
         assertThat(replay()).containsExactly("first");
     }

@@ -40,7 +40,7 @@ final class InstanceReconcilerTest {
         final Map<String, Container> containers = new HashMap<>();
         final Set<String> images = new HashSet<>();
         boolean delivered;
-        String trouble = "";
+        String error = "";
         boolean portTaken;
         int stops;
         long written;
@@ -56,8 +56,8 @@ final class InstanceReconcilerTest {
 
         @Override
         public Map<String, Container> containers() throws InstanceException {
-            if (!trouble.isEmpty()) {
-                throw new InstanceException(trouble);
+            if (!error.isEmpty()) {
+                throw new InstanceException(error);
             }
             return Map.copyOf(containers);
         }
@@ -143,8 +143,8 @@ final class InstanceReconcilerTest {
     private final StatusReporter report = new StatusReporter();
     private final RestartRequests restarts = new RestartRequests();
     private long now;
-    private final FakeWatchdog leash = new FakeWatchdog();
-    private final SingletonLeases leases = new SingletonLeases(() -> now, leash);
+    private final FakeWatchdog watchdog = new FakeWatchdog();
+    private final SingletonLeases leases = new SingletonLeases(() -> now, watchdog);
     private final DiskQuotaEnforcer disks = new DiskQuotaEnforcer(desired, engine);
     private final FakeClock clock = new FakeClock();
     private final OomKillLog oomKills = new OomKillLog(clock);
@@ -158,7 +158,7 @@ final class InstanceReconcilerTest {
         marks = new InstanceMarks(MasterAddressBook.TextStorage.file(directory.resolve("marks")));
         reconciler = new InstanceReconciler(
                 desired,
-                new InstanceReconciler.Ports(
+                new InstanceReconciler.Dependencies(
                         engine,
                         engine,
                         Capacity::getDefaultInstance,
@@ -335,7 +335,7 @@ final class InstanceReconcilerTest {
         step();
         want(Item.newBuilder()
                 .setKey("instance/a")
-                .setInstance(InstanceItem.newBuilder().setId("a").setTrouble("No key."))
+                .setInstance(InstanceItem.newBuilder().setId("a").setError("No key."))
                 .build());
         for (int i = 0; i < 20; i++) {
             step();
@@ -403,10 +403,10 @@ final class InstanceReconcilerTest {
         engine.create(switched.getInstance());
         marks.set(switched.getInstance(), InstanceMarks.Mark.RECEIVED);
         want(switched);
-        engine.trouble = "Podman is ill.";
+        engine.error = "Podman is ill.";
         assertThat(step()).isEqualTo("failed");
         assertThat(report.current().getItems(0).hasMigration()).isFalse();
-        engine.trouble = "";
+        engine.error = "";
         assertThat(step()).isEqualTo("active");
         assertThat(report.current().getItems(0).getMigration().getNumber()).isOne();
     }
@@ -475,7 +475,7 @@ final class InstanceReconcilerTest {
     @Test
     void anEngineThatFailsIsSaidOfEachInstance() {
         want(item(true));
-        engine.trouble = "Podman is ill.";
+        engine.error = "Podman is ill.";
         assertThat(step()).isEqualTo("failed");
         assertThat(report.current().getItems(0).getWhy()).isEqualTo("Podman is ill.");
     }
@@ -489,8 +489,8 @@ final class InstanceReconcilerTest {
         assertThat(leases.nextRequest()).containsExactly("a");
         leases.confirmed(Set.of("a"), now);
         assertThat(step()).isEqualTo("active");
-        assertThat(leash.tied).containsEntry("a", "c");
-        engine.stop("a", 0); // as the leash does
+        assertThat(watchdog.tied).containsEntry("a", "c");
+        engine.stop("a", 0); // as the watchdog does
         assertThat(step(SingletonTimeouts.STOPPED)).isEqualTo("waiting");
         leases.confirmed(Set.of("a"), now);
         assertThat(step()).isEqualTo("active");
@@ -503,7 +503,7 @@ final class InstanceReconcilerTest {
         step();
         leases.confirmed(Set.of("a"), now);
         assertThat(step()).isEqualTo("active");
-        leash.broken = true;
+        watchdog.broken = true;
         assertThat(step()).isEqualTo("failed");
         assertThat(engine.runs()).isFalse();
     }

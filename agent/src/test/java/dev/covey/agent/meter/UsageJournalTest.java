@@ -153,9 +153,9 @@ final class UsageJournalTest {
             journal.committed(mark("a", 1));
             journal.count(reading("a", 1, 60, 0));
         }
-        byte[] whole = Files.readAllBytes(file());
-        for (int length = 0; length <= whole.length; length++) {
-            Files.write(file(), Arrays.copyOf(whole, length));
+        byte[] original = Files.readAllBytes(file());
+        for (int length = 0; length <= original.length; length++) {
+            Files.write(file(), Arrays.copyOf(original, length));
             try (UsageJournal journal = open()) {
                 // The core is alive: what was cut off is read again.
                 journal.count(reading("a", 1, 60, 0));

@@ -101,7 +101,7 @@ final class FakeMasters implements MasterDialer {
 
             @Override
             public BlockingBidiStream<NodeRequestInput, NodeReply> openReply() {
-                throw new AssertionError("nobody here has errands");
+                throw new AssertionError("this test sends no node requests");
             }
 
             @Override

@@ -38,7 +38,7 @@ final class RoleAssignmentListenerTest {
     private final FakeClock clock = new FakeClock();
     private final FakeMasters masters = new FakeMasters();
     private final FakeCertificates certificates = new FakeCertificates();
-    private final List<String> offices = new ArrayList<>();
+    private final List<String> roleAssignments = new ArrayList<>();
 
     private MasterConnector session() {
         Path file = directory.resolve("masters.json");
@@ -50,7 +50,7 @@ final class RoleAssignmentListenerTest {
                 new StatusReporter(),
                 new FakeUsageOutbox(),
                 certificates,
-                (master, member) -> offices.add(master + "/" + member),
+                (master, member) -> roleAssignments.add(master + "/" + member),
                 NodeRequestListener.NONE,
                 new ClusterTimeEstimate(clock),
                 new SingletonLeases(clock::nanos, new FakeWatchdog()),
@@ -81,7 +81,7 @@ final class RoleAssignmentListenerTest {
 
     private static FromMaster.Builder toBeAMaster() {
         return FromMaster.newBuilder()
-                .setOffice(dev.covey.wire.v1.RoleAssignment.newBuilder().setMaster(true));
+                .setRoles(dev.covey.wire.v1.RoleAssignment.newBuilder().setMaster(true));
     }
 
     @Test
@@ -93,7 +93,7 @@ final class RoleAssignmentListenerTest {
         m1.say(toBeAMaster());
         certificates.keysDue = true;
         pass(connector, Duration.ofSeconds(70));
-        assertThat(offices).containsExactly("true/false");
+        assertThat(roleAssignments).containsExactly("true/false");
         assertThat(m1.heard(MessageCase.RENEWAL))
                 .extracting(m -> m.getRenewal().getMasterKeys())
                 .containsExactly(true, true);
@@ -118,12 +118,12 @@ final class RoleAssignmentListenerTest {
             pass(connector, Duration.ofSeconds(1));
             Renewed.Builder renewed = Renewed.newBuilder().addChain(ByteString.copyFromUtf8(key));
             m1.say(FromMaster.newBuilder().setRenewed(renewed));
-            certificates.held = HeldCertificates.newBuilder().addBelieved(key).build();
+            certificates.held = HeldCertificates.newBuilder().addTrusted(key).build();
             pass(connector, Duration.ofSeconds(1));
         }
         assertThat(m1.heard(MessageCase.RENEWAL)).hasSize(2);
         assertThat(m1.heard(MessageCase.HELD))
-                .extracting(m -> m.getHeld().getBelieved(0))
+                .extracting(m -> m.getHeld().getTrusted(0))
                 .containsExactly("one", "two");
     }
 
@@ -131,7 +131,7 @@ final class RoleAssignmentListenerTest {
     void anOfficeBeforeTheWelcomeEndsTheSession() {
         masters.script("m1", (caller, _) -> caller.say(toBeAMaster()));
         pass(session(), Duration.ofSeconds(1));
-        assertThat(offices).isEmpty();
+        assertThat(roleAssignments).isEmpty();
     }
 
     @Test

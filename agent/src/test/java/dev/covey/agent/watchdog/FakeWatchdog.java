@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** A leash that remembers what it was told, and ends nothing. */
+/** A watchdog that remembers what it was told, and ends nothing. */
 public final class FakeWatchdog implements SingletonWatchdog {
 
     /** Containers by instance. */

@@ -26,28 +26,28 @@ final class ProcessWatchdogTest {
 
     private final BootClock clock = new BootClock(Path.of("/proc/uptime"));
 
-    private ProcessWatchdog leash(List<String> launcher) throws IOException {
-        return new ProcessWatchdog(root.resolve("node/leash"), root, clock, launcher);
+    private ProcessWatchdog watchdog(List<String> launcher) throws IOException {
+        return new ProcessWatchdog(root.resolve("node/watchdog"), root, clock, launcher);
     }
 
     private Optional<ProcessHandle> process() {
         return ProcessHandle.allProcesses()
                 .filter(process -> process.info()
                         .commandLine()
-                        .filter(line -> line.contains(root + "/node/leash"))
+                        .filter(line -> line.contains(root + "/node/watchdog"))
                         .isPresent())
                 .findFirst();
     }
 
     @Test
     void itRunsWhileItHoldsSomethingAndOutlivesTheAgent() throws IOException {
-        ProcessWatchdog leash = leash(ProcessWatchdog.DETACHED);
+        ProcessWatchdog watchdog = watchdog(ProcessWatchdog.DETACHED);
         assertThat(process()).isEmpty();
-        leash.watch("a", CONTAINER);
+        watchdog.watch("a", CONTAINER);
         long process = process().orElseThrow().pid();
         long until = clock.getAsLong() + Duration.ofSeconds(8).toNanos();
-        leash.updateLeases(Map.of("a", until));
-        ProcessWatchdog next = leash(ProcessWatchdog.DETACHED);
+        watchdog.updateLeases(Map.of("a", until));
+        ProcessWatchdog next = watchdog(ProcessWatchdog.DETACHED);
         assertThat(next.leaseDeadlines())
                 .as("what an agent before was permitted")
                 .containsKey("a");
@@ -60,21 +60,21 @@ final class ProcessWatchdogTest {
 
     @Test
     void oneThatDiedIsStartedAgainWithinASecondOrTwo() throws IOException {
-        ProcessWatchdog leash = leash(ProcessWatchdog.DETACHED);
-        leash.watch("a", CONTAINER);
+        ProcessWatchdog watchdog = watchdog(ProcessWatchdog.DETACHED);
+        watchdog.watch("a", CONTAINER);
         assertThat(process().orElseThrow().destroyForcibly()).isTrue();
         await().atMost(BOUND).until(() -> process().isEmpty());
         await().atMost(BOUND).until(() -> {
-            leash.watch("a", CONTAINER);
+            watchdog.watch("a", CONTAINER);
             return process().isPresent();
         });
-        leash.unwatch(Set.of("a"));
+        watchdog.unwatch(Set.of("a"));
         await().atMost(BOUND).until(() -> process().isEmpty());
     }
 
     @Test
     void withoutItsProcessNothingIsHeld() throws IOException {
-        assertThatThrownBy(() -> leash(List.of("true")).watch("a", CONTAINER))
+        assertThatThrownBy(() -> watchdog(List.of("true")).watch("a", CONTAINER))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("is not running");
     }

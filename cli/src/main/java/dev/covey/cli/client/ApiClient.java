@@ -113,21 +113,21 @@ public final class ApiClient {
     public ObjectNode list(String path, int most) {
         String query = path + (path.contains("?") ? "&" : "?") + "limit=" + Math.min(most, LARGEST_PAGE);
         // Lists that are always short have no pages, and refuse a limit.
-        ObjectNode whole = Json.readObject(get(most < MAX_ITEMS ? query : path).body());
-        JsonNode page = whole;
-        while (page.path("continue").isString() && whole.path("items").size() < most) {
+        ObjectNode merged = Json.readObject(get(most < MAX_ITEMS ? query : path).body());
+        JsonNode page = merged;
+        while (page.path("continue").isString() && merged.path("items").size() < most) {
             String next = encodeSegment(page.path("continue").asString());
             page = get(query + "&continue=" + next).json();
             if (page.path("items").isEmpty()) {
                 break;
             }
-            page.path("items").forEach(whole.withArray("items")::add);
-            whole.set("continue", page.path("continue"));
+            page.path("items").forEach(merged.withArray("items")::add);
+            merged.set("continue", page.path("continue"));
         }
-        if (!whole.path("continue").isString()) {
-            whole.remove("continue");
+        if (!merged.path("continue").isString()) {
+            merged.remove("continue");
         }
-        return whole;
+        return merged;
     }
 
     /** Reads a whole list, within a bound that no cluster reaches. */

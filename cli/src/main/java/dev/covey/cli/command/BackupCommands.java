@@ -103,9 +103,9 @@ public final class BackupCommands {
             return;
         }
         output.note(schedule(answer));
-        String trouble = CellFormatter.text(answer.path("trouble"));
-        if (!trouble.isEmpty()) {
-            throw new CliException(ExitCode.FAILED, trouble);
+        String error = CellFormatter.text(answer.path("error"));
+        if (!error.isEmpty()) {
+            throw new CliException(ExitCode.FAILED, error);
         }
     }
 

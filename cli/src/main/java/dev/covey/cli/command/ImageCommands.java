@@ -36,7 +36,7 @@ public final class ImageCommands {
                 TableColumn.at("NAME", "/name"),
                 TableColumn.at("FORMAT", "/layout"),
                 TableColumn.bytes("SIZE", "/bytes"),
-                new TableColumn("STATE", i -> i.path("whole").asBoolean(false) ? "ready" : "incomplete"),
+                new TableColumn("STATE", i -> i.path("complete").asBoolean(false) ? "ready" : "incomplete"),
                 new TableColumn("DIGEST", i -> i.path("digest").asString("").substring(0, 12)));
         options.output().list(options.client().list(ApiRequests.of(ALL)), table, "There are no images.");
     }

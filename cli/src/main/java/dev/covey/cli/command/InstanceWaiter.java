@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
 /** Waits until a worker has applied a change to an instance, and prints the outcome. */
-record InstanceWaiter(GlobalOptions options, WaitOptions patience, InstantSource clock) {
+record InstanceWaiter(GlobalOptions options, WaitOptions waitOptions, InstantSource clock) {
 
     /** Follows the reason why a worker has not applied a change. */
     static final String SAVED = " The change is saved, and takes effect when the worker returns.";
@@ -24,7 +24,7 @@ record InstanceWaiter(GlobalOptions options, WaitOptions patience, InstantSource
 
     /** Like {@link #finish(JsonNode)}, and also waits for a condition. */
     void finish(JsonNode changed, Predicate<JsonNode> condition) {
-        if (patience.wait) {
+        if (waitOptions.wait) {
             print(await(changed, condition));
         } else {
             options.output()
@@ -38,7 +38,7 @@ record InstanceWaiter(GlobalOptions options, WaitOptions patience, InstantSource
     /** Returns the instance once it has settled and meets a condition; throws if it fails. */
     JsonNode await(JsonNode changed, Predicate<JsonNode> condition) {
         String name = CellFormatter.text(changed.path("name"));
-        JsonNode now = patience.awaitFirst(
+        JsonNode now = waitOptions.awaitFirst(
                 options,
                 clock,
                 "instances",

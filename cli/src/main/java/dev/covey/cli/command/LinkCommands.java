@@ -23,8 +23,8 @@ final class LinkCommands {
             TableColumn.at("ADDRESS", "/address"),
             TableColumn.at("PRIORITY", "/priority"),
             TableColumn.at("NODE STATE", "/state"),
-            new TableColumn("ANSWERS", link -> of(link, "answers")),
-            new TableColumn("USED BY", link -> of(link, "carries")),
+            new TableColumn("ANSWERS", link -> of(link, "reachable")),
+            new TableColumn("USED BY", link -> of(link, "inUse")),
             new TableColumn("ROUND TRIP", LinkCommands::roundTrip),
             new TableColumn("LATE", LinkCommands::late));
 
@@ -62,18 +62,18 @@ final class LinkCommands {
             String id = watching.path("node").asString("");
             watching.path("links")
                     .valueStream()
-                    .filter(sight -> sight.path("master").equals(node.path("id")))
-                    .filter(sight -> sight.path("address").equals(link.path("address")))
-                    .map(sight -> seen(names.getOrDefault(id, id), sight))
+                    .filter(linkReport -> linkReport.path("master").equals(node.path("id")))
+                    .filter(linkReport -> linkReport.path("address").equals(link.path("address")))
+                    .map(linkReport -> seen(names.getOrDefault(id, id), linkReport))
                     .forEach(seen::add);
         }
         return seen;
     }
 
-    private static ObjectNode seen(String by, JsonNode sight) {
+    private static ObjectNode seen(String by, JsonNode linkReport) {
         ObjectNode one = Json.object().put("node", by);
-        for (String field : List.of("answers", "carries", "roundTripMicros", "late")) {
-            one.set(field, sight.path(field));
+        for (String field : List.of("reachable", "inUse", "roundTripMicros", "late")) {
+            one.set(field, linkReport.path(field));
         }
         return one;
     }

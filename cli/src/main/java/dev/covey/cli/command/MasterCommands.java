@@ -32,8 +32,8 @@ public final class MasterCommands {
         JsonNode changed =
                 client.post(ApiRequests.of(ALL), ApiRequests.body("node", node)).json();
         String id = changed.path("id").asString();
-        String seat = votingRole(client, id);
-        if (waitOptions.wait && seat.isEmpty()) {
+        String quorumRole = votingRole(client, id);
+        if (waitOptions.wait && quorumRole.isEmpty()) {
             waitOptions.awaitFirst(
                     options,
                     clock,
@@ -42,13 +42,13 @@ public final class MasterCommands {
                     ("Node '%s' is being promoted, but the other masters did not admit it within"
                                     + " %s. See 'covey events' and 'covey node show'.")
                             .formatted(node, waitOptions.timeout));
-            seat = votingRole(client, id);
+            quorumRole = votingRole(client, id);
         }
-        options.output().done(changed, said(node, seat));
+        options.output().done(changed, said(node, quorumRole));
     }
 
-    private static String said(String node, String seat) {
-        return switch (seat) {
+    private static String said(String node, String quorumRole) {
+        return switch (quorumRole) {
             case "voter" -> "Node '%s' is a master and votes.".formatted(node);
             case "learner" ->
                 "Node '%s' is a master. It gets its vote once it has caught up and the number of voters can stay odd. See 'covey masters'."

@@ -92,8 +92,8 @@ public final class NodeCommands {
                             description = "Role of the new node: worker (default), master, master,worker,"
                                     + " witness or observer.")
                     String role) {
-        ObjectNode wish = ApiRequests.body("name", name, "role", role);
-        follow.await(globalOptions, target.send(globalOptions.client(), ApiRequests.of(ALL), wish), clock);
+        ObjectNode fields = ApiRequests.body("name", name, "role", role);
+        follow.await(globalOptions, target.send(globalOptions.client(), ApiRequests.of(ALL), fields), clock);
     }
 
     @Command(name = "approve", description = "Approves a pending join request.")

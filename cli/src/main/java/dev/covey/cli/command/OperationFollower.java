@@ -23,7 +23,7 @@ final class OperationFollower {
     private static final Duration SWAP_OUTAGE = Duration.ofMinutes(2);
 
     @Mixin
-    WaitOptions patience = new WaitOptions();
+    WaitOptions waitOptions = new WaitOptions();
 
     private final Set<String> begun = new HashSet<>();
     private List<String> logged = List.of();
@@ -40,7 +40,7 @@ final class OperationFollower {
     void await(GlobalOptions globalOptions, JsonNode operation, InstantSource clock) {
         OutputPrinter output = globalOptions.output();
         String id = operation.path("id").asString();
-        if (!patience.wait) {
+        if (!waitOptions.wait) {
             output.done(operation, "Operation " + id + " has started.");
             return;
         }
@@ -68,13 +68,13 @@ final class OperationFollower {
     /** Like {@link #await}, and prints the result as a sentence that begins with {@code lead}. */
     void awaitResult(GlobalOptions options, JsonNode operation, InstantSource clock, String lead) {
         await(options, operation, clock);
-        if (patience.wait && !options.output().isMachineReadable()) {
+        if (waitOptions.wait && !options.output().isMachineReadable()) {
             options.output().done(operation, lead + " " + result + ".");
         }
     }
 
     private JsonNode follow(GlobalOptions globalOptions, String id, InstantSource clock) {
-        return patience.awaitFirst(
+        return waitOptions.awaitFirst(
                 globalOptions,
                 clock,
                 "operations",
@@ -86,7 +86,7 @@ final class OperationFollower {
         String id = started.path("id").asString();
         JsonNode operation = started;
         Instant answered = clock.instant();
-        Instant end = answered.plus(ApiRequests.parseDuration(patience.timeout));
+        Instant end = answered.plus(ApiRequests.parseDuration(waitOptions.timeout));
         while (clock.instant().isBefore(end)) {
             if (replacesLocalMaster && options.isLocalWorker()) {
                 return demoted(options.output(), operation);
@@ -120,7 +120,7 @@ final class OperationFollower {
 
     private String stillRunning(String id) {
         return "The operation is still running after %s. See 'covey operation show %s'."
-                .formatted(patience.timeout, id);
+                .formatted(waitOptions.timeout, id);
     }
 
     private boolean ended(OutputPrinter output, JsonNode operation) {

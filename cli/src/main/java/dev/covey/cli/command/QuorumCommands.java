@@ -147,10 +147,10 @@ public final class QuorumCommands {
         if (!member.has("voter")) {
             return "";
         }
-        String seat = member.path("voter").asBoolean(false) ? "voter" : "learner";
+        String quorumRole = member.path("voter").asBoolean(false) ? "voter" : "learner";
         if (member.path("observer").asBoolean(false)) {
             return "observer";
         }
-        return member.path("witness").asBoolean(false) ? "witness, " + seat : seat;
+        return member.path("witness").asBoolean(false) ? "witness, " + quorumRole : quorumRole;
     }
 }

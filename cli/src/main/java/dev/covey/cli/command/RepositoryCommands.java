@@ -77,7 +77,7 @@ public final class RepositoryCommands {
                 new TableColumn(
                         "LAST FAILURE",
                         item -> CellFormatter.text(
-                                item.path(item.path("trouble").asString("").isEmpty() ? "verifyTrouble" : "trouble"))));
+                                item.path(item.path("error").asString("").isEmpty() ? "verifyError" : "error"))));
         options.output()
                 .list(
                         options.client().list(ApiRequests.of(ALL)),

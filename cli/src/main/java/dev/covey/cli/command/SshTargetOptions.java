@@ -62,8 +62,8 @@ final class SshTargetOptions {
      * Posts a request with the server's details. Asks the user to confirm an unknown host key, or fails without a
      * terminal.
      */
-    JsonNode send(ApiClient client, String path, ObjectNode wish) {
-        ObjectNode body = wish.deepCopy();
+    JsonNode send(ApiClient client, String path, ObjectNode fields) {
+        ObjectNode body = fields.deepCopy();
         if (zone != null) {
             body.put("zone", zone);
         }

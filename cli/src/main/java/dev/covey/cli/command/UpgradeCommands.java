@@ -119,7 +119,7 @@ public final class UpgradeCommands implements Runnable {
                             .post(UPGRADE, request.put("version", target))
                             .json(),
                     clock);
-            if (follower.patience.wait) {
+            if (follower.waitOptions.wait) {
                 output.note(
                         "Done. " + levelText(connection.client().get(UPGRADE).json()));
             }

@@ -68,7 +68,7 @@ public final class VolumeCommands {
     @Command(name = "create", description = "Creates a volume.")
     void create(
             @Mixin GlobalOptions options,
-            @Mixin WaitOptions patience,
+            @Mixin WaitOptions waitOptions,
             @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
             @Option(
                             names = "--size",
@@ -106,15 +106,15 @@ public final class VolumeCommands {
                                 "image",
                                 image))
                 .json();
-        options.output().done(applied(options, patience, made), "Volume '%s' created.".formatted(name));
+        options.output().done(applied(options, waitOptions, made), "Volume '%s' created.".formatted(name));
     }
 
     /** Waits until the volume's worker, if it has one, has applied a change; throws if that fails. */
-    private JsonNode applied(GlobalOptions options, WaitOptions patience, JsonNode changed) {
-        if (!patience.wait || changed.at("/status/node").asString("").isEmpty()) {
+    private JsonNode applied(GlobalOptions options, WaitOptions waitOptions, JsonNode changed) {
+        if (!waitOptions.wait || changed.at("/status/node").asString("").isEmpty()) {
             return changed;
         }
-        JsonNode now = patience.awaitFirst(
+        JsonNode now = waitOptions.awaitFirst(
                 options,
                 clock,
                 ALL,
@@ -143,7 +143,7 @@ public final class VolumeCommands {
     @Command(name = "update", description = "Grows a volume or changes its replication.")
     void update(
             @Mixin GlobalOptions options,
-            @Mixin WaitOptions patience,
+            @Mixin WaitOptions waitOptions,
             @Parameters(paramLabel = "VOLUME", description = VOLUME) String name,
             @Option(names = "--size", paramLabel = "SIZE", description = "Larger size; it grows while in use.")
                     @Nullable
@@ -171,7 +171,7 @@ public final class VolumeCommands {
                 .done(
                         applied(
                                 options,
-                                patience,
+                                waitOptions,
                                 options.client()
                                         .patch(ApiRequests.of(ALL, name), body)
                                         .json()),

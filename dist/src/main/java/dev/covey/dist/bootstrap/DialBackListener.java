@@ -53,16 +53,16 @@ final class DialBackListener implements AutoCloseable {
 
     private void open(String listen, int port) {
         try {
-            ServerSocket door = new ServerSocket();
+            ServerSocket serverSocket = new ServerSocket();
             try {
-                door.setReuseAddress(true);
-                door.bind(new InetSocketAddress(listen, port));
+                serverSocket.setReuseAddress(true);
+                serverSocket.bind(new InetSocketAddress(listen, port));
             } catch (IOException e) {
-                door.close();
+                serverSocket.close();
                 return;
             }
-            sockets.put(port, door);
-            tasks.executeHeavy(() -> acceptor.serve(door, this::answer));
+            sockets.put(port, serverSocket);
+            tasks.executeHeavy(() -> acceptor.serve(serverSocket, this::answer));
         } catch (IOException e) {
             // No socket is available, so nothing listens on this port.
         }
@@ -81,9 +81,9 @@ final class DialBackListener implements AutoCloseable {
 
     @Override
     public void close() {
-        for (ServerSocket door : sockets.values()) {
+        for (ServerSocket serverSocket : sockets.values()) {
             try {
-                door.close();
+                serverSocket.close();
             } catch (IOException e) {
                 throw new java.io.UncheckedIOException(e);
             }

@@ -33,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
         })
 final class DivergedCommand implements Runnable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Duration AGAIN = Duration.ofMillis(200);
 
     private static final TextTable CHANGES = new TextTable(
@@ -67,7 +67,7 @@ final class DivergedCommand implements Runnable {
                 return directory.lock();
             } catch (ProblemException e) {
                 boolean runs = e.problem() instanceof Problem.Conflict;
-                if (!runs || clock.since(since).compareTo(PATIENCE) > 0) {
+                if (!runs || clock.since(since).compareTo(TIMEOUT) > 0) {
                     throw e;
                 }
                 TaskRunner.pause(AGAIN);

@@ -53,10 +53,10 @@ class JoinCommand implements Runnable {
         JoinString parsed = JoinString.parse(string.equals("-") ? fromInput() : string);
         check(parsed);
         DataDirectory here = new DataDirectory(connection.dataDirectory());
-        Optional<WitnessSlot> seat = leaveCurrent ? Optional.empty() : WitnessSlot.beside(here, parsed);
-        DataDirectory directory = seat.map(WitnessSlot::directory).orElse(here);
-        seat.map(WitnessSlot::portBase).ifPresent(options::offerPorts);
-        if (!leaveCurrent && resumed(directory, parsed, seat.isPresent())) {
+        Optional<WitnessSlot> slot = leaveCurrent ? Optional.empty() : WitnessSlot.beside(here, parsed);
+        DataDirectory directory = slot.map(WitnessSlot::directory).orElse(here);
+        slot.map(WitnessSlot::portBase).ifPresent(options::offerPorts);
+        if (!leaveCurrent && resumed(directory, parsed, slot.isPresent())) {
             return;
         }
         List<String> known = leaveCurrent ? List.of() : occupied(directory);
@@ -76,7 +76,7 @@ class JoinCommand implements Runnable {
         }
         NodeFile node = joined(joiner, parsed, directory, plan);
         connection.output().note("Joined cluster '%s' as '%s'.".formatted(node.clusterName(), node.name()));
-        if (seat.isPresent()) {
+        if (slot.isPresent()) {
             awaitExtraWitness(here, directory);
         } else {
             run(directory, node);

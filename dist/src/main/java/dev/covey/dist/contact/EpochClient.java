@@ -98,17 +98,17 @@ public final class EpochClient {
     }
 
     private static CompletableFuture<EpochReply> ask(
-            HttpClient client, MasterAddress masterAddress, int door, List<String> why) {
-        if (door >= masterAddress.endpoints().size()) {
+            HttpClient client, MasterAddress masterAddress, int index, List<String> why) {
+        if (index >= masterAddress.endpoints().size()) {
             return CompletableFuture.completedFuture(
                     new EpochReply.NoAnswer(masterAddress.id(), String.join("; ", why)));
         }
-        HostPort at = masterAddress.endpoints().get(door);
+        HostPort at = masterAddress.endpoints().get(index);
         return get(client, at)
                 .<EpochReply>thenApply(answer -> heard(masterAddress.id(), answer))
                 .exceptionallyCompose(failure -> {
                     why.add(at + ": " + reason(failure));
-                    return ask(client, masterAddress, door + 1, why);
+                    return ask(client, masterAddress, index + 1, why);
                 });
     }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param node its node id
  * @param quorum whether a majority confirms what it has
- * @param leader the node that it believes to lead; empty for none
+ * @param leader the leader that it knows of; empty for none
  * @param term that it is in
  * @param changedAt cluster time of the last change that it has
  * @param recoveries all that its cluster has seen, the last one last

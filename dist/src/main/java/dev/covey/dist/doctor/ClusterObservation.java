@@ -117,7 +117,7 @@ record ClusterObservation(LocalNodeState self, Map<String, MasterReply> replies,
     boolean mostKnowALeader() {
         return answers()
                         .filter(answer ->
-                                !answer.path("believedLeader").asString("").isEmpty())
+                                !answer.path("knownLeader").asString("").isEmpty())
                         .count()
                 > voters().size() / 2;
     }

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /** Queries all masters and probes their ports in parallel for the status commands. Single-use; not thread-safe. */
 final class ClusterObserver {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(9);
+    private static final Duration TIMEOUT = Duration.ofSeconds(9);
 
     private final DataDirectory directory;
     private final NodeFile file;
@@ -48,7 +48,7 @@ final class ClusterObserver {
      */
     static ClusterObservation observe(DataDirectory directory, NodeFile file, Clock clock, Duration timeout) {
         ClusterObservation seen = new ClusterObserver(directory, file, clock, timeout).observe();
-        return seen.isInconclusive() && timeout.compareTo(PATIENCE) < 0
+        return seen.isInconclusive() && timeout.compareTo(TIMEOUT) < 0
                 ? observe(directory, file, clock, timeout.multipliedBy(3))
                 : seen;
     }

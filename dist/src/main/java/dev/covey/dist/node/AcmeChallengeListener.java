@@ -36,7 +36,7 @@ final class AcmeChallengeListener implements AutoCloseable {
     private final NodeContext context;
     private final StoreReader reader;
     private @Nullable EmbeddedHttpServer server;
-    private boolean troubled;
+    private boolean failing;
 
     AcmeChallengeListener(NodeContext context, StoreReader reader) {
         this.context = context;
@@ -63,9 +63,9 @@ final class AcmeChallengeListener implements AutoCloseable {
                     request -> answer(request, this::known),
                     context.clock(),
                     context.tasks());
-            troubled = false;
-        } else if (!troubled) {
-            troubled = true;
+            failing = false;
+        } else if (!failing) {
+            failing = true;
             LOG.error("Expected port 80 to be free for the ACME challenge, but it is in use or this"
                     + " user may not open it. Stop the program that uses it.");
         }

@@ -95,16 +95,16 @@ final class AgentCertificateAdapter implements AgentCertificates {
 
     /** Only masters also report the CA certificates, which are the same on all nodes. */
     private static HeldCertificates message(NodeIdentity identity, List<X509Certificate> console) {
-        List<X509Certificate> believed = identity.authorities().certificates();
+        List<X509Certificate> trusted = identity.authorities().certificates();
         List<byte[]> certificates = Stream.of(
                         List.of(identity.certificate()),
                         console,
-                        console.isEmpty() ? List.<X509Certificate>of() : believed)
+                        console.isEmpty() ? List.<X509Certificate>of() : trusted)
                 .flatMap(List::stream)
                 .map(X509Fingerprint::der)
                 .toList();
         return CertificateMessages.held(
-                certificates, believed.stream().map(X509Fingerprint::of).toList());
+                certificates, trusted.stream().map(X509Fingerprint::of).toList());
     }
 
     @Override

@@ -86,7 +86,7 @@ final class AgentComponent implements AutoCloseable {
         UsageJournal journal = stack.add(new UsageJournal(directory.resolve("journal")));
         ClusterTimeEstimate time = context.clusterTime();
         driver = new DriverFactory(context).vpn();
-        TrafficMeter meter = new TrafficMeter(driver, journal, metrics, vitals(), report);
+        TrafficMeter meter = new TrafficMeter(driver, journal, metrics, hostMetricsSource(), report);
         AgentCertificateAdapter certificates = new AgentCertificateAdapter(context, manager::shouldBeMaster);
         guests = stack.add(new GuestComponent(context, desired, report, time));
         leases = createLeases();
@@ -107,7 +107,7 @@ final class AgentComponent implements AutoCloseable {
                 time,
                 leases,
                 Optional.of(stack.add(new DriverFactory(context).prober(report))));
-        manager.onTrouble(now -> report.warnings("master", now));
+        manager.onWarnings(now -> report.warnings("master", now));
         MasterAddressBook book = new MasterAddressBook(storage, certificates, Optional.of(own()));
         connector = new MasterConnector(
                 links, book, dependencies, (code, why) -> end.accept(new Problem.Forbidden(code, why)));
@@ -155,7 +155,7 @@ final class AgentComponent implements AutoCloseable {
                 master(),
                 connector.status().why(),
                 connector.duplicate().orElse(""),
-                manager.store().flatMap(EtcdStore::trouble).orElse(""),
+                manager.store().flatMap(EtcdStore::failure).orElse(""),
                 host.alerts());
     }
 
@@ -185,7 +185,7 @@ final class AgentComponent implements AutoCloseable {
                 context.ids().id(),
                 LocalAddresses::list,
                 () -> metrics.metrics().toBuilder()
-                        .addAllLinks(links.sights())
+                        .addAllLinks(links.linkReports())
                         .addAllInstances(guests.loads())
                         .addAllMembers(proxy.loads())
                         .build(),
@@ -197,12 +197,12 @@ final class AgentComponent implements AutoCloseable {
         return new HaproxyDriver(directory.resolve("balancers"), System.getenv(), context.clock());
     }
 
-    private HostMetricsReader vitals() {
+    private HostMetricsReader hostMetricsSource() {
         return new HostMetricsReader(Path.of("/proc"), context.directory().root());
     }
 
     private Capacity capacity() throws IOException {
-        HostMetrics hostMetrics = vitals().read(context.clock().nanos());
+        HostMetrics hostMetrics = hostMetricsSource().read(context.clock().nanos());
         return Capacity.newBuilder()
                 .setCpuMillis(Runtime.getRuntime().availableProcessors() * 1000)
                 .setMemoryBytes(hostMetrics.memoryTotalBytes())

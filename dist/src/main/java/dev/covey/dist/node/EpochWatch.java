@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  */
 final class EpochWatch implements Runnable {
 
-    private static final Duration LOOK = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
     private final NodeContext context;
     private final EtcdStore store;
@@ -36,7 +36,7 @@ final class EpochWatch implements Runnable {
 
     /** Checks now and then periodically until the node stops. */
     static void start(NodeContext context, EtcdStore store, Consumer<Problem> end) {
-        context.tasks().every(LOOK, new EpochWatch(context, store, end));
+        context.tasks().every(POLL_INTERVAL, new EpochWatch(context, store, end));
     }
 
     /** The only voter needs nobody to accept writes, so it asks its learners before it serves. */

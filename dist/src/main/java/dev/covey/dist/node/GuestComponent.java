@@ -158,7 +158,7 @@ final class GuestComponent implements AutoCloseable {
         BootSequence boot = new BootSequence();
         for (InstanceEngine engine : List.of(engines.docker(), engines.qemu())) {
             boolean containers = engine.workload() == InstanceEngine.Workload.CONTAINERS;
-            var ports = new InstanceReconciler.Ports(
+            var dependencies = new InstanceReconciler.Dependencies(
                     engine,
                     context.images()
                             .fetcher(containers ? NodeImageStore.User.CONTAINERS : NodeImageStore.User.MACHINES),
@@ -173,7 +173,7 @@ final class GuestComponent implements AutoCloseable {
                     boot,
                     context.tasks()::executeHeavy);
             String name = containers ? "instances" : "machines";
-            reconcilers.add(loop(name, new InstanceReconciler(desired, ports, report, memory(name))));
+            reconcilers.add(loop(name, new InstanceReconciler(desired, dependencies, report, memory(name))));
         }
         VolumeReconciler volumes = new VolumeReconciler(
                 desired,
@@ -214,7 +214,7 @@ final class GuestComponent implements AutoCloseable {
     private Capacity capacity(Capacity machine, SingletonLeases leases) {
         Capacity.Builder all = machine.toBuilder()
                 .setContainers(engines.docker().isAvailable())
-                .setLeash(leases.watchdog().isAvailable());
+                .setWatchdog(leases.watchdog().isAvailable());
         engines.qemu().capacity().ifPresent(all::setMachines);
         return all.build();
     }

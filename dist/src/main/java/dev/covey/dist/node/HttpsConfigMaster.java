@@ -75,7 +75,7 @@ final class HttpsConfigMaster implements ConfigMaster, AutoCloseable {
                 return reply.get();
             }
             TaskRunner.pause(RETRY_PAUSE);
-        } while (context.clock().since(started).compareTo(call.patience()) < 0
+        } while (context.clock().since(started).compareTo(call.timeout()) < 0
                 && !Thread.currentThread().isInterrupted());
         unreachable = true;
         throw new ProblemException(
@@ -130,7 +130,7 @@ final class HttpsConfigMaster implements ConfigMaster, AutoCloseable {
         }
 
         /** A master that still holds this node's session has quorum, and is only slow. */
-        Duration patience() {
+        Duration timeout() {
             boolean slow = !unreachable && !sessionMaster.get().isEmpty();
             return mayBeApplied || slow ? TRANSFER_TIMEOUT : RETRY_FOR;
         }

@@ -21,7 +21,7 @@ import java.util.Optional;
 /** The first rows of a new cluster: itself, its first node, its first administrator. */
 final class InitialRows {
 
-    private static final int WHOLE = 1000;
+    private static final int DEFAULT_COEFFICIENT_MILLI = 1000;
 
     private InitialRows() {}
 
@@ -55,6 +55,6 @@ final class InitialRows {
                 node.ports(),
                 keyPin,
                 NodeSpec.Availability.ACTIVE,
-                WHOLE);
+                DEFAULT_COEFFICIENT_MILLI);
     }
 }

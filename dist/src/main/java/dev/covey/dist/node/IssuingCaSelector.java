@@ -25,7 +25,7 @@ final class IssuingCaSelector {
     private volatile Known known = new Known(0, Optional.empty(), Optional.empty());
 
     /** One decoded revision of the trust row, cached because every handshake needs it. */
-    private record Known(long revision, Optional<TrustBundle> believed, Optional<TrustBundle> everBelieved) {}
+    private record Known(long revision, Optional<TrustBundle> trusted, Optional<TrustBundle> everTrusted) {}
 
     IssuingCaSelector(NodeKeyStore keyStore, Store store, StoreSealer seals) {
         this.keyStore = keyStore;
@@ -42,13 +42,13 @@ final class IssuingCaSelector {
     /** Returns the trusted CAs, the issuing one first. */
     TrustBundle authorities() {
         refresh();
-        return known.believed().orElseGet(keyStore::authorities);
+        return known.trusted().orElseGet(keyStore::authorities);
     }
 
     /** Returns current and former CAs, for agents: the dispatcher verifies their pinned keys. */
     TrustBundle everTrusted() {
         refresh();
-        return known.everBelieved().orElseGet(keyStore::authorities);
+        return known.everTrusted().orElseGet(keyStore::authorities);
     }
 
     /** Applies changes to the trust row; cheap if there are none. */

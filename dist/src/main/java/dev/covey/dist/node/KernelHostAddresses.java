@@ -23,7 +23,7 @@ import java.util.Optional;
  */
 record KernelHostAddresses(String listen) implements HostAddresses {
 
-    private static final int WHOLE = 32;
+    private static final int ADDRESS_BITS = 32;
 
     @Override
     public void check(VirtualIp ip) {
@@ -49,7 +49,7 @@ record KernelHostAddresses(String listen) implements HostAddresses {
 
     @Override
     public void hold(VirtualIp ip, Duration lifetime) {
-        run(ip, () -> lent(ip).assign(lifetime));
+        run(ip, () -> leasedAddress(ip).assign(lifetime));
     }
 
     @Override
@@ -64,10 +64,10 @@ record KernelHostAddresses(String listen) implements HostAddresses {
 
     @Override
     public void release(VirtualIp ip) {
-        run(ip, () -> lent(ip).release());
+        run(ip, () -> leasedAddress(ip).release());
     }
 
-    private static LeasedAddress lent(VirtualIp ip) throws IOException {
+    private static LeasedAddress leasedAddress(VirtualIp ip) throws IOException {
         return new LeasedAddress(address(ip), findInterface(ip).getIndex());
     }
 
@@ -91,8 +91,8 @@ record KernelHostAddresses(String listen) implements HostAddresses {
         int prefix = own.getNetworkPrefixLength();
         return own.getAddress() instanceof Inet4Address
                 && prefix > 0
-                && prefix < WHOLE
-                && (number(own.getAddress()) ^ number(address)) >>> (WHOLE - prefix) == 0;
+                && prefix < ADDRESS_BITS
+                && (number(own.getAddress()) ^ number(address)) >>> (ADDRESS_BITS - prefix) == 0;
     }
 
     /** Whether it is the network or broadcast address. A /31 has neither (RFC 3021). */

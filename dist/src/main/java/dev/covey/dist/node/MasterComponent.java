@@ -100,12 +100,12 @@ final class MasterComponent implements MemberComponent {
     private static final Duration PACK_AFTER = Duration.ofSeconds(30);
 
     /** Short, because a suspend or a clock change can expire the certificate suddenly. */
-    private static final Duration RENEWAL_LOOK = Duration.ofMinutes(1);
+    private static final Duration RENEWAL_CHECK_INTERVAL = Duration.ofMinutes(1);
 
     /** Short, so that a new name or address is in the certificate before clients use it. */
-    private static final Duration NAMES_LOOK = Duration.ofSeconds(2);
+    private static final Duration NAMES_CHECK_INTERVAL = Duration.ofSeconds(2);
 
-    private static final Duration IMAGES_LOOK = Duration.ofSeconds(5);
+    private static final Duration IMAGES_CHECK_INTERVAL = Duration.ofSeconds(5);
 
     private final NodeContext context;
     private final MasterLinks links;
@@ -116,7 +116,7 @@ final class MasterComponent implements MemberComponent {
     private final ClusterTime time;
     private final ConsoleCertificate certificate;
     private final ReloadableCredentials server;
-    private final Optional<ReloadingTlsCertificate> bought;
+    private final Optional<ReloadingTlsCertificate> provided;
     private final IssuedCertificate issued;
     private final AcmeChallengeListener answers;
     private final ControlPlane control;
@@ -153,7 +153,7 @@ final class MasterComponent implements MemberComponent {
         keys.chosen().refresh();
         certificate = new ConsoleCertificate(context, store, time::now);
         server = certificate.shown();
-        bought = ReloadingTlsCertificate.of(node, server);
+        provided = ReloadingTlsCertificate.of(node, server);
         issued = new IssuedCertificate(store, keys, server);
         StoreReader reader = new StoreReader(store, cache, context.clock());
         answers = stack.add(new AcmeChallengeListener(context, reader));
@@ -168,7 +168,7 @@ final class MasterComponent implements MemberComponent {
         new StoreInitializer(context, store).initializeOnce();
         String token = new BearerTokens(context.ids()::secret).api();
         broker = requestBroker(store);
-        control = stack.add(new ControlPlane(seat(token), StepScheduler.threads(context.clock())));
+        control = stack.add(new ControlPlane(masterContext(token), StepScheduler.threads(context.clock())));
         control.start();
         var at = new InetSocketAddress(node.listen(), node.ports().agents());
         agents = stack.add(new GrpcAgentServer(at, agentsTls(), control, broker, multipathServer(), context.clock()));
@@ -176,29 +176,29 @@ final class MasterComponent implements MemberComponent {
         new LocalAccess(context).write(token);
         Optional<Path> socket = Optional.of(context.directory().apiSocket());
         api = stack.add(new MasterApi(apiPorts(token), listen(), socket));
-        context.tasks().every(RENEWAL_LOOK, keyStore::renewOwn);
+        context.tasks().every(RENEWAL_CHECK_INTERVAL, keyStore::renewOwn);
         context.tasks().every(RivalWatch.INTERVAL, new RivalWatch(context, store, time::now));
         context.tasks().every(ClusterTimeKeeper.INTERVAL, timeKeeper::step);
-        context.tasks().every(NAMES_LOOK, this::follow);
-        context.tasks().every(MembershipVerifier.LOOK, this::disconnectRemovedNodes);
-        context.tasks().every(NAMES_LOOK, zone::reconcile);
+        context.tasks().every(NAMES_CHECK_INTERVAL, this::follow);
+        context.tasks().every(MembershipVerifier.POLL_INTERVAL, this::disconnectRemovedNodes);
+        context.tasks().every(NAMES_CHECK_INTERVAL, zone::reconcile);
         context.tasks()
                 .every(
-                        NAMES_LOOK,
+                        NAMES_CHECK_INTERVAL,
                         new PendingAddressCommitter(
                                 new PendingAddresses(context.directory()),
                                 reader::fresh,
                                 new LocalApiClient(context, token)));
-        context.tasks().every(NAMES_LOOK, answers::reconcile);
-        context.tasks().every(IMAGES_LOOK, () -> reader.fresh().ifPresent(context.images()::follow));
+        context.tasks().every(NAMES_CHECK_INTERVAL, answers::reconcile);
+        context.tasks().every(IMAGES_CHECK_INTERVAL, () -> reader.fresh().ifPresent(context.images()::follow));
         if (!HostLiterals.isLoopback(node.links().getFirst().address())) {
             context.tasks().after(PACK_AFTER, provisioning::prepare);
         }
-        bought.ifPresent(each -> context.tasks().every(ReloadingTlsCertificate.LOOK, each::reloadIfChanged));
+        provided.ifPresent(each -> context.tasks().every(ReloadingTlsCertificate.POLL_INTERVAL, each::reloadIfChanged));
         follow();
     }
 
-    private MasterContext seat(String token) {
+    private MasterContext masterContext(String token) {
         EtcdStore store = component.store();
         LocalApiClient own = new LocalApiClient(context, token);
         var receiver = new ImageReceiver(
@@ -274,8 +274,8 @@ final class MasterComponent implements MemberComponent {
     }
 
     /** Only called once the API has started, so the control plane exists. */
-    private void offer(String node, NodeRequest errand, BooleanSupplier claim) {
-        control.offer(node, errand, claim);
+    private void offer(String node, NodeRequest request, BooleanSupplier claim) {
+        control.offer(node, request, claim);
     }
 
     private UpgradeJob upgradeJob() {
@@ -316,7 +316,7 @@ final class MasterComponent implements MemberComponent {
                 new ReloadingKeyManager(context.store().member()),
                 new MemberTrustManager(
                         keys.chosen()::everTrusted,
-                        component.members()::judgeAgent,
+                        component.members()::verifyAgent,
                         ExpectedPeer.any(),
                         TrustEvents.none(),
                         context.clock()));
@@ -396,7 +396,7 @@ final class MasterComponent implements MemberComponent {
 
     /** Returns the certificate for clients that do not request the cluster's internal one. */
     private ReloadableCredentials open() {
-        return bought.map(ReloadingTlsCertificate::shown).orElse(issued.shown());
+        return provided.map(ReloadingTlsCertificate::shown).orElse(issued.shown());
     }
 
     private String serverPin() {
@@ -407,7 +407,7 @@ final class MasterComponent implements MemberComponent {
     private void follow() {
         keys.chosen().refresh();
         if (certificate.renewIfNeeded()) {
-            bought.ifPresent(ReloadingTlsCertificate::reloadIfChanged);
+            provided.ifPresent(ReloadingTlsCertificate::reloadIfChanged);
         }
         issued.refresh();
         context.store()

@@ -48,7 +48,7 @@ import org.slf4j.LoggerFactory;
 final class MasterLinks implements MasterDialer, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MasterLinks.class);
-    private static final Duration LOOK = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final int LARGEST_LIST = 1 << 20;
 
     /**
@@ -64,7 +64,7 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
     private final NodeContext context;
     private final GrpcDialer dialer;
     private final String process;
-    private final Map<String, MultipathClient> carriers = new ConcurrentHashMap<>();
+    private final Map<String, MultipathClient> clients = new ConcurrentHashMap<>();
     private final LinkAddressSelector selector;
     private volatile List<Master> listed = List.of();
     private volatile Map<String, PendingAddresses.Change> pending = Map.of();
@@ -83,11 +83,11 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
                 context.clock()::nanos);
         this.process = context.ids().id();
         refreshMasters();
-        context.tasks().every(LOOK, this::refreshMasters);
+        context.tasks().every(POLL_INTERVAL, this::refreshMasters);
     }
 
     private void sendHeartbeats(String master, MultipathClient client) {
-        if (client.equals(carriers.get(master))) {
+        if (client.equals(clients.get(master))) {
             client.sendHeartbeats();
             context.tasks().after(pace.beat(), () -> sendHeartbeats(master, client));
         }
@@ -102,7 +102,7 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
                 listed.stream().filter(m -> MastersList.addresses(m).size() > 1).toList();
         several.forEach(this::follow);
         List<String> ids = several.stream().map(Master::getId).toList();
-        carriers.keySet().stream().filter(id -> !ids.contains(id)).toList().forEach(this::drop);
+        clients.keySet().stream().filter(id -> !ids.contains(id)).toList().forEach(this::drop);
     }
 
     /** Lets a member find masters that have moved, through its copy of the database. */
@@ -164,8 +164,8 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
 
     private void follow(Master master) {
         String id = master.getId();
-        boolean first = !carriers.containsKey(id);
-        MultipathClient client = carriers.computeIfAbsent(id, this::carrier);
+        boolean first = !clients.containsKey(id);
+        MultipathClient client = clients.computeIfAbsent(id, this::newClient);
         client.setAddresses(MastersList.addresses(master).stream()
                 .map(address -> route(id, address))
                 .toList());
@@ -174,7 +174,7 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
         }
     }
 
-    private MultipathClient carrier(String master) {
+    private MultipathClient newClient(String master) {
         return new MultipathClient(
                 master,
                 new MultipathClient.Dependencies(
@@ -183,7 +183,7 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
 
     private void drop(String master) {
 
-        Optional.ofNullable(carriers.remove(master)).ifPresent(MultipathClient::close);
+        Optional.ofNullable(clients.remove(master)).ifPresent(MultipathClient::close);
     }
 
     private static Optional<HostPort> at(MultipathClient client, ForwardedService service) {
@@ -222,7 +222,7 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
 
     /** Returns the local port that forwards to a service of a master with several links. */
     Optional<HostPort> proxy(String master, ForwardedService service) {
-        return Optional.ofNullable(carriers.get(master)).flatMap(client -> at(client, service));
+        return Optional.ofNullable(clients.get(master)).flatMap(client -> at(client, service));
     }
 
     @Override
@@ -243,9 +243,9 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
     }
 
     /** Returns the health of the monitored links. */
-    List<LinkReport> sights() {
-        return carriers.entrySet().stream()
-                .flatMap(each -> each.getValue().linkHealth().stream().map(health -> sight(each.getKey(), health)))
+    List<LinkReport> linkReports() {
+        return clients.entrySet().stream()
+                .flatMap(each -> each.getValue().linkHealth().stream().map(health -> linkReport(each.getKey(), health)))
                 .toList();
     }
 
@@ -258,12 +258,12 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
                 .orElse(host);
     }
 
-    private LinkReport sight(String master, LinkHealth health) {
+    private LinkReport linkReport(String master, LinkHealth health) {
         return LinkReport.newBuilder()
                 .setMaster(master)
                 .setAddress(advertised(master, health.address().host()))
-                .setAnswers(health.healthy())
-                .setCarries(health.active())
+                .setReachable(health.healthy())
+                .setInUse(health.active())
                 .setRoundTripMicros(health.roundTrip().toNanos() / 1_000)
                 .setLate(health.late())
                 .build();
@@ -271,7 +271,7 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
 
     @Override
     public void close() {
-        List.copyOf(carriers.keySet()).forEach(this::drop);
+        List.copyOf(clients.keySet()).forEach(this::drop);
         dialer.close();
     }
 }

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 final class MembershipVerifier implements MemberPolicy {
 
     /** How often connections of removed nodes are closed. */
-    static final Duration LOOK = Duration.ofSeconds(1);
+    static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final Supplier<StoreView> view;
     private final Predicate<String> vouchedFor;
@@ -86,7 +86,7 @@ final class MembershipVerifier implements MemberPolicy {
      * Verifies a peer on the agent port, rejecting only a wrong key. Removed and unknown nodes pass the handshake so
      * that the dispatcher can tell them why they are refused.
      */
-    Verdict judgeAgent(PeerIdentity peer) {
+    Verdict verifyAgent(PeerIdentity peer) {
         return node(peer.name().id()).isPresent() && !pins(peer) ? evaluate(peer) : MemberPolicy.allowed();
     }
 }

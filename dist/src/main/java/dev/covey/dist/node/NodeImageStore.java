@@ -144,7 +144,7 @@ final class NodeImageStore {
         keep(User.MASTER, all.stream().map(ImageSpec::digest).collect(Collectors.toSet()));
         for (ImageSpec image : all) {
             try {
-                if (image.whole()) {
+                if (image.complete()) {
                     Optional<Path> _ = get(image.digest(), image.bytes());
                 }
             } catch (InstanceException e) {

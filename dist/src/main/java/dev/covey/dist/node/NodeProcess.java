@@ -33,7 +33,7 @@ final class NodeProcess implements RunningNode {
     private static final Duration RUNNING_POLL = Duration.ofMillis(500);
 
     /** How often a starting node logs why it is not ready. */
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     /** How long a deleted cluster's masters stay up, so that linked clusters and late nodes notice. */
     private static final Duration DELETION_LINGER = Duration.ofSeconds(20);
@@ -93,13 +93,13 @@ final class NodeProcess implements RunningNode {
         long asked = context.clock().nanos();
         boolean told = false;
         while (end.getCount() > 0 && !retired.get()) {
-            look();
+            poll();
             if (!told && ready()) {
                 told = true;
                 SecretFile.write(
                         context.directory().ready(), ProcessHandle.current().pid() + "\n");
                 whenReady.run();
-            } else if (!told && context.clock().since(asked).compareTo(PATIENCE) > 0) {
+            } else if (!told && context.clock().since(asked).compareTo(TIMEOUT) > 0) {
                 asked = context.clock().nanos();
                 LOG.warn("not ready yet, still trying: {}", missing());
             }
@@ -133,7 +133,7 @@ final class NodeProcess implements RunningNode {
         return isLed()
                 ? agent.notReadyReason()
                 : manager.store()
-                        .flatMap(EtcdStore::trouble)
+                        .flatMap(EtcdStore::failure)
                         .orElse("no master leads: is a majority of the masters running?");
     }
 
@@ -143,7 +143,7 @@ final class NodeProcess implements RunningNode {
         context.tasks().after(DELETION_LINGER, () -> retired.set(true));
     }
 
-    private void look() {
+    private void poll() {
         manager.reconcile();
         if (!lingering) {
             manager.store()

@@ -43,7 +43,7 @@ final class NodeRoleManager implements AutoCloseable {
     private final Consumer<Problem> end;
 
     private volatile AssignedRole role = AssignedRole.UNKNOWN;
-    private volatile Consumer<List<String>> trouble = _ -> {};
+    private volatile Consumer<List<String>> warningListener = _ -> {};
     private NodeContext context;
     private Optional<AgentComponent> agent = Optional.empty();
     private Optional<String> damage = Optional.empty();
@@ -81,8 +81,8 @@ final class NodeRoleManager implements AutoCloseable {
     }
 
     /** Sets the listener for warnings, such as why this node cannot become a master. */
-    void onTrouble(Consumer<List<String>> told) {
-        trouble = told;
+    void onWarnings(Consumer<List<String>> told) {
+        warningListener = told;
     }
 
     /** Records the role that the active master assigned to this node. */
@@ -115,7 +115,7 @@ final class NodeRoleManager implements AutoCloseable {
         Optional<String> now = store().flatMap(EtcdStore::damage);
         if (!now.equals(damage)) {
             damage = now;
-            trouble.accept(now.map(why -> "Its copy of the database is unusable: " + why).stream()
+            warningListener.accept(now.map(why -> "Its copy of the database is unusable: " + why).stream()
                     .toList());
         }
     }
@@ -140,10 +140,10 @@ final class NodeRoleManager implements AutoCloseable {
             WorkerHttpsPort.deleteCopies(context);
             become(before.with(roles));
             start();
-            trouble.accept(List.of());
+            warningListener.accept(List.of());
         } catch (ProblemException e) {
             LOG.error("this node cannot become a master: {}", e.problem().message());
-            trouble.accept(List.of("It cannot become a master. " + e.problem().message()));
+            warningListener.accept(List.of("It cannot become a master. " + e.problem().message()));
             notBefore = context.clock().nanos() + AGAIN.toNanos();
             become(before);
             openWorkerPort();

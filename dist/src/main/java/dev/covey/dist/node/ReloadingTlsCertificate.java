@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class ReloadingTlsCertificate {
 
     /** How often the files are checked for changes. */
-    static final Duration LOOK = Duration.ofSeconds(5);
+    static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(ReloadingTlsCertificate.class);
 

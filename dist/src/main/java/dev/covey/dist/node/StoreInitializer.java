@@ -13,8 +13,8 @@ import java.time.Duration;
 /** Writes the initial rows into a new cluster's database, once. Blocking. */
 final class StoreInitializer {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final int MAX_PASSWORD = 1024;
 
     private final NodeContext context;
@@ -35,17 +35,17 @@ final class StoreInitializer {
         }
         long since = context.clock().nanos();
         while (!founded()) {
-            if (context.clock().since(since).compareTo(PATIENCE) > 0) {
+            if (context.clock().since(since).compareTo(TIMEOUT) > 0) {
                 throw new ProblemException(new Problem.Failed(
                         "founding",
                         "Expected the database to accept its initial rows within %d s, but it"
-                                        .formatted(PATIENCE.toSeconds())
+                                        .formatted(TIMEOUT.toSeconds())
                                 + " does not. Is the disk slow or full?"));
             }
             if (store.leadership().leadershipState().isActive()) {
                 found();
             }
-            TaskRunner.pause(LOOK_AGAIN);
+            TaskRunner.pause(POLL_INTERVAL);
         }
         context.directory().write(context.node().with(context.node().roles()));
     }

@@ -43,7 +43,7 @@ final class WorkerCertificates {
     private final Path file;
     private final WorkerAcmeCertificate acme;
     private final ReloadableCredentials issued;
-    private final Optional<ReloadingTlsCertificate> bought;
+    private final Optional<ReloadingTlsCertificate> provided;
     private long dueAt;
 
     WorkerCertificates(NodeContext context, MasterChannel masters) {
@@ -54,7 +54,7 @@ final class WorkerCertificates {
         this.issued = new ReloadableCredentials(context.store().member().current());
         this.dueAt = context.clock().nanos();
         load();
-        this.bought = ReloadingTlsCertificate.of(context.node(), issued);
+        this.provided = ReloadingTlsCertificate.of(context.node(), issued);
     }
 
     /**
@@ -83,12 +83,12 @@ final class WorkerCertificates {
 
     /** The credentials for clients that do not ask for the cluster's own. */
     ReloadableCredentials shown() {
-        return bought.map(ReloadingTlsCertificate::shown).orElse(issued);
+        return provided.map(ReloadingTlsCertificate::shown).orElse(issued);
     }
 
     /** Renews what is due, and reports what an operator must fix. Call it every few seconds. */
     void refresh(Consumer<List<String>> warnings) {
-        bought.ifPresent(ReloadingTlsCertificate::reloadIfChanged);
+        provided.ifPresent(ReloadingTlsCertificate::reloadIfChanged);
         if (context.clock().nanos() - dueAt >= 0) {
             CertificateRequest request = CertificateRequest.of(context.store().serverKey());
             masters.call(RelayProtocol.CERTIFICATE, request, CertificateReply.class)

@@ -51,7 +51,7 @@ final class WorkerHttpsPort implements AutoCloseable {
             listen(LOOPBACK, tls, routes);
         }
         context.tasks().every(REVOCATION_CHECK, relay::dropInvalidCopies);
-        context.tasks().every(ReloadingTlsCertificate.LOOK, () -> certificates.refresh(this::warn));
+        context.tasks().every(ReloadingTlsCertificate.POLL_INTERVAL, () -> certificates.refresh(this::warn));
     }
 
     /** Deletes the saved subscriptions. A master does not check them, so it must not keep them. */

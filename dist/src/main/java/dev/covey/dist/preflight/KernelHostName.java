@@ -29,8 +29,8 @@ public final class KernelHostName {
 
     /** Returns the first label as a DNS label. An IP address is kept whole, as 10-0-0-5. */
     static String nodeName(String hostName) {
-        String whole = hostName.strip().toLowerCase(Locale.ROOT);
-        String label = HostLiterals.parse(whole).isPresent() ? whole : whole.split("\\.", 2)[0];
+        String fullName = hostName.strip().toLowerCase(Locale.ROOT);
+        String label = HostLiterals.parse(fullName).isPresent() ? fullName : fullName.split("\\.", 2)[0];
         String plain = label.replaceAll("[^a-z0-9]+", "-").replaceFirst("^-", "");
         String name = plain.substring(0, Math.min(plain.length(), MAX_LENGTH)).replaceFirst("-$", "");
         return UNSET.contains(name) ? FALLBACK : name;

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** Serves the join page on a machine without a cluster until an operator submits a join string. */
 public final class UnjoinedMachine {
 
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration MAX_FAREWELL = Duration.ofSeconds(5);
 
     /** Closing the port drops what is still being written. */
@@ -105,7 +105,7 @@ public final class UnjoinedMachine {
     }
 
     private boolean wait(JoinPageAttempt attempt, JoinPageServer port, CountDownLatch end) {
-        while (!opens(attempt.joined(), LOOK_AGAIN)) {
+        while (!opens(attempt.joined(), POLL_INTERVAL)) {
             if (end.getCount() == 0) {
                 return false;
             }

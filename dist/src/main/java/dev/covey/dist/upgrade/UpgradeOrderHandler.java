@@ -51,7 +51,7 @@ public final class UpgradeOrderHandler implements NodeRequestListener {
         tasks.execute(() -> {
             try (var master = answer.get()) {
                 master.send(NodeReply.newBuilder()
-                        .setErrand(request.getId())
+                        .setRequestId(request.getId())
                         .setUpgrade(handle(request.getUpgrade()))
                         .build());
             } catch (InterruptedException e) {

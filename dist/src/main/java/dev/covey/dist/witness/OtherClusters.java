@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class OtherClusters implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(OtherClusters.class);
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration AGAIN = Duration.ofMinutes(1);
 
     private final DataDirectory first;
@@ -43,7 +43,7 @@ public final class OtherClusters implements AutoCloseable {
     /** Starts the witnesses stored beside the primary node's data directory. */
     public static OtherClusters start(DataDirectory first, Path home) {
         OtherClusters others = new OtherClusters(first, home);
-        var _ = others.tasks.every(LOOK, others::startNewWitnesses);
+        var _ = others.tasks.every(POLL_INTERVAL, others::startNewWitnesses);
         return others;
     }
 

@@ -75,7 +75,7 @@ final class CertificatesTest {
             nothingStaysOpen();
         }
 
-        /** It knows the old authority only, and the others believe that one no longer. */
+        /** It knows the old authority only, and the others no longer trust that one. */
         private void whoWasAwayComesBack(RunningProcess third) {
             third.signal("KILL");
             third.await(SHORT);

@@ -47,10 +47,10 @@ final class CloudTest {
             assertThat(covey.tried("instance snapshot " + anInstance(covey) + " app-v3"))
                     .contains("has an image 'app-v3' already");
             covey.run("cluster update shop --min 3 --max 3");
-            until("it has grown", () -> shop(covey).path("answering").asInt(0) == 3);
+            until("it has grown", () -> shop(covey).path("healthy").asInt(0) == 3);
             covey.run("cluster rollout shop --image app-bad --no-wait");
             until("it says what the cloud refuses", () -> shop(covey).toString().contains("No valid host was found"));
-            assertThat(shop(covey).path("answering").asInt(0)).isEqualTo(3);
+            assertThat(shop(covey).path("healthy").asInt(0)).isEqualTo(3);
 
             covey.run("cluster delete shop --yes");
             assertThat(covey.tried("cloud delete north --yes")).contains("still being removed");

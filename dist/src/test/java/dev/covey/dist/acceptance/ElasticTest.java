@@ -79,7 +79,7 @@ final class ElasticTest {
             aGuestLeavesTheWorkerWhereItsPortIsTaken();
             load();
             itIsReachedByTlsWhileItServes();
-            until("it has grown", () -> web().path("answering").asInt(0) > 2);
+            until("it has grown", () -> web().path("healthy").asInt(0) > 2);
             assertThat(web().path("decisions").path(0).path("why").asString("")).contains("busy, more than 70 %");
             assertThat(machines.covey(master, "cluster rollout web --image second"))
                     .contains("instances are updated");
@@ -87,7 +87,7 @@ final class ElasticTest {
             one.run("podman kill $(podman ps -q | head -n 1)");
             until(
                     "its instances are back",
-                    () -> web().path("answering").asInt(0) == web().path("size").asInt(1));
+                    () -> web().path("healthy").asInt(0) == web().path("size").asInt(1));
             assertThat(failures()).as("failed requests").isEmpty();
             machines.covey(master, "cluster delete web --yes");
             until(

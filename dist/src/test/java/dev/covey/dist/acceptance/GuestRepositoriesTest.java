@@ -66,7 +66,7 @@ final class GuestRepositoriesTest {
                 "the first scheduled backup and check have ended",
                 () -> Stream.of("(instance-backup) has ended", "(backup-verify) has ended")
                         .allMatch(lab.api("events").toString()::contains));
-        assertThat(lab.api("backup-repositories").at("/items/0/trouble").asString())
+        assertThat(lab.api("backup-repositories").at("/items/0/error").asString())
                 .isEmpty();
         lab.exec("box", "echo newer >/data/note");
         lab.covey("backup instance save box");

@@ -39,7 +39,7 @@ final class ImperfectServersTest {
     @ParameterizedTest
     @EnumSource
     void aClusterWorksUnderEachConditionAlone(HostCondition condition) {
-        // Masters that agree on a date are believed, so most of them keep the right time.
+        // Masters that agree on a date are trusted, so most of them keep the right time.
         HostCondition[] majority = condition == WRONG_CLOCK ? new HostCondition[0] : new HostCondition[] {condition};
         TestMachines.play(machines -> new Scenario(
                         machines,

@@ -102,8 +102,8 @@ final class LinksTest {
         }
 
         void allLinksAnswer() {
-            until("all use the best link", () -> of(0, "carries") == 3);
-            until("the other answers, too", () -> of(1, "answers") == 3);
+            until("all use the best link", () -> of(0, "inUse") == 3);
+            until("the other answers, too", () -> of(1, "reachable") == 3);
             System.out.println(machines.covey(one, "links"));
         }
 
@@ -120,13 +120,13 @@ final class LinksTest {
                 long term = term();
                 long sessions = sessions();
                 silence();
-                until("the other link carries", () -> of(1, "carries") == 3);
+                until("the other link carries", () -> of(1, "inUse") == 3);
                 machines.covey(one, "route create during-" + i);
                 if (term() == term && sessions() == sessions) {
                     return;
                 }
                 heal();
-                until("the best link carries again", () -> of(0, "carries") == 3);
+                until("the best link carries again", () -> of(0, "inUse") == 3);
             }
             throw new AssertionError("each time a link died a master was elected or a session ended");
         }
@@ -136,7 +136,7 @@ final class LinksTest {
         }
 
         void itComesBack() {
-            assertThat(of(0, "answers")).isZero();
+            assertThat(of(0, "reachable")).isZero();
             String down = "link0 is down, link1 is in use to reach 'one'";
             until("the link is reported", () -> machines.covey(one, "status").contains(down));
             String doctor = machines.tried(one, "doctor");
@@ -144,7 +144,7 @@ final class LinksTest {
             assertThat(doctor).containsOnlyOnce("link0 is down").doesNotContain("Allow TCP port");
             assertThat(machines.covey(one, "events --last 200")).contains(down);
             heal();
-            until("the best link carries again", () -> of(0, "carries") == 3);
+            until("the best link carries again", () -> of(0, "inUse") == 3);
             until("the warning ends", () -> !machines.covey(one, "status").contains("link0 is down"));
             assertThat(machines.covey(one, "events --last 200")).contains("link0 is up again");
         }
@@ -153,7 +153,7 @@ final class LinksTest {
             machines.covey(one, "node readdress one --link0 10.78.0.1");
             one.run("ip addr del 10.77.0.1/24 dev eth0");
             until("it is followed there", () -> machines.writes(one, "after"));
-            until("nobody watches a single link", () -> of(0, "answers") == 0);
+            until("nobody watches a single link", () -> of(0, "reachable") == 0);
             for (String master : List.of("one", "two", "three")) {
                 until(
                         master + " is heard",

@@ -29,32 +29,32 @@ final class MastersInBrowserTest {
         BrowserStory story = new BrowserStory("masters.spec.ts");
         TestMachines.program("smtpd", "COVEY_SMTPD");
         TestMachines.play(machines -> {
-            LabHost office = machines.host("office", 1);
+            LabHost headquarters = machines.host("office", 1);
             LabHost branch = machines.host("branch", 2);
             LabHost a = machines.host("a", 3);
             LabHost b = machines.host("b", 4);
             LabHost site = machines.host("site", 20);
-            RunningProcess first = machines.start(office, "node", "create office");
+            RunningProcess first = machines.start(headquarters, "node", "create office");
             machines.startSite(site, 443);
             for (LabHost server : List.of(a, b)) {
                 server.run("echo root:" + ROOT_PASSWORD + " | chpasswd");
                 machines.startSshd(server, "");
             }
-            String mailboxes = Stream.of(office, a, b)
+            String mailboxes = Stream.of(headquarters, a, b)
                     .map(host -> TestMailbox.on(host).orElseThrow().serve())
                     .collect(Collectors.joining(" "));
-            TestMachines.ready(office, first);
+            TestMachines.ready(headquarters, first);
             machines.start(
-                    branch, "node", "join --node-name branch " + machines.value(office, "join-info --role worker"));
+                    branch, "node", "join --node-name branch " + machines.value(headquarters, "join-info --role worker"));
             machines.covey(
-                    office, "mail set 127.0.0.1 --security none --from covey@example.org --to " + TestMailbox.ADDRESS);
-            logIn(machines, office, site);
+                    headquarters, "mail set 127.0.0.1 --security none --from covey@example.org --to " + TestMailbox.ADDRESS);
+            logIn(machines, headquarters, site);
 
             Map<String, String> told = Map.of(
-                    "COVEY_URL", origin(office),
+                    "COVEY_URL", origin(headquarters),
                     "COVEY_BRANCH_URL", origin(branch),
                     "COVEY_PASSWORD",
-                            office.run("cat /var/lib/covey/admin-password").strip(),
+                            headquarters.run("cat /var/lib/covey/admin-password").strip(),
                     "COVEY_SITE", SITE,
                     "COVEY_SERVER_A", a.address(),
                     "COVEY_SERVER_B", b.address(),
@@ -62,7 +62,7 @@ final class MastersInBrowserTest {
                     "COVEY_MAILBOXES", mailboxes);
             assertThat(story.run(machines, told)).as("exit code of Playwright").isZero();
 
-            theCommandLineFollows(machines, office, branch, site);
+            theCommandLineFollows(machines, headquarters, branch, site);
         });
     }
 
@@ -73,7 +73,7 @@ final class MastersInBrowserTest {
     }
 
     /** The saved login names office, which the browser has replaced with branch. */
-    private static void theCommandLineFollows(TestMachines machines, LabHost office, LabHost branch, LabHost laptop) {
+    private static void theCommandLineFollows(TestMachines machines, LabHost headquarters, LabHost branch, LabHost laptop) {
         String swap = run(machines, laptop, "master swap office -o json 2>/dev/null");
         String id = Json.readTree(Json.utf8(swap)).path("id").asString();
         assertThat(laptop.run("cat /root/config/covey/context.json")).contains("\"server\":\"" + origin(branch));
@@ -86,7 +86,7 @@ final class MastersInBrowserTest {
                 () -> branch.tried(BOUND, "curl -sk -m 5 https://127.0.0.1:8443/readyz")
                         .contains("worker"));
         assertThat(run(machines, laptop, "operation show " + id)).contains("Demote");
-        assertThat(laptop.run("cat /root/config/covey/context.json")).contains("\"server\":\"" + origin(office));
+        assertThat(laptop.run("cat /root/config/covey/context.json")).contains("\"server\":\"" + origin(headquarters));
     }
 
     /** Runs the command as a process, so that its login is the host's and not the test's. */

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@code covey up} on one machine: what it refuses, as a service, with a bought certificate. */
+/** {@code covey up} on one machine: what it refuses, as a service, with a provided certificate. */
 @Tag("acceptance")
 final class OneMachineTest {
 

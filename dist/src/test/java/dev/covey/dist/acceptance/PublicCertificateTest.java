@@ -66,7 +66,7 @@ final class PublicCertificateTest {
             assertThat(machines.tried(one, "cert acme " + SERVICE)).contains("Expected --agree");
             machines.covey(one, "cert acme --agree --email anna@example.org " + SERVICE);
             bothShow("Pebble", "one.example.org", "two.example.org");
-            assertThat(machines.covey(one, "cert list")).contains("bought");
+            assertThat(machines.covey(one, "cert list")).contains("provided");
 
             machines.covey(one, "node update two --public-address new.example.org");
             bothShow("Pebble", "one.example.org", "new.example.org");

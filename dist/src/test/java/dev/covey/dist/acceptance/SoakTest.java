@@ -142,7 +142,7 @@ final class SoakTest {
         }
 
         private boolean hasSize(int size) {
-            return cluster.web().path("answering").asInt() == size
+            return cluster.web().path("healthy").asInt() == size
                     && cluster.instances().size() == size;
         }
 

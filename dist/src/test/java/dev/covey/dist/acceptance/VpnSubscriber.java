@@ -58,9 +58,9 @@ final class VpnSubscriber {
     boolean downloads(long bytes) {
         String file = newFile();
         int exit = host.exitOf(Duration.ofMinutes(1), GET.formatted(30, file, webServer, String.valueOf(bytes)));
-        boolean whole = exit == 0 && intact(file, bytes);
+        boolean complete = exit == 0 && intact(file, bytes);
         host.run("rm -f " + file);
-        return whole;
+        return complete;
     }
 
     /** A download that takes its time. */

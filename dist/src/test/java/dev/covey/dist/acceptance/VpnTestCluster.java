@@ -25,7 +25,7 @@ final class VpnTestCluster {
     private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
 
     /** Ever more seldom: a look costs as much as a node that runs for a second. */
-    private static final PollInterval LOOKS = iterative(
+    private static final PollInterval POLL_INTERVALS = iterative(
             pause -> pause.compareTo(MAX_PAUSE) < 0 ? pause.multipliedBy(5).dividedBy(4) : pause,
             Duration.ofMillis(100));
 
@@ -83,7 +83,7 @@ final class VpnTestCluster {
         long began = System.nanoTime();
         Awaitility.await(what)
                 .atMost(SOON)
-                .pollInterval(LOOKS)
+                .pollInterval(POLL_INTERVALS)
                 .ignoreExceptions()
                 .until(condition);
         System.out.printf("%s: %d ms%n", what, (System.nanoTime() - began) / 1_000_000);

@@ -51,7 +51,7 @@ record CertifiedPeer(TlsCredentials shown, TrustBundle authorities) {
         return new CertifiedPeer(identity.credentials(), identity.authorities());
     }
 
-    /** Its side of mutual TLS; it believes whoever its cluster's authority vouches for. */
+    /** Its side of mutual TLS; it trusts whoever its cluster's authority vouches for. */
     SSLContext tls() {
         return TlsContexts.context(
                 new ReloadingKeyManager(new ReloadableCredentials(shown)),

@@ -19,11 +19,11 @@ import java.util.function.BooleanSupplier;
 final class ConnectionCuttingProxy implements AutoCloseable {
 
     private static final Duration HELD_UP = Duration.ofSeconds(2);
-    private static final Duration LOOK = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final int CHUNK = 16 * 1024;
 
     private final TaskRunner tasks = new TaskRunner("cutter");
-    private final ServerSocket door;
+    private final ServerSocket serverSocket;
     private final int port;
     private final int which;
     private final BooleanSupplier happened;
@@ -35,12 +35,12 @@ final class ConnectionCuttingProxy implements AutoCloseable {
         this.port = port;
         this.which = which;
         this.happened = happened;
-        this.door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        this.serverSocket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         tasks.execute(this::accept);
     }
 
     int port() {
-        return door.getLocalPort();
+        return serverSocket.getLocalPort();
     }
 
     /** Whether it has. */
@@ -50,8 +50,8 @@ final class ConnectionCuttingProxy implements AutoCloseable {
 
     private void accept() {
         try {
-            while (!door.isClosed()) {
-                Socket client = door.accept();
+            while (!serverSocket.isClosed()) {
+                Socket client = serverSocket.accept();
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), port);
                 boolean bad = connections.incrementAndGet() == which;
                 tasks.execute(() -> pass(client, server, false));
@@ -71,7 +71,7 @@ final class ConnectionCuttingProxy implements AutoCloseable {
                 cut.set(true);
                 end(client, server);
             }
-            TaskRunner.pause(LOOK);
+            TaskRunner.pause(POLL_INTERVAL);
         }
     }
 
@@ -105,7 +105,7 @@ final class ConnectionCuttingProxy implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        door.close();
+        serverSocket.close();
         tasks.close();
     }
 }

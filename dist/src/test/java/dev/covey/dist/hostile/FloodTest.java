@@ -19,7 +19,7 @@ final class FloodTest {
 
     private static final String CLUSTER = "/v1/clusters/self";
     private static final Duration FLOOD = Duration.ofSeconds(30);
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int DNS_PORT_OFFSET = 7;
     private static final long MORE_MEMORY_KB = 250_000;
 
@@ -45,7 +45,7 @@ final class FloodTest {
                     "%d hostile connections; %d rounds of work, slowest %d ms; %d -> %d MB at" + " most%n",
                     connections, rounds, slowestMillis, memory >> 10, master.figure("VmHWM") >> 10);
             assertThat(master.figure("VmHWM")).isLessThan(memory + MORE_MEMORY_KB);
-            await("connections are given back").atMost(PATIENCE).until(() -> master.descriptors() < descriptors + 60);
+            await("connections are given back").atMost(TIMEOUT).until(() -> master.descriptors() < descriptors + 60);
             assertThat(master.log()).doesNotContain("\tat ").hasSizeLessThan(50_000);
         }
     }
@@ -58,20 +58,20 @@ final class FloodTest {
         login = "{\"name\":\"olga\",%s}".formatted(find("\"password\":\"[^\"]+\"", admin));
         assertThat(api.post(CLUSTER + "/users", "{\"name\":\"anna\"}")).startsWith("HTTP/1.1 201");
         subscription = find("/sub/[\\w-]+", api.get(CLUSTER + "/users/anna/link"));
-        await().atMost(PATIENCE).ignoreExceptions().until(() -> answersDns(master));
+        await().atMost(TIMEOUT).ignoreExceptions().until(() -> answersDns(master));
     }
 
     private int workDuringFlood(LoopbackNode master, RootApiClient api) throws IOException {
         long end = System.nanoTime() + FLOOD.toNanos();
         try (FloodAttack flood = new FloodAttack(master, master.port(DNS_PORT_OFFSET))) {
-            await("the listeners are full").atMost(PATIENCE).until(() -> flood.connections() > 3500);
+            await("the listeners are full").atMost(TIMEOUT).until(() -> flood.connections() > 3500);
             String joinString = api.joinString(600);
             Path home = Files.createDirectory(directory.resolve("worker"));
             try (LoopbackNode worker = new LoopbackNode(home, "join", joinString, "--node-name", "worker")) {
                 assertThat(worker.commandLine()).contains("covey.jar").doesNotContain(joinString);
-                await().atMost(PATIENCE).until(() -> readyNodes(api) == 2);
+                await().atMost(TIMEOUT).until(() -> readyNodes(api) == 2);
                 // A failed assertion inside until() ends the test; it is not tried again.
-                await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).until(() -> {
+                await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(1)).until(() -> {
                     work(master, api);
                     return rounds >= 5 && System.nanoTime() - end > 0;
                 });

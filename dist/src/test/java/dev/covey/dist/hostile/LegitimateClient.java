@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 /** Somebody with ordinary questions, each over a connection of its own, while others misbehave. */
 final class LegitimateClient implements AutoCloseable {
 
-    private static final int PATIENCE_MILLIS = 20_000;
+    private static final int TIMEOUT_MILLIS = 20_000;
     private static final int PAUSE_MILLIS = 200;
 
     private final LoopbackNode node;
@@ -37,7 +37,7 @@ final class LegitimateClient implements AutoCloseable {
                 answer = RawConnections.talk(
                         RawConnections.tls(RawConnections.credulous(), node.port(3), "http/1.1"),
                         request,
-                        PATIENCE_MILLIS);
+                        TIMEOUT_MILLIS);
             } catch (IOException e) {
                 answer = e.toString();
             }

@@ -21,7 +21,7 @@ final class RawConnections {
 
     private RawConnections() {}
 
-    /** A TLS context that believes everybody and shows nothing. */
+    /** A TLS context that trusts everybody and shows nothing. */
     static SSLContext credulous() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
@@ -70,10 +70,10 @@ final class RawConnections {
     }
 
     /** Sends bytes and reads until the other side ends or has said nothing for a while. */
-    static String talk(Socket socket, byte[] bytes, int patienceMillis) {
+    static String talk(Socket socket, byte[] bytes, int timeoutMillis) {
         ByteArrayOutputStream answer = new ByteArrayOutputStream();
         try (socket) {
-            socket.setSoTimeout(patienceMillis);
+            socket.setSoTimeout(timeoutMillis);
             socket.getOutputStream().write(bytes);
             socket.getOutputStream().flush();
             byte[] chunk = new byte[8192];

@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 /** The API as root asks it, request by request over connections of their own. */
 final class RootApiClient {
 
-    private static final int PATIENCE_MILLIS = 20_000;
+    private static final int TIMEOUT_MILLIS = 20_000;
     private static final int WARM = 60;
     private static final Pattern TRACE =
             Pattern.compile("Exception|\tat |at dev\\.covey|at java\\.|tools\\.jackson|eclipse\\.jetty");
@@ -42,7 +42,7 @@ final class RootApiClient {
             String answer = RawConnections.talk(
                     RawConnections.tls(RawConnections.credulous(), node.port(3), "http/1.1"),
                     RawConnections.bytes(bytes),
-                    PATIENCE_MILLIS);
+                    TIMEOUT_MILLIS);
             assertThat(TRACE.matcher(answer).find()).as(answer).isFalse();
             return answer;
         } catch (IOException e) {

@@ -26,7 +26,7 @@ public final class LinkDelay {
     /** TUNSETIFF, IFF_TAP | IFF_NO_PI and {@code struct ifreq}: linux/if_tun.h, linux/if.h. */
     private static final long ATTACH = 0x400454ca;
 
-    private static final short WHOLE_FRAMES = 0x1002;
+    private static final short COMPLETE_FRAMES = 0x1002;
     private static final int REQUEST_BYTES = 40;
     private static final int FLAGS_AT = 16;
 
@@ -58,7 +58,7 @@ public final class LinkDelay {
             int file = (int) OPEN.invokeExact(arena.allocateFrom("/dev/net/tun"), O_RDWR);
             MemorySegment request = arena.allocate(REQUEST_BYTES, 8);
             request.copyFrom(MemorySegment.ofArray(device.getBytes(StandardCharsets.US_ASCII)));
-            request.set(ValueLayout.JAVA_SHORT, FLAGS_AT, WHOLE_FRAMES);
+            request.set(ValueLayout.JAVA_SHORT, FLAGS_AT, COMPLETE_FRAMES);
             if (file < 0 || (int) IOCTL.invokeExact(file, ATTACH, request) < 0) {
                 throw new IOException("Expected the device " + device + " to be free");
             }

@@ -51,8 +51,8 @@ final class PreviousVersionDataTest {
                 .containsExactly("Village");
         assertThat(resources.find(Type.CLUSTER, "other").spec()).isInstanceOf(LinkedClusterSpec.class);
         assertThat(resources.named(Type.OWN_CLUSTER, "other")).isEmpty();
-        assertThat(elastic(resources, "vpn").entrance().port()).isEmpty();
-        assertThat(elastic(resources, "low").entrance().port()).hasValue(1);
+        assertThat(elastic(resources, "vpn").listener().port()).isEmpty();
+        assertThat(elastic(resources, "low").listener().port()).hasValue(1);
         assertThat(elastic(resources, "low").bastion().orElseThrow().port()).hasValue(2222);
         assertThat(elastic(resources, "shop").bastion().orElseThrow().port()).isEmpty();
     }

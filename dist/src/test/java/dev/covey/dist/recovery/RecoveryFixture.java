@@ -73,7 +73,7 @@ final class RecoveryFixture {
                 new RecoveryPeer(name, name, List.of(), 0), new EpochReply.NoAnswer(name, "no answer"));
     }
 
-    static RecoveryPlan.Other answering(String name, ReplicaPosition position) {
+    static RecoveryPlan.Other reachable(String name, ReplicaPosition position) {
         return new RecoveryPlan.Other(
                 new RecoveryPeer(name, name, List.of(), 2),
                 new EpochReply.Answer(name, position, OptionalLong.of(300)));

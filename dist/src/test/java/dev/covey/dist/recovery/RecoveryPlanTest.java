@@ -28,8 +28,8 @@ class RecoveryPlanTest {
         return plan.refusal(acceptLoss).map(Problem::code).orElse("");
     }
 
-    private static Other answering(String name, long end) {
-        return RecoveryFixture.answering(name, RecoveryFixture.reach(name, 1, false, end));
+    private static Other reachable(String name, long end) {
+        return RecoveryFixture.reachable(name, RecoveryFixture.reach(name, 1, false, end));
     }
 
     @Test
@@ -40,7 +40,7 @@ class RecoveryPlanTest {
 
     @Test
     void itMayNotBeDoneWhereThereIsAQuorum() {
-        Other leads = RecoveryFixture.answering("m1", RecoveryFixture.reach("m1", 1, true, LESS));
+        Other leads = RecoveryFixture.reachable("m1", RecoveryFixture.reach("m1", 1, true, LESS));
         assertThat(code(plan(leads, RecoveryFixture.silent("m2")), true)).isEqualTo("quorum_present");
         LocalReplica confirmed =
                 LocalReplica.of(RecoveryFixture.reach("m3", 1, true, LESS), Set.of(), OptionalLong.empty());
@@ -51,7 +51,7 @@ class RecoveryPlanTest {
     @Test
     void theOnlyVoterRecoversAndLosesNothing() {
         RecoveryPlan plan = new RecoveryPlan(
-                RecoveryFixture.node(), RecoveryFixture.own(Set.of("m3")), List.of(answering("m1", LESS)));
+                RecoveryFixture.node(), RecoveryFixture.own(Set.of("m3")), List.of(reachable("m1", LESS)));
         assertThat(code(plan, false)).isEmpty();
         assertThat(plan.possibleLoss()).contains("lost: nothing");
     }
@@ -61,7 +61,7 @@ class RecoveryPlanTest {
         RecoveryPlan plan = new RecoveryPlan(
                 RecoveryFixture.node(),
                 RecoveryFixture.own(Set.of("m1")),
-                List.of(RecoveryFixture.silent("m1"), answering("m2", LESS)));
+                List.of(RecoveryFixture.silent("m1"), reachable("m2", LESS)));
         assertThat(code(plan, false)).isEmpty();
         assertThat(plan.possibleLoss()).contains("lost: the changes after revision 100");
     }
@@ -69,7 +69,7 @@ class RecoveryPlanTest {
     @Test
     void itIsDoneOnTheOneThatHasMost() {
         Other[] five = {
-            answering("m1", MORE),
+            reachable("m1", MORE),
             RecoveryFixture.silent("m2"),
             RecoveryFixture.silent("m4"),
             RecoveryFixture.silent("m5")
@@ -78,13 +78,13 @@ class RecoveryPlanTest {
         assertThat(plan(five).refusal(false).orElseThrow().message())
                 .contains("revision 100", "'m1' with 101", "--accept-loss");
         assertThat(code(plan(five), true)).isEmpty();
-        five[0] = answering("m1", LESS);
+        five[0] = reachable("m1", LESS);
         assertThat(code(plan(five), false)).isEmpty();
     }
 
     @Test
     void whoAnswersMayYetElectOneOfThem() {
-        RecoveryPlan plan = plan(answering("m1", LESS), RecoveryFixture.silent("m2"));
+        RecoveryPlan plan = plan(reachable("m1", LESS), RecoveryFixture.silent("m2"));
         assertThat(code(plan, false)).isEqualTo("quorum_possible");
         assertThat(code(plan, true)).isEmpty();
     }
@@ -92,14 +92,14 @@ class RecoveryPlanTest {
     @Test
     void nobodyGoesOnWithoutThoseWhoWentOnWithoutHim() {
         ReplicaPosition ahead = RecoveryFixture.reach("m2", 2, true, 5);
-        RecoveryPlan plan = plan(RecoveryFixture.answering("m2", ahead), RecoveryFixture.silent("m1"));
+        RecoveryPlan plan = plan(RecoveryFixture.reachable("m2", ahead), RecoveryFixture.silent("m1"));
         assertThat(code(plan, true)).isEqualTo("recovered_elsewhere");
         assertThat(plan.refusal(true).orElseThrow().message()).contains("'m2' is in epoch 2", "covey quorum diverged");
     }
 
     @Test
     void thePlanSaysWhatEachHasAndWhatBecomesOfIt() {
-        PlanText text = new PlanText(plan(answering("m1", LESS), RecoveryFixture.silent("m2")), RecoveryFixture.NOW);
+        PlanText text = new PlanText(plan(reachable("m1", LESS), RecoveryFixture.silent("m2")), RecoveryFixture.NOW);
         assertThat(String.join("\n", text.lines()))
                 .contains("NO QUORUM FOR", "goes on alone", "is left outside, with 2 inbounds")
                 .contains("no: no answer", "10 min ago", "5 min", "A new epoch begins", "m1, m2");

@@ -111,9 +111,9 @@ final class DnsListener implements AutoCloseable {
                 return;
             }
             byte[] bytes = answer.get();
-            ByteBuffer whole = ByteBuffer.allocate(2 + bytes.length);
-            whole.putShort((short) bytes.length).put(bytes);
-            connection.getOutputStream().write(whole.array());
+            ByteBuffer framed = ByteBuffer.allocate(2 + bytes.length);
+            framed.putShort((short) bytes.length).put(bytes);
+            connection.getOutputStream().write(framed.array());
         }
     }
 

@@ -34,7 +34,7 @@ public final class ZoneServer implements AutoCloseable {
     private final Clock clock;
     private final List<DnsListener> listeners = new ArrayList<>();
     private Optional<Binding> served = Optional.empty();
-    private String trouble = "";
+    private String lastError = "";
 
     /** A zone and the addresses it is served on. */
     private record Binding(DnsZone zone, Set<String> addresses) {}
@@ -59,14 +59,14 @@ public final class ZoneServer implements AutoCloseable {
                 open(wanted.get());
             }
             served = wanted;
-            trouble = "";
+            lastError = "";
         } catch (IOException e) {
             close();
             String now = String.valueOf(e.getMessage());
-            if (!now.equals(trouble)) {
+            if (!now.equals(lastError)) {
                 LOG.error("cannot serve DNS on {}: {}", wanted, now);
             }
-            trouble = now;
+            lastError = now;
         }
     }
 

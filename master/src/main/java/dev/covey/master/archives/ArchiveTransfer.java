@@ -131,7 +131,7 @@ public final class ArchiveTransfer implements AutoCloseable {
         for (long sent = position; sent < bytes; ) {
             byte[] chunk = upload.next(UPLOAD_TIMEOUT)
                     .orElseThrow(() -> new ProblemException(
-                            new Problem.Failed("errand_failed", "The upload stopped. Import the file" + " again.")));
+                            new Problem.Failed("node_request_failed", "The upload stopped. Import the file" + " again.")));
             sent += chunk.length;
             if (!sink.send(sent, MessageBytes.inputMessage(chunk))) {
                 return;
@@ -151,7 +151,7 @@ public final class ArchiveTransfer implements AutoCloseable {
         } catch (ProblemException e) {
             throw sourceFailure.isEmpty() || job.isSuspended()
                     ? e
-                    : new ProblemException(new Problem.Failed("errand_failed", sourceFailure));
+                    : new ProblemException(new Problem.Failed("node_request_failed", sourceFailure));
         }
     }
 

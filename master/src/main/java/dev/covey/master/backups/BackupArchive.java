@@ -29,7 +29,7 @@ import java.util.Arrays;
  * the keys.
  *
  * @param origin where it comes from
- * @param authorities that the cluster believes
+ * @param authorities that the cluster trusts
  * @param keys without which nothing sealed in the database can be read, and no node be let in
  * @param state of the database
  */

@@ -91,7 +91,7 @@ public final class BackupEndpoints {
                 access.map(each -> each.region()),
                 saved.lastGood(),
                 saved.next(),
-                found.trouble().isEmpty() ? saved.failure().orElse("") : found.trouble(),
+                found.error().isEmpty() ? saved.failure().orElse("") : found.error(),
                 items)));
     }
 
@@ -162,7 +162,7 @@ public final class BackupEndpoints {
             @OmittedIfEmpty Optional<String> region,
             @OmittedIfEmpty Optional<Instant> lastGoodAt,
             @OmittedIfEmpty Optional<Instant> nextAt,
-            String trouble,
+            String error,
             List<BackupFile> items) {}
 
     /** One stored backup. */

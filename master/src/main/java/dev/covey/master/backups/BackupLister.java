@@ -22,9 +22,9 @@ public record BackupLister(BackupTargetResolver places, StoreSealer seals) {
      * The result of a listing.
      *
      * @param files newest first
-     * @param trouble why the list may be incomplete; empty if it is complete
+     * @param error why the list may be incomplete; empty if it is complete
      */
-    public record Found(List<SavedFile> files, String trouble) {
+    public record Found(List<SavedFile> files, String error) {
         /** Copies the list. */
         public Found {
             files = List.copyOf(files);

@@ -23,7 +23,7 @@ import java.util.Optional;
  *
  * @param cluster id
  */
-public record ChangeBackups(String cluster, Settings wish, StoreSealer seals) implements Command {
+public record ChangeBackups(String cluster, Settings settings, StoreSealer seals) implements Command {
 
     private static final int DAILY = 24;
     private static final int WEEK = 7;
@@ -37,7 +37,7 @@ public record ChangeBackups(String cluster, Settings wish, StoreSealer seals) im
             Bucket bucket) {
         @Override
         public String toString() {
-            return "Wish[" + to.orElse("") + "]";
+            return "Settings[" + to.orElse("") + "]";
         }
     }
 
@@ -75,8 +75,8 @@ public record ChangeBackups(String cluster, Settings wish, StoreSealer seals) im
     }
 
     private BackupSchedule schedule(Optional<BackupSchedule> was, String row, Instant now) {
-        String to = wish.to().or(() -> was.map(BackupSchedule::to)).orElseThrow(() -> no("to"));
-        SealedSecret passphrase = wish.passphrase()
+        String to = settings.to().or(() -> was.map(BackupSchedule::to)).orElseThrow(() -> no("to"));
+        SealedSecret passphrase = settings.passphrase()
                 .map(text -> sealed(row, text))
                 .or(() -> was.map(BackupSchedule::passphrase))
                 .orElseThrow(() -> no("passphrase"));
@@ -86,8 +86,8 @@ public record ChangeBackups(String cluster, Settings wish, StoreSealer seals) im
         return new BackupSchedule(
                 was.map(BackupSchedule::since).orElse(now),
                 to,
-                wish.everyHours().or(() -> was.map(BackupSchedule::everyHours)).orElse(DAILY),
-                wish.keep().or(() -> was.map(BackupSchedule::keep)).orElse(WEEK),
+                settings.everyHours().or(() -> was.map(BackupSchedule::everyHours)).orElse(DAILY),
+                settings.keep().or(() -> was.map(BackupSchedule::keep)).orElse(WEEK),
                 passphrase,
                 access);
     }
@@ -98,7 +98,7 @@ public record ChangeBackups(String cluster, Settings wish, StoreSealer seals) im
     }
 
     private BucketAccess access(Optional<BucketAccess> was, String row) {
-        Bucket bucket = wish.bucket();
+        Bucket bucket = settings.bucket();
         String region = bucket.region().or(() -> was.map(BucketAccess::region)).orElse(BackupSchedule.DEFAULT_REGION);
         return new BucketAccess(
                 bucket.endpoint().or(() -> was.map(BucketAccess::endpoint)).orElse(BackupSchedule.endpoint(region)),

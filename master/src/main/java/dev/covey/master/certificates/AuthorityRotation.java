@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Rotates the cluster CA. All nodes believe both before the first gets a certificate from the new one, and all have one
+ * Rotates the cluster CA. All nodes trust both before the first gets a certificate from the new one, and all have one
  * before the old one is given up. How far it has come is in the row of {@link ClusterTrust}, from which the next active
  * master goes on.
  */
@@ -54,10 +54,10 @@ public final class AuthorityRotation implements OperationJob {
         ClusterTrust now = trust(context).orElseGet(factory::initialTrust);
         String from = context.spec().parameters().get(StartRotation.FROM);
         if (now.isSettled() && digest(now.issuing()).equals(from)) {
-            now = change(context, now.with(Optional.of(factory.after(now.issuing()))), "heir");
+            now = change(context, now.with(Optional.of(factory.after(now.issuing()))), "next CA");
         }
-        if (now.heir().isPresent()) {
-            introduce(context, now.heir().get());
+        if (now.successor().isPresent()) {
+            introduce(context, now.successor().get());
             now = change(context, now.succeeded(), "successor");
             dropJoinStrings(context);
         }
@@ -70,15 +70,15 @@ public final class AuthorityRotation implements OperationJob {
     }
 
     /** Waits until nodes trust the new CA. Cancelling at this stage rolls the rotation back. */
-    private void introduce(JobContext context, Anchor heir) throws InterruptedException {
+    private void introduce(JobContext context, Anchor successor) throws InterruptedException {
         try {
-            context.stage(CaRotationStage.BELIEVE.title());
-            until(context, "trust the new CA", held -> trusts(held, heir));
+            context.stage(CaRotationStage.TRUST.title());
+            until(context, "trust the new CA", held -> trusts(held, successor));
         } catch (ProblemException e) {
             if (dependencies.isCancelled(context)) {
                 ClusterTrust now = trust(context).orElseThrow();
                 dependencies.undo(
-                        context, new ChangeTrust(Optional.of(now), now.with(Optional.empty()), "no heir any more"));
+                        context, new ChangeTrust(Optional.of(now), now.with(Optional.empty()), "no next CA"));
             }
             throw e;
         }
@@ -94,7 +94,7 @@ public final class AuthorityRotation implements OperationJob {
         context.stage(CaRotationStage.FORGET.title());
         ClusterTrust settled = change(context, now.settled(), "settled");
         List<String> only = List.of(digest(settled.issuing()));
-        until(context, "stop trusting the old CA", held -> held.believed().equals(only));
+        until(context, "stop trusting the old CA", held -> held.trusted().equals(only));
         return settled;
     }
 
@@ -136,8 +136,8 @@ public final class AuthorityRotation implements OperationJob {
                 node -> done.test(ObservedCertificates.of(context.resources().view(), node.id())));
     }
 
-    private static boolean trusts(ObservedCertificates held, Anchor heir) {
-        return held.believed().contains(digest(heir));
+    private static boolean trusts(ObservedCertificates held, Anchor successor) {
+        return held.trusted().contains(digest(successor));
     }
 
     private static String digest(Anchor anchor) {

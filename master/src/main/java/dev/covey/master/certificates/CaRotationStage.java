@@ -3,7 +3,7 @@ package dev.covey.master.certificates;
 /** The stages of a CA rotation, in order. */
 enum CaRotationStage {
     MAKE("Create a new CA"),
-    BELIEVE("Trust both CAs on every node"),
+    TRUST("Trust both CAs on every node"),
     ISSUE("Reissue every node's certificate"),
     FORGET("Remove the old CA");
 

@@ -36,7 +36,7 @@ public enum CertificateValidity {
             case AUTHORITY -> MONTH.multipliedBy(3);
             // While a clock is wrong, it starts early, but still ends a month from now.
             case CONSOLE -> Duration.ofDays(5);
-            case NODE, BOUGHT -> MONTH;
+            case NODE, PROVIDED -> MONTH;
         };
         return item.expiresAt().minus(share.compareTo(most) < 0 ? share : most);
     }

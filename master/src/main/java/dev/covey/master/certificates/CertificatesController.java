@@ -99,7 +99,7 @@ public final class CertificatesController implements Controller {
                     case NODE ->
                         "node '%s' has not been renewed and expires at %s. See 'covey events'.".formatted(node, end);
                     case CONSOLE -> "the console on '%s' has not been renewed and expires at %s.".formatted(node, end);
-                    case BOUGHT ->
+                    case PROVIDED ->
                         "the console on '%s' (--tls-cert) expires at %s. Renew it and replace the files."
                                 .formatted(node, end);
                     case AUTHORITY ->

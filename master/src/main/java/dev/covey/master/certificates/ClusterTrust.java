@@ -19,12 +19,12 @@ import java.util.stream.Stream;
  * the first time: until then it is the one that the cluster was founded with.
  *
  * @param issuing the one that issues
- * @param heir the one that is to issue next, believed already
- * @param leaving the one that issued before, believed still
- * @param former certificates, base64 of DER, of those that are believed no longer, the last one first: nodes that were
+ * @param successor the one that is to issue next, trusted already
+ * @param leaving the one that issued before, trusted still
+ * @param former certificates, base64 of DER, of those that are trusted no longer, the last one first: nodes that were
  *     away are recognised by them and their pinned keys
  */
-public record ClusterTrust(Anchor issuing, Optional<Anchor> heir, Optional<Anchor> leaving, List<String> former) {
+public record ClusterTrust(Anchor issuing, Optional<Anchor> successor, Optional<Anchor> leaving, List<String> former) {
 
     /** The key of the row. */
     public static final String ROW = "a/authorities";
@@ -94,7 +94,7 @@ public record ClusterTrust(Anchor issuing, Optional<Anchor> heir, Optional<Ancho
 
     /** Returns whether no rotation is in progress. */
     public boolean isSettled() {
-        return heir.isEmpty() && leaving.isEmpty();
+        return successor.isEmpty() && leaving.isEmpty();
     }
 
     /** Returns a copy with this successor CA; empty for none. */
@@ -104,7 +104,7 @@ public record ClusterTrust(Anchor issuing, Optional<Anchor> heir, Optional<Ancho
 
     /** Returns a copy in which the successor issues and the old CA is still trusted. */
     public ClusterTrust succeeded() {
-        return new ClusterTrust(heir.orElseThrow(), Optional.empty(), Optional.of(issuing), former);
+        return new ClusterTrust(successor.orElseThrow(), Optional.empty(), Optional.of(issuing), former);
     }
 
     /** Returns a copy that trusts only the issuing CA. */
@@ -132,7 +132,7 @@ public record ClusterTrust(Anchor issuing, Optional<Anchor> heir, Optional<Ancho
     }
 
     private Stream<Anchor> trusted() {
-        return Stream.of(Optional.of(issuing), heir, leaving).flatMap(Optional::stream);
+        return Stream.of(Optional.of(issuing), successor, leaving).flatMap(Optional::stream);
     }
 
     private static String text(X509Certificate certificate) {

@@ -27,7 +27,7 @@ import org.shredzone.acme4j.toolbox.JoseUtils;
  */
 public record DomainCertificateJob(JobCommandRunner steps, StoreSealer seals, Clock clock) implements OperationJob {
 
-    private static final String LOOK = "Check DNS";
+    private static final String CHECK_STAGE = "Check DNS";
     private static final String PROVE = "Validate the domain";
     private static final String TAKE = "Store the certificate";
 
@@ -38,7 +38,7 @@ public record DomainCertificateJob(JobCommandRunner steps, StoreSealer seals, Cl
 
     @Override
     public List<String> stages() {
-        return List.of(LOOK, PROVE, TAKE);
+        return List.of(CHECK_STAGE, PROVE, TAKE);
     }
 
     @Override
@@ -48,7 +48,7 @@ public record DomainCertificateJob(JobCommandRunner steps, StoreSealer seals, Cl
 
     @Override
     public String run(JobContext context) throws InterruptedException {
-        context.stage(LOOK);
+        context.stage(CHECK_STAGE);
         String id = Objects.requireNonNull(context.spec().parameters().get(DomainOrderHistory.DOMAIN));
         Resource<DomainSpec, NoStatus> domain = context.resources().require(Type.DOMAIN, id);
         AcmeSettings settings = domain.spec().acme().orElseThrow();

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class NextKeys {
 
     private static final Logger LOG = LoggerFactory.getLogger(NextKeys.class);
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     /** etcd writes applied entries to its database file with a delay. */
     private static final Duration NOTED = Duration.ofSeconds(3);
@@ -74,19 +74,19 @@ public final class NextKeys {
         return waiting.computeIfAbsent(node, _ -> {
             CompletableFuture<Void> known = new CompletableFuture<>();
             long entry = quorum.view().committed();
-            tasks.execute(() -> look(node, entry, known));
+            tasks.execute(() -> poll(node, entry, known));
             return known;
         });
     }
 
-    private void look(String node, long entry, CompletableFuture<Void> known) {
+    private void poll(String node, long entry, CompletableFuture<Void> known) {
         if (allHave(entry, quorum.view())) {
             tasks.after(NOTED, () -> {
                 waiting.remove(node);
                 known.complete(null);
             });
         } else {
-            tasks.after(LOOK_AGAIN, () -> look(node, entry, known));
+            tasks.after(POLL_INTERVAL, () -> poll(node, entry, known));
         }
     }
 

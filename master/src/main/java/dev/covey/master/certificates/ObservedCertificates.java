@@ -20,9 +20,9 @@ import javax.security.auth.x500.X500Principal;
  *
  * @param name the node's name at the time
  * @param items the node's own certificate first
- * @param believed fingerprints of the CAs that the node trusts, the issuing one first
+ * @param trusted fingerprints of the CAs that the node trusts, the issuing one first
  */
-public record ObservedCertificates(String name, List<Item> items, List<String> believed) {
+public record ObservedCertificates(String name, List<Item> items, List<String> trusted) {
 
     /** The prefix of all these rows. */
     public static final String PREFIX = "o/certificate/";
@@ -37,7 +37,7 @@ public record ObservedCertificates(String name, List<Item> items, List<String> b
         /** Serves the console and API to clients that trust the cluster CA. */
         CONSOLE,
         /** Serves the console and API publicly; issued by an external CA. */
-        BOUGHT,
+        PROVIDED,
         /** The cluster CA. */
         AUTHORITY;
 
@@ -46,7 +46,7 @@ public record ObservedCertificates(String name, List<Item> items, List<String> b
                 case NODE -> NODE;
                 case SERVER -> CONSOLE;
                 case AUTHORITY -> AUTHORITY;
-                case RELAY, READER, CLIENT -> BOUGHT;
+                case RELAY, READER, CLIENT -> PROVIDED;
             };
         }
     }
@@ -70,7 +70,7 @@ public record ObservedCertificates(String name, List<Item> items, List<String> b
 
         /** Summarizes a certificate, correcting for the cluster CA's backdating. */
         public static Item of(X509Certificate certificate) {
-            Use use = PeerName.of(certificate).map(Use::of).orElse(Use.BOUGHT);
+            Use use = PeerName.of(certificate).map(Use::of).orElse(Use.PROVIDED);
             Instant from = certificate.getNotBefore().toInstant();
             return new Item(
                     use,
@@ -78,7 +78,7 @@ public record ObservedCertificates(String name, List<Item> items, List<String> b
                     name(certificate.getIssuerX500Principal()),
                     X509Fingerprint.of(certificate),
                     X509Fingerprint.ofKey(certificate.getPublicKey()),
-                    use == Use.BOUGHT ? from : from.plus(CertificateAuthority.BACK_DATING),
+                    use == Use.PROVIDED ? from : from.plus(CertificateAuthority.BACK_DATING),
                     certificate.getNotAfter().toInstant());
         }
     }
@@ -86,7 +86,7 @@ public record ObservedCertificates(String name, List<Item> items, List<String> b
     /** Copies the lists. */
     public ObservedCertificates {
         items = List.copyOf(items);
-        believed = List.copyOf(believed);
+        trusted = List.copyOf(trusted);
     }
 
     /** The key of a node's row. */

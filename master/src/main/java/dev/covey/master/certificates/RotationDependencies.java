@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 public record RotationDependencies(
         CommandRunner commands, QuorumMembership quorum, Clock clock, Consumer<Duration> pause) {
 
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration WITHIN = Duration.ofMinutes(3);
     private static final int MAX_NAMES = 5;
 
@@ -99,7 +99,7 @@ public record RotationDependencies(
             if (clock.since(since).compareTo(WITHIN) > 0) {
                 throw stuck(what, missing);
             }
-            pause.accept(LOOK_AGAIN);
+            pause.accept(POLL_INTERVAL);
         }
     }
 

@@ -90,12 +90,12 @@ public final class ClusterController implements Controller {
         List<String> known = cluster.status().map(ClusterStatus::warnings).orElse(List.of());
         warnings.addAll(links.warnings(nodes, health.metrics(), known, context.nanos()));
         // Operations change constantly, so read them without adding commit conditions.
-        Resources glance = new Resources(context.untrackedView());
-        warnings.addAll(ClusterWarnings.of(BackupHistory.of(glance), context.time()));
-        warnings.addAll(ClusterWarnings.of(PublicOrderHistory.of(glance)));
+        Resources untracked = new Resources(context.untrackedView());
+        warnings.addAll(ClusterWarnings.of(BackupHistory.of(untracked), context.time()));
+        warnings.addAll(ClusterWarnings.of(PublicOrderHistory.of(untracked)));
         warnings.addAll(CertificateWarnings.all(context.untrackedView()));
         RivalIncarnation.warning(context.untrackedView(), context.time()).ifPresent(warnings::add);
-        InboundProblems inbounds = new InboundProblems(glance.list(Type.INBOUND));
+        InboundProblems inbounds = new InboundProblems(untracked.list(Type.INBOUND));
         inbounds.warning().ifPresent(warnings::add);
         ClusterStatus now = fullDisk(nodes, context.untrackedView())
                 .map(why -> new ClusterStatus(State.DEGRADED, why, warnings))

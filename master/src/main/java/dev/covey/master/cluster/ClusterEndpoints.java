@@ -89,9 +89,9 @@ public final class ClusterEndpoints {
     }
 
     private ApiResponse watch(ApiCall call) {
-        String words = KINDS.of(call).orElse(USUAL_KINDS);
-        boolean metrics = Arrays.asList(words.split(",")).contains("metrics");
-        var kinds = WatchStreams.kinds(words);
+        String kindNames = KINDS.of(call).orElse(USUAL_KINDS);
+        boolean metrics = Arrays.asList(kindNames.split(",")).contains("metrics");
+        var kinds = WatchStreams.kinds(kindNames);
         if (!call.caller().isAdmin()) {
             kinds.removeIf(ACCOUNTS::contains);
         }

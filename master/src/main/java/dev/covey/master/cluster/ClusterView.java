@@ -119,7 +119,7 @@ public record ClusterView(
     }
 
     private static Summary summarize(ElasticState state) {
-        return new Summary(state.status(), new LinkedClusterSnapshot.Counts(0, state.answering(), 0, 0, 0, 0));
+        return new Summary(state.status(), new LinkedClusterSnapshot.Counts(0, state.healthy(), 0, 0, 0, 0));
     }
 
     private static Summary summarize(Resource<?, ?> resource, ViewContext context) {

@@ -36,9 +36,9 @@ final class LinkMonitor {
     private static final Pattern WARNING = Pattern.compile("link([0-7]) is down, .*");
 
     /** One node's view of one link of a master; {@code inUse} is the link that works instead. */
-    private record LinkPath(String observer, String master, int link, boolean answers, Optional<Integer> inUse) {
+    private record LinkPath(String observer, String master, int link, boolean reachable, Optional<Integer> inUse) {
         boolean isDown() {
-            return !answers && inUse.isPresent();
+            return !reachable && inUse.isPresent();
         }
     }
 
@@ -80,7 +80,7 @@ final class LinkMonitor {
     boolean isUp(int link) {
         return paths.stream()
                 .filter(path -> path.link() == link)
-                .map(LinkPath::answers)
+                .map(LinkPath::reachable)
                 .distinct()
                 .toList()
                 .equals(List.of(true));
@@ -119,13 +119,13 @@ final class LinkMonitor {
                 continue;
             }
             Optional<Integer> inUse = report.links().stream()
-                    .filter(other -> other.master().equals(seen.master()) && other.answers() && other.carries())
+                    .filter(other -> other.master().equals(seen.master()) && other.reachable() && other.inUse())
                     .findFirst()
                     .flatMap(other -> number(master.spec(), other));
             number(master.spec(), seen)
                     .filter(own::contains)
                     .ifPresent(
-                            link -> paths.add(new LinkPath(report.node(), master.name(), link, seen.answers(), inUse)));
+                            link -> paths.add(new LinkPath(report.node(), master.name(), link, seen.reachable(), inUse)));
         }
         return paths.stream();
     }

@@ -148,7 +148,7 @@ public final class StatusEndpoint {
     record StatusView(
             String node,
             boolean active,
-            String believedLeader,
+            String knownLeader,
             ClusterView cluster,
             MasterEndpoints.MastersView masters,
             ResourceList<NodeView> nodes,

@@ -79,7 +79,7 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
     private final FirewallAssigner firewall;
     private final List<StoreWatch> watches = new ArrayList<>();
     private long now;
-    private long judgeAt = Long.MIN_VALUE;
+    private long nextCheckAt = Long.MIN_VALUE;
     private volatile boolean over;
     private volatile boolean finished;
 
@@ -123,11 +123,11 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
     }
 
     /** Sends a request if the node has a session and {@code claim} then agrees. */
-    public void offer(String node, NodeRequest errand, BooleanSupplier claim) {
+    public void offer(String node, NodeRequest request, BooleanSupplier claim) {
         mailbox.post(() -> context.sessions()
                 .of(node)
                 .filter(_ -> claim.getAsBoolean())
-                .ifPresent(session -> session.send(FromMaster.newBuilder().setErrand(errand))));
+                .ifPresent(session -> session.send(FromMaster.newBuilder().setNodeRequest(request))));
     }
 
     /** Returns the heartbeat tracker. */
@@ -186,7 +186,7 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
         boolean spoke = context.sessions().of(session.node()).equals(Optional.of(session));
         context.sessions().remove(session);
         if (spoke) {
-            context.ports().metrics().remove(session.node());
+            context.dependencies().metrics().remove(session.node());
         }
         context.barrier().forget(session.key(""));
         context.watchBarrier().forget(session.key("feed"));
@@ -243,14 +243,14 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
     }
 
     private void follow() {
-        long seen = context.ports().store().view().revision();
+        long seen = context.dependencies().store().view().revision();
         List<String> prefixes = new ArrayList<>();
         FOLLOWED.forEach(kind -> prefixes.addAll(List.of(Key.specPrefix(kind), Key.statusPrefix(kind))));
         prefixes.add(InstanceMigration.PREFIX);
         prefixes.addAll(FirewallAssigner.WATCHED);
         for (String prefix : prefixes) {
             int place = watches.size();
-            watches.add(context.ports()
+            watches.add(context.dependencies()
                     .store()
                     .watch(seen, prefix, batch -> mailbox.postChange(() -> watched(place, batch))));
         }
@@ -282,12 +282,12 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
     }
 
     private void closeIdleSessions() {
-        if (now >= judgeAt) {
-            judgeAt = now + IDLE.toNanos();
+        if (now >= nextCheckAt) {
+            nextCheckAt = now + IDLE.toNanos();
             handler.closeIdleSessions();
             sender.sendChanges();
             trusts.sendChanges();
-            DeletionRecord.committed(context.ports().store().view()).ifPresent(this::dismissWorkers);
+            DeletionRecord.committed(context.dependencies().store().view()).ifPresent(this::dismissWorkers);
         }
     }
 

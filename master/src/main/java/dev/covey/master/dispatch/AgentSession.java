@@ -50,7 +50,7 @@ final class AgentSession {
 
     /** The role assignment last sent to the node. */
     @Nullable
-    RoleAssignment office;
+    RoleAssignment roles;
 
     /** The trusted CAs and key rotation request last sent to the node. */
     Trust trust = Trust.getDefaultInstance();

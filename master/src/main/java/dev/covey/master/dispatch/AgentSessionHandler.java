@@ -166,14 +166,14 @@ final class AgentSessionHandler {
                     .map(member -> new RivalIncarnation(
                             seen.incarnation(),
                             member.name(),
-                            context.ports().time().now()))
-                    .flatMap(rival -> rival.put(context.ports().store().view()))
+                            context.dependencies().time().now()))
+                    .flatMap(rival -> rival.put(context.dependencies().store().view()))
                     .ifPresent(context.reports()::write);
         }
     }
 
     private boolean isPinned(Resource<NodeSpec, NodeStatus> node, String pin) {
-        return KeyChange.fits(context.ports().store().view(), node, pin);
+        return KeyChange.fits(context.dependencies().store().view(), node, pin);
     }
 
     /**
@@ -181,7 +181,7 @@ final class AgentSessionHandler {
      * have lost its row.
      */
     private void dismiss(AgentSession session, Epoch seen) {
-        StoreView view = context.ports().store().view();
+        StoreView view = context.dependencies().store().view();
         String node = session.node();
         Optional<RecoveryRecord> excluding = RecoveryRecord.without(view, node);
         boolean sameIncarnation = seen.equals(Epoch.NONE)
@@ -210,7 +210,7 @@ final class AgentSessionHandler {
         forgetWithdrawnBalancers(session.node());
         welcomed.accept(session);
         feed(session, feed -> feed.start(register.getAppliedHash()));
-        ObservedNode before = ObservedNode.of(context.ports().store().view(), session.node());
+        ObservedNode before = ObservedNode.of(context.dependencies().store().view(), session.node());
         session.alerts = before.alerts();
         context.reports()
                 .write(new ObservedNode(register.getVersion(), before.warnings(), before.capacity(), before.alerts())
@@ -223,7 +223,7 @@ final class AgentSessionHandler {
         context.watchBarrier()
                 .then(
                         session.key("feed"),
-                        context.ports().store().view().revision(),
+                        context.dependencies().store().view().revision(),
                         () -> begin.accept(context.sessions().touch(session)));
     }
 
@@ -253,7 +253,7 @@ final class AgentSessionHandler {
                         .setTerm(epoch.term()))
                 .setSession(session.id)
                 .setHeartbeatMillis(HEARTBEAT_MILLIS)
-                .setClusterMillis(context.ports().time().now().toEpochMilli())
+                .setClusterMillis(context.dependencies().time().now().toEpochMilli())
                 .setMasters(masters.get());
         List<UsageMark.Last> newestFirst =
                 context.ledger().committed(session.node()).all();
@@ -264,13 +264,13 @@ final class AgentSessionHandler {
     private void heartbeat(AgentSession session, Heartbeat heartbeat) {
         beat(session, true, heartbeat.getClockMillis());
         context.heartbeats().recordTwoWayContact(session.node());
-        context.ports()
+        context.dependencies()
                 .metrics()
                 .update(HeartbeatMetricsParser.of(
                         session.node(),
                         heartbeat.getMetrics(),
                         new HeartbeatMetricsParser.Arrival(
-                                context.ports().time().now(), ahead(Instant.ofEpochMilli(heartbeat.getClockMillis()))),
+                                context.dependencies().time().now(), ahead(Instant.ofEpochMilli(heartbeat.getClockMillis()))),
                         inbound -> context.catalog()
                                 .nodeOf(new Key(Kind.INBOUND, inbound))
                                 .equals(Optional.of(session.node()))));
@@ -284,8 +284,8 @@ final class AgentSessionHandler {
         return HeartbeatSeen.newBuilder()
                 .setSeq(heartbeat.getSeq())
                 .setNodeTimeoutMillis(nodeTimeout.toMillis())
-                .setConfigRevision(new ConfigTree(context.ports().store().view()).revisionFor(session.node()))
-                .setClusterMillis(context.ports().time().now().toEpochMilli())
+                .setConfigRevision(new ConfigTree(context.dependencies().store().view()).revisionFor(session.node()))
+                .setClusterMillis(context.dependencies().time().now().toEpochMilli())
                 .addAllSingletons(context.renewableLeases(session.node(), heartbeat.getSingletonsList()))
                 .build();
     }
@@ -303,14 +303,14 @@ final class AgentSessionHandler {
 
     private void recordClock(Resource<NodeSpec, NodeStatus> node, Instant wall) {
         if (node.spec().roles().equals(WORKER_ONLY)) {
-            context.ports().time().recordWorkerTime(node.id(), wall);
+            context.dependencies().time().recordWorkerTime(node.id(), wall);
         } else {
-            context.ports().time().recordPeerTime(node.id(), wall);
+            context.dependencies().time().recordPeerTime(node.id(), wall);
         }
     }
 
     private Optional<Duration> ahead(Instant wall) {
-        ClusterTime time = context.ports().time();
+        ClusterTime time = context.dependencies().time();
         Instant now = time.now();
         return time.settling() ? Optional.empty() : Optional.of(Duration.between(now, wall));
     }
@@ -320,7 +320,7 @@ final class AgentSessionHandler {
             report.getItemsList().forEach(item -> noted(session, item));
         }
         alerts.update(session, report);
-        ObservedNode node = ObservedNode.of(context.ports().store().view(), session.node());
+        ObservedNode node = ObservedNode.of(context.dependencies().store().view(), session.node());
         context.reports()
                 .write(new ObservedNode(node.version(), report.getWarningsList(), capacity(report), session.alerts)
                         .put(session.node()));
@@ -339,7 +339,7 @@ final class AgentSessionHandler {
                         said.getMemoryBytes(),
                         said.getDiskBytes(),
                         said.getContainers(),
-                        said.getLeash(),
+                        said.getWatchdog(),
                         said.getBalancer(),
                         said.getTunnelKey(),
                         Optional.of(said.getMachines())

@@ -116,21 +116,21 @@ record AssignmentBuilder(SecretUnsealer unsealer, List<NodeAddress> nodeAddresse
 
     private Placed balancer(Resource<LoadBalancerSpec, NoStatus> balancer, Resources resources) {
         LoadBalancerSpec spec = balancer.spec();
-        ClientPolicy clients = spec.entrance().clients();
+        ClientPolicy clients = spec.listener().clients();
         BalancerItem.Builder item = BalancerItem.newBuilder()
                 .setId(balancer.id())
                 .setGeneration(balancer.meta().generation())
-                .setPort(spec.entrance().port().orElseThrow())
-                .setHttp(spec.entrance().protocol() == Protocol.HTTP)
-                .setHealthPath(spec.entrance().healthPath())
+                .setPort(spec.listener().port().orElseThrow())
+                .setHttp(spec.listener().protocol() == Protocol.HTTP)
+                .setHealthPath(spec.listener().healthPath())
                 .setRequestTimeoutSeconds(clients.requestTimeoutSeconds())
                 .setMaxConnectionsPerClient(clients.maxConnectionsPerClient())
                 .addAllTrustedProxies(clients.trustedProxies())
                 .setClosing(spec.isIn(Phase.CLOSING))
                 .setAccount(spec.account());
         if (!spec.domains().isEmpty()) {
-            item.setTlsPort(spec.entrance().tlsPort())
-                    .setOnlyTls(spec.entrance().onlyTls());
+            item.setTlsPort(spec.listener().tlsPort())
+                    .setOnlyTls(spec.listener().onlyTls());
             spec.domains().forEach(servedDomain -> certificate(item, servedDomain.domain(), resources));
         }
         spec.members()

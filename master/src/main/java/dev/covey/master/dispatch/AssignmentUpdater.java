@@ -56,7 +56,7 @@ final class AssignmentUpdater {
                 .orElse(0L);
         if (written != signedUnder) {
             signedUnder = written; // re-sign for nodes that trust only the new CA
-            masters = MasterListBuilder.signed(masters, context.ports().signer());
+            masters = MasterListBuilder.signed(masters, context.dependencies().signer());
         }
         return masters;
     }
@@ -98,7 +98,7 @@ final class AssignmentUpdater {
 
     /** Deletes the certificate reports of removed nodes once they have expired. */
     private void forgetCertificates(StoreView view, Set<String> nodes) {
-        Instant now = context.ports().time().now();
+        Instant now = context.dependencies().time().now();
         for (StoreRow row : view.list(ObservedCertificates.PREFIX)) {
             if (!nodes.contains(row.id()) && ObservedCertificates.read(row).isOver(now)) {
                 context.reports().write(new RowMutation.Delete(row.key()));
@@ -260,7 +260,7 @@ final class AssignmentUpdater {
                         () -> s.refuse(
                                 RefusalCodes.REMOVED, "This node was removed from the cluster.", true, masters)));
         context.heartbeats().forget(id);
-        context.ports().metrics().remove(id);
+        context.dependencies().metrics().remove(id);
         if (context.resources().get(Type.NODE, id).isEmpty()) {
             context.ledger().forgetNode(id);
             context.reports().write(new RowMutation.Delete(ObservedNode.row(id)));
@@ -275,7 +275,7 @@ final class AssignmentUpdater {
         Masters now = MasterListBuilder.of(
                 context.resources(), Optional.of(context.term().self()));
         if (!MasterListBuilder.same(now, masters)) {
-            masters = MasterListBuilder.signed(now, context.ports().signer());
+            masters = MasterListBuilder.signed(now, context.dependencies().signer());
             context.sessions()
                     .open()
                     .forEach(s -> s.send(FromMaster.newBuilder().setMasters(masters)));

@@ -49,7 +49,7 @@ final class CertificateRenewalHandler {
     }
 
     private void renew(AgentSession session, Renewal asked) {
-        context.ports()
+        context.dependencies()
                 .issuer()
                 .renew(session.node(), asked.getSigningRequest().toByteArray(), asked.getMasterKeys())
                 .whenComplete((renewed, failure) -> mailbox.post(() -> renewed(session, renewed, failure)));

@@ -28,7 +28,7 @@ import java.util.function.LongSupplier;
  */
 record DispatchContext(
         AgentDispatcher.TermInfo term,
-        AgentDispatcher.Dependencies ports,
+        AgentDispatcher.Dependencies dependencies,
         IdGenerator ids,
         LongSupplier now,
         Consumer<String> awake,
@@ -43,7 +43,7 @@ record DispatchContext(
 
     /** Returns the current resources in the store. */
     Resources resources() {
-        return new Resources(ports.store().view(), ports.cache());
+        return new Resources(dependencies.store().view(), dependencies.cache());
     }
 
     /** A node that has not been removed. */
@@ -83,7 +83,7 @@ record DispatchContext(
 
     /** Queues an event for writing. */
     void event(EventSpec event) {
-        Instant time = ports.time().now();
+        Instant time = dependencies.time().now();
         String id = TimeOrderedIds.id(time, ids);
         String row = new Key(Kind.EVENT, id).specRow();
         byte[] content = RowCodec.spec(ResourceMeta.first(id, id, time), event, Optional.empty());

@@ -43,11 +43,11 @@ final class FirewallAssigner {
     void refresh() {
         Resources resources = context.resources();
         if (resources.view().get(StoredFirewall.ROW).isEmpty()
-                || context.ports().time().now().isBefore(validUntil)) {
+                || context.dependencies().time().now().isBefore(validUntil)) {
             return;
         }
         FirewallSnapshot snapshot =
-                FirewallSnapshot.read(resources, context.ports().time().now());
+                FirewallSnapshot.read(resources, context.dependencies().time().now());
         validUntil = snapshot.validUntil();
         Map<String, FirewallItem> items = snapshot.assignments();
         assigned.stream()

@@ -184,7 +184,7 @@ record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                     "cannot build the full assignment for {}: {}",
                     instance.key(),
                     e.problem().message());
-            item.setTrouble(e.problem().message());
+            item.setError(e.problem().message());
         }
         return new AssignmentBuilder.Placed(
                 node, Item.newBuilder().setKey(key).setInstance(item).build());

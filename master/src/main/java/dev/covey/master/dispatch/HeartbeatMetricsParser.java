@@ -100,8 +100,8 @@ final class HeartbeatMetricsParser {
         return new LinkMetrics(
                 name(link.getMaster()),
                 name(link.getAddress()),
-                link.getAnswers(),
-                link.getCarries(),
+                link.getReachable(),
+                link.getInUse(),
                 count(link.getRoundTripMicros()),
                 share(link.getLate()));
     }

@@ -27,7 +27,7 @@ final class IncrementalUserLoader {
     /** Loads one batch; returns whether loading is complete. */
     boolean step() {
         usersThere = usersThere || readUsers();
-        return usersThere && judgeCounters();
+        return usersThere && checkCounters();
     }
 
     private boolean readUsers() {
@@ -41,8 +41,8 @@ final class IncrementalUserLoader {
     }
 
     /** Deletes orphaned counters in one batch; returns whether it was the last. */
-    private boolean judgeCounters() {
-        List<StoreRow> rows = context.ports().store().view().list(UsageCounter.PREFIX, counter, COUNTERS_A_STEP);
+    private boolean checkCounters() {
+        List<StoreRow> rows = context.dependencies().store().view().list(UsageCounter.PREFIX, counter, COUNTERS_A_STEP);
         for (StoreRow row : rows) {
             context.ledger().forgetOrphan(row);
             counter = row.key();

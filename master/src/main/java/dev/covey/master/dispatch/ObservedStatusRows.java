@@ -102,8 +102,8 @@ final class ObservedStatusRows {
                         .map(Instant::ofEpochMilli));
     }
 
-    private static List<String> bounded(List<String> words) {
-        return words.stream().limit(MAX_DETAILS).map(ObservedNode::cut).toList();
+    private static List<String> bounded(List<String> texts) {
+        return texts.stream().limit(MAX_DETAILS).map(ObservedNode::cut).toList();
     }
 
     private static ObservedBalancer balancer(String node, ItemStatus said, String why) {

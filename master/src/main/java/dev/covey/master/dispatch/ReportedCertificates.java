@@ -41,7 +41,7 @@ final class ReportedCertificates {
                     ? Optional.of(new ObservedCertificates(
                             name,
                             all.stream().map(Item::of).toList(),
-                            held.getBelievedList().stream()
+                            held.getTrustedList().stream()
                                     .limit(TrustBundle.MAX_CERTIFICATES)
                                     .filter(digest -> digest.length() == DIGEST)
                                     .toList()))

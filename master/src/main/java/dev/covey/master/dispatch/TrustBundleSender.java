@@ -24,12 +24,12 @@ final class TrustBundleSender {
 
     /** Sends changed trust bundles after confirming leadership. */
     void sendChanges() {
-        StoreView view = context.ports().store().view();
+        StoreView view = context.dependencies().store().view();
         Set<String> changing =
                 view.list(KeyChange.PREFIX).stream().map(StoreRow::id).collect(Collectors.toSet());
         changing.stream()
                 .filter(node -> hasReplaced(view, node))
-                .forEach(context.ports().issuer()::replaced);
+                .forEach(context.dependencies().issuer()::replaced);
         for (AgentSession session : context.sessions().open()) {
             Trust now = of(session.node(), changing.contains(session.node()), view);
             if (!now.equals(session.trust)) {
@@ -47,7 +47,7 @@ final class TrustBundleSender {
 
     /** Sends a node its trust bundle if changed. Leadership must have just been confirmed. */
     void send(AgentSession session) {
-        StoreView view = context.ports().store().view();
+        StoreView view = context.dependencies().store().view();
         Trust now = of(session.node(), KeyChange.of(view, session.node()).isPresent(), view);
         if (!now.equals(session.trust)) {
             session.trust = now;

@@ -48,7 +48,7 @@ public record AddDomain(String id, String name, DomainSpec domain, Optional<Doma
                         "Expected an elastic cluster that is load-balanced"
                                 + " by workers: a cloud's load balancer has its"
                                 + " own domains, and a VPN needs none."));
-        ElasticSpec.ListenerSpec spec = elastic.entrance();
+        ElasticSpec.ListenerSpec spec = elastic.listener();
         boolean answers = spec.protocol() == ElasticSpec.ListenerSpec.Protocol.HTTP
                 && spec.port().orElseThrow() == HTTP;
         if (domain.acme().isPresent() && !answers) {

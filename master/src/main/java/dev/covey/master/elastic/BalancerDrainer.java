@@ -40,7 +40,7 @@ record BalancerDrainer(Resources resources, Instant time) {
         if (current.isEmpty()) {
             return replaced ? enter(Phase.WITHDRAWN) : current;
         }
-        int timeout = balancer.spec().entrance().drainSeconds();
+        int timeout = balancer.spec().listener().drainSeconds();
         Instant since = current.get().since();
         return switch (current.get().phase()) {
             case WITHDRAWN -> {

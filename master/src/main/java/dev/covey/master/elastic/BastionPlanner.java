@@ -82,7 +82,7 @@ record BastionPlanner(
                 COMMAND,
                 Map.of(),
                 List.of(),
-                spec.member().onWorker().orElseThrow().wish(),
+                spec.member().onWorker().orElseThrow().placement(),
                 InstanceClass.REPLICA,
                 new LaunchSettings("", setting.network(), "", setting.keypair(), Optional.empty()));
         String base = DisplayNames.prefix(cluster.name(), MAX_BASE);

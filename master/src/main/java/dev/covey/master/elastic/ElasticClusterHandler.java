@@ -192,15 +192,15 @@ public final class ElasticClusterHandler {
                 .filter(i -> owner(i.spec()).equals(Optional.of(cluster.id())))
                 .forEach(i -> removed(removes, i));
         ElasticSpec elastic = cluster.spec().elastic().orElseThrow();
-        String entrance = elastic.runsInCloud()
+        String listenerSummary = elastic.runsInCloud()
                 ? "Its cloud stack is deleted, including its address and DNS name."
                 : elastic.usesWorkerBalancers()
                         ? "Port %d is released on the workers that load-balance it."
-                                .formatted(elastic.entrance().port().orElseThrow())
+                                .formatted(elastic.listener().port().orElseThrow())
                         : "Users are served by the other workers of its route.";
         plan.putArray("effects")
                 .add("Its instances are stopped and their disks are deleted.")
-                .add(entrance);
+                .add(listenerSummary);
         return plan;
     }
 

@@ -171,7 +171,7 @@ public record ElasticClusterInput(
                 spec.vpn().isPresent()
                         ? List.of()
                         : member.onWorker().map(WorkerInstanceSpec::command).orElse(List.of()),
-                member.onWorker().map(container -> container.wish().zone()).orElse(""),
+                member.onWorker().map(container -> container.placement().zone()).orElse(""),
                 spec.scale().least(),
                 spec.scale().most(),
                 spec.scale().growAbove(),
@@ -179,16 +179,16 @@ public record ElasticClusterInput(
                 spec.scale().scaleBy(),
                 spec.scale().fixed(),
                 spec.scale().periods(),
-                spec.entrance().port().orElse(0),
-                spec.entrance().inside().orElse(0),
-                EnumNames.of(spec.entrance().protocol()),
-                spec.entrance().healthPath(),
-                spec.entrance().tlsPort(),
-                spec.entrance().onlyTls(),
-                spec.entrance().drainSeconds(),
-                spec.entrance().clients().requestTimeoutSeconds(),
-                spec.entrance().clients().maxConnectionsPerClient(),
-                spec.entrance().clients().trustedProxies(),
+                spec.listener().port().orElse(0),
+                spec.listener().inside().orElse(0),
+                EnumNames.of(spec.listener().protocol()),
+                spec.listener().healthPath(),
+                spec.listener().tlsPort(),
+                spec.listener().onlyTls(),
+                spec.listener().drainSeconds(),
+                spec.listener().clients().requestTimeoutSeconds(),
+                spec.listener().clients().maxConnectionsPerClient(),
+                spec.listener().clients().trustedProxies(),
                 spec.dnsName(),
                 spec.bastion().isPresent(),
                 spec.bastion().map(ElasticSpec.Bastion::image).orElse(""),
@@ -207,23 +207,23 @@ public record ElasticClusterInput(
 
     /** Applies a merge patch. Setting the rollout mode resets the canary count. */
     ElasticClusterInput merged(ObjectNode patch) {
-        ObjectNode whole = Json.tree(this);
+        ObjectNode merged = Json.tree(this);
         patch.forEachEntry((name, value) -> {
-            if (!whole.has(name)) {
-                throw HttpErrors.unknownName("field", name, whole.propertyNames());
+            if (!merged.has(name)) {
+                throw HttpErrors.unknownName("field", name, merged.propertyNames());
             }
-            if (value instanceof ObjectNode inner && whole.get(name) instanceof ObjectNode there) {
+            if (value instanceof ObjectNode inner && merged.get(name) instanceof ObjectNode there) {
                 if (inner.has("mode")) {
                     there.put("canary", 0);
                 }
                 there.setAll(inner);
             } else if (!value.isNull()) {
-                whole.set(name, value);
+                merged.set(name, value);
             } else {
-                whole.set(name, Json.tree(DEFAULTS).get(name));
+                merged.set(name, Json.tree(DEFAULTS).get(name));
             }
         });
-        return Json.readStrict(whole, ElasticClusterInput.class);
+        return Json.readStrict(merged, ElasticClusterInput.class);
     }
 
     /**

@@ -38,7 +38,7 @@ record ElasticMember(
     }
 
     boolean isHealthy() {
-        return seen.presence() == Presence.ANSWERING;
+        return seen.presence() == Presence.HEALTHY;
     }
 
     /** Returns whether the instance has been in this state for at least {@code time}. */

@@ -104,7 +104,7 @@ final class ElasticReconciler {
         Map<String, Instant> leaving = leaving(members, steps.leave(), removed);
         boolean reached = !spec.usesWorkerBalancers()
                 || new LoadBalancerPlanner(cluster, resources, all, context, builder)
-                        .reconcile(spec.entrance(), leaving.keySet(), removed);
+                        .reconcile(spec.listener(), leaving.keySet(), removed);
         ElasticStatusBuilder statusBuilder = new ElasticStatusBuilder(
                 spec, sized.size(), wanted.number(), members, before.status().state());
         List<String> warnings = Stream.of(RollbackNotice.warning(refusal, context.time()), spread.warning())
@@ -128,7 +128,7 @@ final class ElasticReconciler {
     }
 
     private ReplicaPlanner.Steps steps(int size, List<ElasticMember> members, int refused, SpreadState spread) {
-        Duration drain = Duration.ofSeconds(spec.entrance().drainSeconds());
+        Duration drain = Duration.ofSeconds(spec.listener().drainSeconds());
         Predicate<ElasticMember> mustGo = m -> m.version() == refused || spread.isMoving(m.id());
         return new ReplicaPlanner(
                         size, spec.version(), spec.rollout(), drain, unhealthyTimeout(), context.time(), resources)
@@ -155,7 +155,7 @@ final class ElasticReconciler {
             builder.put(after.put(cluster.id()));
             emitEvents(before, after);
         }
-        return ReconcilePlan.of(builder, "%d of %d healthy".formatted(after.answering(), after.size()));
+        return ReconcilePlan.of(builder, "%d of %d healthy".formatted(after.healthy(), after.size()));
     }
 
     private ElasticState.Decision size(ElasticState before, List<ElasticMember> members) {
@@ -263,7 +263,7 @@ final class ElasticReconciler {
             int own = spec.runsInCloud() ? ElasticWorkerSetup.PORT : ports.next(id);
             return new PublishedPort(own, own);
         }
-        int inside = spec.entrance().inside().orElseThrow();
+        int inside = spec.listener().inside().orElseThrow();
         return new PublishedPort(spec.runsInCloud() ? inside : ports.next(id), inside);
     }
 
@@ -319,7 +319,7 @@ final class ElasticReconciler {
     private String verdict(ElasticState state) {
         return state.status().state() == ClusterStatus.State.ACTIVE
                 ? "'%s' has recovered: %s healthy."
-                        .formatted(cluster.name(), ElasticStatusBuilder.instancesAre(state.answering()))
+                        .formatted(cluster.name(), ElasticStatusBuilder.instancesAre(state.healthy()))
                 : "'%s' is %s."
                         .formatted(cluster.name(), state.status().state().name().toLowerCase(Locale.ROOT));
     }

@@ -40,7 +40,7 @@ record ElasticStatusBuilder(ElasticSpec spec, int size, int version, List<Elasti
         return status(
                 State.DEGRADED,
                 "No worker can run a load balancer on port %d: install HAProxy on one where that port is free."
-                        .formatted(spec.entrance().port().orElseThrow()));
+                        .formatted(spec.listener().port().orElseThrow()));
     }
 
     /**
@@ -56,7 +56,7 @@ record ElasticStatusBuilder(ElasticSpec spec, int size, int version, List<Elasti
 
     private ClusterStatus status(OwnedResources all, Optional<String> fault) {
         if (healthyCount() < size) {
-            String why = fault.or(() -> trouble(all)).orElse("");
+            String why = fault.or(() -> firstProblem(all)).orElse("");
             // Replacing a failed instance is no recovery yet: degraded ends only in active.
             boolean starting = previous != State.DEGRADED
                     && members.stream().noneMatch(m -> m.seen().presence() == Presence.SILENT);
@@ -106,7 +106,7 @@ record ElasticStatusBuilder(ElasticSpec spec, int size, int version, List<Elasti
     }
 
     /** Returns the status message of the first instance that has one. */
-    private static Optional<String> trouble(OwnedResources all) {
+    private static Optional<String> firstProblem(OwnedResources all) {
         return all.members().stream()
                 .flatMap(i -> i.status().map(InstanceStatus::why).stream()
                         .filter(why -> !why.isEmpty())

@@ -60,7 +60,7 @@ public record ElasticView(
         RolloutSettings rollout,
         boolean rebalance,
         int size,
-        int answering,
+        int healthy,
         List<ElasticState.Decision> decisions,
         List<MemberState> instances,
         boolean createBastion,
@@ -98,7 +98,7 @@ public record ElasticView(
             String nodeName,
             InstanceStatus.State state,
             String why,
-            boolean answers,
+            boolean healthy,
             boolean leaving,
             Optional<Double> cpu,
             String address) {}
@@ -128,7 +128,7 @@ public record ElasticView(
     /** Builds the view of the elastic cluster with this id. */
     public static ElasticView of(String id, ElasticSpec spec, ElasticState state, ViewContext context) {
         var scaling = spec.scale();
-        var listener = spec.entrance();
+        var listener = spec.listener();
         var rollout = spec.rollout();
         String cloud = spec.member().setting().cloud();
         ObservedStack stack = ObservedStack.of(context.resources().view(), id).orElse(ObservedStack.NONE);
@@ -163,7 +163,7 @@ public record ElasticView(
                         rollout.canary()),
                 rollout.rebalance(),
                 state.size(),
-                state.answering(),
+                state.healthy(),
                 state.decisions().reversed(),
                 owned(id, false, context).stream()
                         .map(each -> member(each, spec, state, stack, context))
@@ -208,7 +208,7 @@ public record ElasticView(
                 view.status().nodeName(),
                 status.state(),
                 status.why(),
-                seen != null && seen.presence() == ElasticState.Presence.ANSWERING,
+                seen != null && seen.presence() == ElasticState.Presence.HEALTHY,
                 state.leaving().containsKey(id),
                 context.metrics()
                         .latest(status.node())
@@ -267,7 +267,7 @@ public record ElasticView(
                     cloud,
                     context.name(Type.CLOUD, cloud),
                     stack.domain().isEmpty() ? stack.address() : stack.domain(),
-                    spec.entrance().port().orElseThrow(),
+                    spec.listener().port().orElseThrow(),
                     !stack.address().isEmpty(),
                     stack.why()));
         }

@@ -58,8 +58,8 @@ public final class ListenerPortCheck {
         if (!spec.usesWorkerBalancers()) {
             return List.of();
         }
-        int port = spec.entrance().port().orElseThrow();
-        return secure ? List.of(port, spec.entrance().tlsPort()) : List.of(port);
+        int port = spec.listener().port().orElseThrow();
+        return secure ? List.of(port, spec.listener().tlsPort()) : List.of(port);
     }
 
     private static void mustDiffer(List<Integer> wanted, List<Integer> taken, String other) {

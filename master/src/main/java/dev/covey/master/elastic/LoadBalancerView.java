@@ -46,8 +46,8 @@ public record LoadBalancerView(
                 spec.cluster(),
                 spec.node(),
                 context.name(Type.NODE, spec.node()),
-                spec.entrance().port().orElseThrow(),
-                spec.entrance().protocol(),
+                spec.listener().port().orElseThrow(),
+                spec.listener().protocol(),
                 spec.drain().isEmpty()
                         && observed.filter(each -> each.state().equals("active"))
                                 .isPresent(),

@@ -64,7 +64,7 @@ final class LoadHistory {
             boolean overloaded = waited > OVERLOADED;
             // Counted whether it answers or not: overload also makes health checks fail.
             waiting += overloaded ? 1 : 0;
-            boolean warm = member.hasBeen(Presence.ANSWERING, WARM_UP, end);
+            boolean warm = member.hasBeen(Presence.HEALTHY, WARM_UP, end);
             if (warm) {
                 OptionalDouble amount = sum(points.getOrDefault(member.id(), List.of()), end);
                 boolean known = amount.isPresent() || overloaded;

@@ -31,7 +31,7 @@ final class NodePortAllocator {
         resources
                 .list(Type.CLUSTER)
                 .forEach(c ->
-                        c.spec().elastic().ifPresent(e -> e.entrance().port().ifPresent(taken::add)));
+                        c.spec().elastic().ifPresent(e -> e.listener().port().ifPresent(taken::add)));
         resources.list(Type.NODE).forEach(n -> taken.addAll(n.spec().ports().own()));
     }
 

@@ -96,11 +96,11 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
     }
 
     private ElasticMember member(Resource<InstanceSpec, InstanceStatus> instance, List<Map<String, Health>> fronts) {
-        List<Health> opinions = fronts.stream()
+        List<Health> healthReports = fronts.stream()
                 .flatMap(front -> Optional.ofNullable(front.get(instance.id())).stream())
                 .toList();
         Optional<Seen> was = Optional.ofNullable(before.seen().get(instance.id()));
-        Presence is = presence(instance, opinions, was);
+        Presence is = presence(instance, healthReports, was);
         return new ElasticMember(
                 instance.id(),
                 instance.spec()
@@ -112,8 +112,8 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
                 Optional.ofNullable(before.leaving().get(instance.id())),
                 isDisplaced(instance) || isUnmanaged(instance),
                 instance.meta().labels().containsKey(PROTECTED),
-                !opinions.isEmpty()
-                        && opinions.stream().allMatch(o -> o == Health.IDLE)
+                !healthReports.isEmpty()
+                        && healthReports.stream().allMatch(o -> o == Health.IDLE)
                         && !hasUnreportedRequests()
                         && !hasSilentBalancer(),
                 instance.status().map(InstanceStatus::node).orElse(""));
@@ -156,7 +156,7 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
 
     /** Returns an instance's health. A running instance without reports keeps its previous state. */
     private static Presence presence(
-            Resource<InstanceSpec, InstanceStatus> instance, List<Health> opinions, Optional<Seen> was) {
+            Resource<InstanceSpec, InstanceStatus> instance, List<Health> healthReports, Optional<Seen> was) {
         InstanceStatus.State state =
                 instance.status().map(InstanceStatus::state).orElse(InstanceStatus.State.PENDING);
         if (state == InstanceStatus.State.PENDING) {
@@ -165,9 +165,9 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
         if (state != InstanceStatus.State.RUNNING) {
             return Presence.SILENT;
         }
-        if (opinions.isEmpty()) {
+        if (healthReports.isEmpty()) {
             return was.map(Seen::presence).orElse(Presence.COMING);
         }
-        return opinions.stream().anyMatch(o -> o != Health.DOWN) ? Presence.ANSWERING : Presence.SILENT;
+        return healthReports.stream().anyMatch(o -> o != Health.DOWN) ? Presence.HEALTHY : Presence.SILENT;
     }
 }

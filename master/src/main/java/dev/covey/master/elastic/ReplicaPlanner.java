@@ -114,7 +114,7 @@ record ReplicaPlanner(
         boolean rolling = staying.stream().anyMatch(m -> replaced.contains(m.id()));
         Duration ready = Duration.ofSeconds(rolling ? rollout.readySeconds() : 0);
         long serving = staying.stream()
-                .filter(m -> m.hasBeen(Presence.ANSWERING, ready, now))
+                .filter(m -> m.hasBeen(Presence.HEALTHY, ready, now))
                 .count();
         if (!rolling) {
             return firstToGo(

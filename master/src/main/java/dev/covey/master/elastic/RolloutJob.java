@@ -100,7 +100,7 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Opera
             return Optional.of("A newer change superseded this update.");
         }
         if (state.proven().filter(p -> p.number() == version).isPresent()) {
-            return Optional.of(ElasticStatusBuilder.instancesAre(state.answering()) + " healthy");
+            return Optional.of(ElasticStatusBuilder.instancesAre(state.healthy()) + " healthy");
         }
         boolean lazy = spec.rollout().mode() == ElasticSpec.Rollout.Mode.LAZY;
         return lazy && state.proven().isPresent()
@@ -119,7 +119,7 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Opera
                         .filter(version -> version == spec.version())
                         .isPresent())
                 .map(i -> state.seen().get(i.id()))
-                .filter(seen -> seen != null && seen.presence() == Presence.ANSWERING)
+                .filter(seen -> seen != null && seen.presence() == Presence.HEALTHY)
                 .count();
         int canary = spec.rollout().canary();
         return canary > 0 && fresh >= canary && state.leaving().isEmpty()

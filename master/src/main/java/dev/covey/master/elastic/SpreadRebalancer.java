@@ -43,19 +43,19 @@ final class SpreadRebalancer {
     private final ElasticSpec spec;
     private final List<ElasticMember> members;
     private final List<ElasticMember> staying;
-    private final Duration patience;
+    private final Duration timeout;
     private final Instant now;
 
     /** The state to store, and the warning to show while the cluster is not spread. */
     record Result(SpreadState state, Optional<String> warning) {}
 
     SpreadRebalancer(
-            Resources resources, ElasticSpec spec, List<ElasticMember> members, Duration patience, Instant now) {
+            Resources resources, ElasticSpec spec, List<ElasticMember> members, Duration timeout, Instant now) {
         this.resources = resources;
         this.spec = spec;
         this.members = members;
         this.staying = members.stream().filter(ElasticMember::stays).toList();
-        this.patience = patience;
+        this.timeout = timeout;
         this.now = now;
     }
 
@@ -95,7 +95,7 @@ final class SpreadRebalancer {
         Map<String, Instant> avoided = new HashMap<>(before.avoided());
         avoided.values().removeIf(now::isAfter);
         for (ElasticMember member : staying) {
-            if (member.hasBeen(Presence.SILENT, patience, now)
+            if (member.hasBeen(Presence.SILENT, timeout, now)
                     && member.seen().since().isBefore(member.createdAt().plus(STARTUP))
                     && workers.isOpen(member.worker())
                     && staying.stream().anyMatch(m -> m.isHealthy() && m.version() == member.version())) {
@@ -115,7 +115,7 @@ final class SpreadRebalancer {
     }
 
     private boolean isStable() {
-        return members.stream().allMatch(m -> m.stays() && m.hasBeen(Presence.ANSWERING, CLUSTER_STABLE, now));
+        return members.stream().allMatch(m -> m.stays() && m.hasBeen(Presence.HEALTHY, CLUSTER_STABLE, now));
     }
 
     private boolean hasBeenReady(String worker) {
@@ -148,7 +148,7 @@ final class SpreadRebalancer {
         return !added.isEmpty()
                 && added.stream()
                         .allMatch(m ->
-                                m.hasBeen(Presence.SILENT, patience, now) || others.crowding(m.worker()) >= before);
+                                m.hasBeen(Presence.SILENT, timeout, now) || others.crowding(m.worker()) >= before);
     }
 
     private SpreadCounts counts(WorkerInventory workers, Predicate<ElasticMember> which) {

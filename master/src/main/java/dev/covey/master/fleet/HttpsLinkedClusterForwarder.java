@@ -58,7 +58,7 @@ public final class HttpsLinkedClusterForwarder implements LinkedClusterForwarder
         ApiResponse response = switch (remoteResponse.content()) {
             case RemoteResponse.Content.Events(InputStream events) ->
                 ApiResponse.stream(SseWriter.TYPE, out -> relay.copy(events, out));
-            case RemoteResponse.Content.Whole(byte[] bytes) ->
+            case RemoteResponse.Content.Buffered(byte[] bytes) ->
                 ApiResponse.of(remoteResponse.status(), type(remoteResponse, cluster), bytes);
         };
         for (String name : HANDED_BACK) {

@@ -15,7 +15,7 @@ import java.util.Objects;
 /** Checks a newly linked cluster and reports its status. */
 public final class LinkCheckJob implements OperationJob {
 
-    private static final String LOOK = "Check the connection";
+    private static final String CHECK_STAGE = "Check the connection";
 
     private final RemoteClient client;
     private final StoreSealer seals;
@@ -33,7 +33,7 @@ public final class LinkCheckJob implements OperationJob {
 
     @Override
     public List<String> stages() {
-        return List.of(LOOK);
+        return List.of(CHECK_STAGE);
     }
 
     @Override
@@ -43,7 +43,7 @@ public final class LinkCheckJob implements OperationJob {
 
     @Override
     public String run(JobContext context) throws InterruptedException {
-        context.stage(LOOK);
+        context.stage(CHECK_STAGE);
         String id = Objects.requireNonNull(context.spec().parameters().get(LinkCluster.CLUSTER));
         Resource<ClusterSpec, ClusterStatus> cluster = context.resources().require(Type.CLUSTER, id);
         LinkedClusterSnapshot snapshot = client.fetchStatus(RemoteClusterAccess.of(cluster, seals));

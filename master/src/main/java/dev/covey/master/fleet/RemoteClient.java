@@ -270,8 +270,8 @@ public final class RemoteClient {
             case IOException _ when e.getMessage() != null -> e.getMessage();
             default -> "no connection";
         };
-        String whole = TlsContexts.problem(e).map(Problem::message).orElse(text);
-        return DisplayNames.prefix(whole, MAX_REASON);
+        String fullMessage = TlsContexts.problem(e).map(Problem::message).orElse(text);
+        return DisplayNames.prefix(fullMessage, MAX_REASON);
     }
 
     private static ProblemException silent(RemoteRequest request, HostPort address) {

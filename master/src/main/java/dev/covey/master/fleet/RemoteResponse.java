@@ -28,7 +28,7 @@ public record RemoteResponse(int status, Function<String, Optional<String>> head
 
         /** A fully buffered body. */
         @SuppressWarnings("ArrayRecordComponent") // only passed on
-        record Whole(byte[] bytes) implements Content {}
+        record Buffered(byte[] bytes) implements Content {}
 
         /** An event stream, which the consumer must close. */
         record Events(InputStream stream) implements Content {}
@@ -43,12 +43,12 @@ public record RemoteResponse(int status, Function<String, Optional<String>> head
                                 .isPresent()
                 ? BodySubscribers.mapping(BodySubscribers.ofInputStream(), Content.Events::new)
                 : BodySubscribers.mapping(
-                        BodySubscribers.limiting(BodySubscribers.ofByteArray(), LARGEST), Content.Whole::new);
+                        BodySubscribers.limiting(BodySubscribers.ofByteArray(), LARGEST), Content.Buffered::new);
     }
 
     /** Parses a successful response; throws for any other. */
     JsonNode json() {
-        if (status == 200 && content instanceof Content.Whole(byte[] bytes)) {
+        if (status == 200 && content instanceof Content.Buffered(byte[] bytes)) {
             return Json.readTree(bytes);
         }
         close();

@@ -23,7 +23,7 @@ final class AffinityValidator {
         Placement found = preferring(resources, placement.node().isEmpty() ? placement : at(resources, placement));
         if (!placement.together().isEmpty()) {
             resources.list(Type.WORKER_INSTANCE).stream()
-                    .filter(other -> other.spec().wish().together().equals(placement.together()))
+                    .filter(other -> other.spec().placement().together().equals(placement.together()))
                     .forEach(other -> agree(found, other));
         }
         return found;
@@ -57,7 +57,7 @@ final class AffinityValidator {
     }
 
     private static void agree(Placement placement, Resource<WorkerInstanceSpec, InstanceStatus> other) {
-        Placement its = other.spec().wish();
+        Placement its = other.spec().placement();
         String like = "compatible with instance " + other.name();
         FieldChecks.that(agree(placement.node(), its.node()), "node", like, "another node");
         FieldChecks.that(agree(placement.zone(), its.zone()), "zone", like, placement.zone());

@@ -133,11 +133,11 @@ public record ChangeInstance(String instance, OptionalLong revision, UpdateInsta
         if (request.node().isEmpty()) {
             return next;
         }
-        InstanceSpec.Placement wish = next.wish();
+        InstanceSpec.Placement before = next.placement();
         var placement = AffinityValidator.feasible(
                 resources,
                 new InstanceSpec.Placement(
-                        request.node().get(), wish.zone(), wish.apart(), wish.together(), wish.prefer()));
+                        request.node().get(), before.zone(), before.apart(), before.together(), before.prefer()));
         String current = old.status().map(InstanceStatus::node).orElse("");
         FieldChecks.that(
                 placement.node().isEmpty()

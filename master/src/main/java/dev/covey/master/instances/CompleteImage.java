@@ -28,7 +28,7 @@ public record CompleteImage(String image) implements Command {
     public CommandPlan plan(CommandContext context) {
         var old = context.resources().require(Type.IMAGE, image);
         TransactionBuilder builder = context.newTransaction();
-        if (!old.spec().whole()) {
+        if (!old.spec().complete()) {
             builder.update(old, old.spec().asUploaded());
         }
         return CommandPlan.of(builder, old.key(), "name " + old.name());

@@ -29,7 +29,7 @@ public final class ImageChecks {
      */
     public static Resource<ImageSpec, NoStatus> requireComplete(Resources resources, String name) {
         Resource<ImageSpec, NoStatus> image = resources.find(Type.IMAGE, name);
-        if (!image.spec().whole()) {
+        if (!image.spec().complete()) {
             throw CommandPreconditions.conflict(
                     "image_incomplete",
                     "Expected image '%s' to be fully uploaded, but it is incomplete. Import it again."

@@ -80,15 +80,15 @@ public record ImageDownloadJob(JobCommandRunner steps, BlobStore images, Pending
             images.discard(staged);
         }
         String id = context.resources().find(Type.IMAGE, name).id();
-        steps.run(context, "whole " + id, new CompleteImage(id));
+        steps.run(context, "complete " + id, new CompleteImage(id));
         return "image " + name;
     }
 
     private ImageUrl url(JobContext context) {
         return ImageUrl.parse(
                 Boolean.parseBoolean(context.parameter(StartImageDownload.HAS_QUERY))
-                                && secrets.take(context.operation()) instanceof SshCredentials.Password whole
-                        ? whole.value()
+                                && secrets.take(context.operation()) instanceof SshCredentials.Password complete
+                        ? complete.value()
                         : context.parameter(StartImageDownload.URL));
     }
 

@@ -183,7 +183,7 @@ public final class ImageEndpoints {
         ImageSpec spec = image.spec();
         byte[] content = call.request().body();
         long arrived = append(spec, BlobChunks.offset(call), content);
-        if (arrived == spec.bytes() && !spec.whole()) {
+        if (arrived == spec.bytes() && !spec.complete()) {
             var _ = executor.execute(call, new CompleteImage(image.id()));
         }
         return ApiResponse.json(new ImageProgressView(arrived));

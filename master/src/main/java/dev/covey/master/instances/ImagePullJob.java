@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /** Pulls an image from a registry through one worker, so that all workers run the same copy. */
-public record ImagePullJob(ImageReceiver parcels, PendingSshCredentials passwords) implements OperationJob {
+public record ImagePullJob(ImageReceiver receiver, PendingSshCredentials passwords) implements OperationJob {
 
     private static final String PULL = "Pull it from the registry";
 
@@ -46,21 +46,21 @@ public record ImagePullJob(ImageReceiver parcels, PendingSshCredentials password
         String name = Objects.requireNonNull(asked.get(StartSnapshot.IMAGE));
         String reference = Objects.requireNonNull(asked.get(StartPull.REFERENCE));
         context.stage(PULL);
-        String worker = parcels.steps()
+        String worker = receiver.steps()
                 .once(context, "worker", () -> worker(context.resources(), context.parameter(StartPull.NODE)));
         Pull.Builder pull = Pull.newBuilder().setReference(reference);
         String user = asked.getOrDefault(StartPull.USER, "");
         if (!user.isEmpty() && passwords.take(context.operation()) instanceof SshCredentials.Password known) {
             pull.setUser(user).setPassword(known.value());
         }
-        parcels.fetch(context, worker, NodeRequest.newBuilder().setPull(pull), name, ImageSpec.Layout.ARCHIVE);
+        receiver.fetch(context, worker, NodeRequest.newBuilder().setPull(pull), name, ImageSpec.Layout.ARCHIVE);
         return "image " + name;
     }
 
-    private static String worker(Resources resources, String wished) {
+    private static String worker(Resources resources, String requestedNode) {
         Scheduler scheduler = new WorkerInventory(resources, _ -> false).scheduler();
         ResourceRequirements requirements =
-                new ResourceRequirements(0, 0, 0, Set.of(), false, false, new Placement(wished, "", "", ""), Set.of());
+                new ResourceRequirements(0, 0, 0, Set.of(), false, false, new Placement(requestedNode, "", "", ""), Set.of());
         return scheduler
                 .place(requirements)
                 .orElseThrow(() -> new ProblemException(new Problem.Failed("no_worker", scheduler.why(requirements))))

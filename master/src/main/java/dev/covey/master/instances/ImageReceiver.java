@@ -22,9 +22,9 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
     static final String STAGE = "Upload it to the masters";
 
     /** Asks a worker to produce an image and stores it under {@code name}. */
-    void fetch(JobContext context, String node, NodeRequest.Builder errand, String name, ImageSpec.Layout layout)
+    void fetch(JobContext context, String node, NodeRequest.Builder request, String name, ImageSpec.Layout layout)
             throws InterruptedException, IOException {
-        try (JobRequest worker = broker.start(context, "image", node, errand)) {
+        try (JobRequest worker = broker.start(context, "image", node, request)) {
             Content content = worker.next().getContent();
             context.stage(STAGE);
             store(context, worker, name, new ImageSpec(content.getDigest(), content.getLength(), layout, false));
@@ -41,16 +41,16 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
                 context.resources().named(Type.IMAGE, name).map(Resource::spec).filter(_ -> context.isResumed());
         boolean same =
                 earlier.filter(found -> found.digest().equals(image.digest())).isPresent();
-        if (same && earlier.orElseThrow().whole()) {
+        if (same && earlier.orElseThrow().complete()) {
             return;
         }
         if (!same) {
-            if (earlier.filter(found -> !found.whole()).isPresent()) {
+            if (earlier.filter(found -> !found.complete()).isPresent()) {
                 discard(context, "outdated", name); // the worker has restarted and made another
             }
             steps.run(context, "image %.12s".formatted(image.digest()), new CreateInstanceDependency(name, image));
         }
-        boolean whole = false;
+        boolean complete = false;
         try {
             for (long arrived = 0; arrived < image.bytes(); ) {
                 ByteBuffer piece = MessageBytes.of(worker.next().getOutput());
@@ -59,10 +59,10 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
                 arrived += length;
             }
             String id = context.resources().find(Type.IMAGE, name).id();
-            steps.run(context, "whole", new CompleteImage(id));
-            whole = true;
+            steps.run(context, "complete", new CompleteImage(id));
+            complete = true;
         } finally {
-            if (!whole && !context.isSuspended()) {
+            if (!complete && !context.isSuspended()) {
                 discard(context, "nothing", name);
             }
         }

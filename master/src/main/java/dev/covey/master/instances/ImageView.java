@@ -7,9 +7,9 @@ import dev.covey.model.Resource;
 
 /** An image as the API returns it. */
 public record ImageView(
-        @JsonUnwrapped ResourceHeader header, String digest, long bytes, ImageSpec.Layout layout, boolean whole) {
+        @JsonUnwrapped ResourceHeader header, String digest, long bytes, ImageSpec.Layout layout, boolean complete) {
     /** Builds the view of a stored resource. */
     public static ImageView of(Resource<?, ?> resource, ImageSpec spec) {
-        return new ImageView(ResourceHeader.of(resource), spec.digest(), spec.bytes(), spec.layout(), spec.whole());
+        return new ImageView(ResourceHeader.of(resource), spec.digest(), spec.bytes(), spec.layout(), spec.complete());
     }
 }

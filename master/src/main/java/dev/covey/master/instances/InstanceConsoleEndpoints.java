@@ -195,7 +195,7 @@ public final class InstanceConsoleEndpoints {
         return Math.min(Integer.parseInt(text), MAX_LINES);
     }
 
-    private NodeRequestBroker.ActiveRequest ask(ApiCall call, NodeRequest.Builder errand) {
+    private NodeRequestBroker.ActiveRequest ask(ApiCall call, NodeRequest.Builder nodeRequest) {
         Resource<InstanceSpec, InstanceStatus> instance =
                 executor.reader().local().find(Type.INSTANCE, call.variable("instance"));
         WorkerInstanceCheck.expect(instance);
@@ -206,7 +206,7 @@ public final class InstanceConsoleEndpoints {
                     "Instance '%s' is not scheduled on a worker yet. See 'covey instance explain %s'."
                             .formatted(instance.name(), ShellWords.lastArgument(instance.name()))));
         }
-        return broker.ask(node, errand.setInstance(instance.id()));
+        return broker.ask(node, nodeRequest.setInstance(instance.id()));
     }
 
     private ApiResponse run(ApiCall call) {
@@ -234,8 +234,8 @@ public final class InstanceConsoleEndpoints {
     }
 
     /** Starts a request that takes input, and streams its output. */
-    private ApiResponse attach(ApiCall call, NodeRequest.Builder errand) {
-        NodeRequestBroker.ActiveRequest request = ask(call, errand);
+    private ApiResponse attach(ApiCall call, NodeRequest.Builder nodeRequest) {
+        NodeRequestBroker.ActiveRequest request = ask(call, nodeRequest);
         String id = ids.id();
         running.put(id, new Running(call.caller().actor().name(), request));
         return ApiResponse.stream(SseWriter.TYPE, out -> {

@@ -102,7 +102,7 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
                                 .map(port -> new PublishedPort(port.outside(), port.inside()))
                                 .toList())
                         .orElse(old.ports()),
-                old.wish(),
+                old.placement(),
                 changes.instanceClass().orElse(old.kind()),
                 old.owner(),
                 setting(old.setting(), builder),

@@ -156,8 +156,8 @@ record InstanceRescheduler(
         if (failures.shouldMove(instance.id(), node, neverStarted(instance.id(), node))) {
             return "It kept failing on its worker.";
         }
-        String wished = requirements.placement().prefer();
-        boolean better = !wished.isEmpty() && !wished.equals(node);
+        String preferredNode = requirements.placement().prefer();
+        boolean better = !preferredNode.isEmpty() && !preferredNode.equals(node);
         return better && placer.scheduler().hasPreferred(requirements)
                 ? "Its preferred worker is available again."
                 : "";

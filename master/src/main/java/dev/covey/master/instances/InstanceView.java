@@ -40,7 +40,7 @@ public record InstanceView(
         NamedStatus status) {
     /** Builds the view of a stored resource. */
     public static InstanceView of(Resource<?, ?> resource, InstanceSpec spec, ViewContext context) {
-        var placement = spec.onWorker().map(WorkerInstanceSpec::wish).orElse(InstanceSpec.Placement.NONE);
+        var placement = spec.onWorker().map(WorkerInstanceSpec::placement).orElse(InstanceSpec.Placement.NONE);
         InstanceStatus status = resource.status()
                 .map(InstanceStatus.class::cast)
                 .orElse(new InstanceStatus(InstanceStatus.State.PENDING, "", ""));

@@ -165,7 +165,7 @@ public final class InstancesController implements Controller {
         }
         tracker.keepOnly(moving);
         failures.keepOnly(all.stream().map(Resource::id).collect(toSet()), context.nanos());
-        return lookingAgain(
+        return withRecheck(
                 ReconcilePlan.of(builder, changed + " instances"), migrating || !moving.isEmpty(), watched, silence);
     }
 
@@ -174,7 +174,7 @@ public final class InstancesController implements Controller {
     }
 
     /** Schedules the next pass, since missed heartbeats cause no store change. */
-    private ReconcilePlan lookingAgain(
+    private ReconcilePlan withRecheck(
             ReconcilePlan plan, boolean moving, Set<String> watched, WorkerSilenceTracker silence) {
         if (moving) {
             return plan.withRequeueAfter(MOVING);

@@ -222,7 +222,7 @@ public final class JobRequest implements AutoCloseable {
     }
 
     private static ProblemException failed(String why) {
-        return new ProblemException(new Problem.Failed("errand_failed", why));
+        return new ProblemException(new Problem.Failed("node_request_failed", why));
     }
 
     /** Cancels the task if it still runs, unless the job will be resumed. */

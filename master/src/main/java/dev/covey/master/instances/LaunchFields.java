@@ -48,6 +48,6 @@ public record LaunchFields(
                         .flatMap(each -> each.environment().keySet().stream())
                         .sorted()
                         .toList(),
-                spec.onWorker().map(each -> each.wish().zone()).orElse(""));
+                spec.onWorker().map(each -> each.placement().zone()).orElse(""));
     }
 }

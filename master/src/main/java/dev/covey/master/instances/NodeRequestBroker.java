@@ -100,12 +100,12 @@ public final class NodeRequestBroker implements NodeReplyListener {
      *
      * @throws ProblemException if the node reports a failure or does not reply
      */
-    public ActiveRequest ask(String node, NodeRequest.Builder errand) {
-        return ask(node, errand, BEGUN_WITHIN);
+    public ActiveRequest ask(String node, NodeRequest.Builder nodeRequest) {
+        return ask(node, nodeRequest, BEGUN_WITHIN);
     }
 
     /** Sends a request to a node and waits at most {@code timeout} for its first reply. */
-    public ActiveRequest ask(String node, NodeRequest.Builder errand, Duration timeout) {
+    public ActiveRequest ask(String node, NodeRequest.Builder nodeRequest, Duration timeout) {
         if (waiting.size() >= MOST) {
             throw unavailable("Too many concurrent requests. Try again in a moment.");
         }
@@ -113,11 +113,11 @@ public final class NodeRequestBroker implements NodeReplyListener {
         Waiting one = new Waiting(node, new CompletableFuture<>());
         waiting.put(id, one);
         try {
-            ActiveRequest request = deliver(errand.setId(id).build(), one, timeout);
+            ActiveRequest request = deliver(nodeRequest.setId(id).build(), one, timeout);
             if (request.first().getWhatCase() == NodeReply.WhatCase.FAILURE) {
                 request.close();
                 throw new ProblemException(
-                        new Problem.Failed("errand_failed", request.first().getFailure()));
+                        new Problem.Failed("node_request_failed", request.first().getFailure()));
             }
             return request;
         } catch (TimeoutException e) {
@@ -233,7 +233,7 @@ public final class NodeRequestBroker implements NodeReplyListener {
                     .isPresent()) {
                 stream.sendNow(JobRequest.RELEASE);
             }
-            boolean taken = first.flatMap(said -> Optional.ofNullable(waiting.get(said.getErrand())))
+            boolean taken = first.flatMap(said -> Optional.ofNullable(waiting.get(said.getRequestId())))
                     .filter(one -> one.node().equals(node))
                     .filter(one -> one.begun().complete(new ActiveRequest(node, first.get(), stream)))
                     .isPresent();

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds out whether an elastic instance still serves although its worker's agent is silent, as during a restart of the
- * agent. Only nodes that are heard from themselves are believed.
+ * agent. Only nodes that are heard from themselves count.
  */
 record ServingWitnesses(Resources resources, WorkerSilenceTracker silence) {
 

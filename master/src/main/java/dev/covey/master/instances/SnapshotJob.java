@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /** Creates an image from an instance's disk on a worker. */
-public record SnapshotJob(ImageReceiver parcels) implements OperationJob {
+public record SnapshotJob(ImageReceiver receiver) implements OperationJob {
 
     private static final String SAVE = "Save its disk on its worker";
 
@@ -42,18 +42,18 @@ public record SnapshotJob(ImageReceiver parcels) implements OperationJob {
         context.stage(SAVE);
         Resource<InstanceSpec, InstanceStatus> instance =
                 context.resources().find(Type.INSTANCE, asked.getOrDefault(StartSnapshot.INSTANCE, ""));
-        String node = parcels.steps()
+        String node = receiver.steps()
                 .once(
                         context,
                         "worker",
                         () -> instance.status().map(InstanceStatus::node).orElse(""));
-        NodeRequest.Builder errand =
+        NodeRequest.Builder request =
                 NodeRequest.newBuilder().setInstance(instance.id()).setSnapshot(Snapshot.getDefaultInstance());
         boolean machine = instance.spec()
                 .onWorker()
                 .filter(spec -> InstanceShape.isMachine(context.resources(), spec))
                 .isPresent();
-        parcels.fetch(context, node, errand, name, machine ? ImageSpec.Layout.QCOW2 : ImageSpec.Layout.ARCHIVE);
+        receiver.fetch(context, node, request, name, machine ? ImageSpec.Layout.QCOW2 : ImageSpec.Layout.ARCHIVE);
         return "image " + name;
     }
 }

@@ -17,7 +17,7 @@ final class StartFailureTracker {
     private static final Duration FAILURE_THRESHOLD = Duration.ofMinutes(1);
 
     /** For one that cannot start at all. A deleted predecessor frees its port within this time. */
-    private static final Duration START_PATIENCE = Duration.ofSeconds(20);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(20);
 
     /** A failure to start is more often the worker's fault, so more workers are tried. */
     private static final int MAX_STARTS = 10;
@@ -40,7 +40,7 @@ final class StartFailureTracker {
     void note(String instance, String node, boolean neverStarted, long now) {
         Trial trial = new Trial(node, since(trials.get(instance), node, now), now);
         trials.put(instance, trial);
-        if (now - trial.since() >= (neverStarted ? START_PATIENCE : FAILURE_THRESHOLD).toNanos()) {
+        if (now - trial.since() >= (neverStarted ? START_TIMEOUT : FAILURE_THRESHOLD).toNanos()) {
             failed.computeIfAbsent(instance, _ -> new HashMap<>()).put(node, now);
         }
     }

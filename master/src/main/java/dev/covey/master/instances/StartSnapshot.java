@@ -47,12 +47,12 @@ public record StartSnapshot(String id, String instance, String image) implements
     @Override
     public CommandPlan plan(CommandContext context) {
         var of = context.resources().find(Type.INSTANCE, instance);
-        boolean isAbroad = of.spec().runsInCloud();
-        if (!isAbroad) {
+        boolean inCloud = of.spec().runsInCloud();
+        if (!inCloud) {
             ImageChecks.expectFree(context.resources(), image);
         }
         Map<String, String> parameters = Map.of(INSTANCE, of.id(), IMAGE, image);
-        String type = isAbroad ? IN_CLOUD : ON_WORKER;
+        String type = inCloud ? IN_CLOUD : ON_WORKER;
         return new StartOperation(id, type, of.name(), parameters).plan(context);
     }
 }

@@ -96,38 +96,38 @@ public final class JoinEndpoint {
                         this::dial));
     }
 
-    private ParsedJoinRequest wish(ApiCall call) {
+    private ParsedJoinRequest request(ApiCall call) {
         return ParsedJoinRequest.of(call, executor.reader().local(), ids);
     }
 
     private ApiResponse check(ApiCall call) {
-        ParsedJoinRequest wish = wish(call);
-        var answer = executor.dryRun(call, wish.actor(), context -> preflight(wish, context));
+        ParsedJoinRequest request = request(call);
+        var answer = executor.dryRun(call, request.actor(), context -> preflight(request, context));
         return ApiResponse.json(answer);
     }
 
     private ApiResponse join(ApiCall call) {
-        ParsedJoinRequest wish = wish(call);
-        clockFault(wish).ifPresent(JoinEndpoint::refuse);
-        JoinNode.ApprovalState state = executor.dryRun(call, wish.actor(), context -> {
-            JoinNode.ApprovalState found = wish.join().waiting(context);
-            VersionSkewPolicy.fault(wish.version(), context.resources()).ifPresent(JoinEndpoint::refuse);
+        ParsedJoinRequest request = request(call);
+        clockFault(request).ifPresent(JoinEndpoint::refuse);
+        JoinNode.ApprovalState state = executor.dryRun(call, request.actor(), context -> {
+            JoinNode.ApprovalState found = request.join().waiting(context);
+            VersionSkewPolicy.fault(request.version(), context.resources()).ifPresent(JoinEndpoint::refuse);
             return found;
         });
         if (state.required()) {
             if (state.request().isEmpty()) {
-                var _ = executor.execute(call, wish.actor(), wish.asking());
+                var _ = executor.execute(call, request.actor(), request.asking());
             }
             throw CommandPreconditions.conflict("approval_awaited", JoinNode.AWAITED);
         }
-        CommandResult result = executor.execute(call, wish.actor(), wish.join());
+        CommandResult result = executor.execute(call, request.actor(), request.join());
         Resources resources = executor.reader().local();
         var node = resources.require(Type.NODE, result.key().id());
-        if (!node.spec().keyPin().equals(wish.join().joiner().keyPin())) {
+        if (!node.spec().keyPin().equals(request.join().joiner().keyPin())) {
             throw CommandPreconditions.conflict(
                     "already_done", "This request id was already used to join another machine.");
         }
-        var answer = issuer.issue(resources, node, wish.signing());
+        var answer = issuer.issue(resources, node, request.signing());
         return CommandExecutor.withWriteHeaders(ApiResponse.json(answer), call, result);
     }
 
@@ -137,18 +137,18 @@ public final class JoinEndpoint {
 
     /** Dials only machines with a valid join string, and only on the ports they will serve. */
     private ApiResponse dial(ApiCall call) {
-        ParsedJoinRequest wish = wish(call);
+        ParsedJoinRequest request = request(call);
         var proof =
-                wish.proof().orElseThrow(() -> new ProblemException(new Problem.Invalid("nonce", "given", "missing")));
-        var _ = executor.dryRun(call, wish.actor(), context -> {
-            wish.join().checkInvited(context);
+                request.proof().orElseThrow(() -> new ProblemException(new Problem.Invalid("nonce", "given", "missing")));
+        var _ = executor.dryRun(call, request.actor(), context -> {
+            request.join().checkInvited(context);
             return true;
         });
-        JoinCandidate candidate = wish.join().joiner();
+        JoinCandidate candidate = request.join().joiner();
         List<DialBackTarget> aims = DialBackTarget.at(candidate.roles(), candidate.links(), candidate.ports());
         List<DialResult> results = new ArrayList<>();
         for (var found :
-                dialBack.dial(wish.join().secretId(), wish.join().attempt().from(), aims, proof)) {
+                dialBack.dial(request.join().secretId(), request.join().attempt().from(), aims, proof)) {
             DialBackTarget target = found.aim();
             results.add(new DialResult(
                     target.link().number(), target.link().address(), target.use(), target.port(), found.reached()));
@@ -157,15 +157,15 @@ public final class JoinEndpoint {
     }
 
     /** Returns every obstacle to the join and, for authorized callers, the masters' addresses to probe. */
-    private JoinCheckView preflight(ParsedJoinRequest wish, CommandContext context) {
-        List<Problem> faults = wish.join().faults(context);
+    private JoinCheckView preflight(ParsedJoinRequest request, CommandContext context) {
+        List<Problem> faults = request.join().faults(context);
         boolean stranger = faults.stream().anyMatch(JoinEndpoint::isAuthFailure);
-        clockFault(wish).ifPresent(faults::add);
+        clockFault(request).ifPresent(faults::add);
         List<MemberAddress> masters = new ArrayList<>();
         if (!stranger) {
-            VersionSkewPolicy.fault(wish.version(), context.resources()).ifPresent(faults::add);
+            VersionSkewPolicy.fault(request.version(), context.resources()).ifPresent(faults::add);
             context.resources().list(Type.NODE).stream()
-                    .filter(node -> isDialled(node.spec(), wish) && hasStarted(node))
+                    .filter(node -> isDialled(node.spec(), request) && hasStarted(node))
                     .forEach(node -> masters.add(master(node)));
         }
         return new JoinCheckView(
@@ -173,15 +173,15 @@ public final class JoinEndpoint {
                         .map(each -> new Fault(each.code(), each.message()))
                         .toList(),
                 masters,
-                !stranger && awaits(wish, context),
-                HostLiterals.text(wish.join().attempt().from()));
+                !stranger && awaits(request, context),
+                HostLiterals.text(request.join().attempt().from()));
     }
 
     /** Every node dials the masters; future voters also dial witnesses. None dials itself. */
-    private static boolean isDialled(NodeSpec node, ParsedJoinRequest wish) {
-        boolean votes = wish.join().joiner().roles().stream().anyMatch(NodeRole::mayVote);
+    private static boolean isDialled(NodeSpec node, ParsedJoinRequest request) {
+        boolean votes = request.join().joiner().roles().stream().anyMatch(NodeRole::mayVote);
         return (node.master() || (votes && node.witness()))
-                && !node.keyPin().equals(wish.join().joiner().keyPin());
+                && !node.keyPin().equals(request.join().joiner().keyPin());
     }
 
     /** A node whose join is under way or was interrupted does not listen yet. */
@@ -192,8 +192,8 @@ public final class JoinEndpoint {
                         .isPresent();
     }
 
-    private static boolean awaits(ParsedJoinRequest wish, CommandContext context) {
-        return wish.join().waiting(context).required();
+    private static boolean awaits(ParsedJoinRequest request, CommandContext context) {
+        return request.join().waiting(context).required();
     }
 
     private static MemberAddress master(Resource<NodeSpec, NodeStatus> node) {
@@ -215,9 +215,9 @@ public final class JoinEndpoint {
         return fault instanceof Problem.Unauthenticated || fault instanceof Problem.Forbidden;
     }
 
-    private Optional<Problem> clockFault(ParsedJoinRequest wish) {
+    private Optional<Problem> clockFault(ParsedJoinRequest request) {
         Instant now = time.instant();
-        Duration offset = Duration.ofMillis(Math.abs(wish.clockMillis() - now.toEpochMilli()));
+        Duration offset = Duration.ofMillis(Math.abs(request.clockMillis() - now.toEpochMilli()));
         return offset.compareTo(MAX_CLOCK_OFFSET) <= 0
                 ? Optional.empty()
                 : Optional.of(new Problem.Conflict(

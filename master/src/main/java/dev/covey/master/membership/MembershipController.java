@@ -39,8 +39,8 @@ public final class MembershipController implements Controller {
 
     private static final Duration CLOCK_ALARM = Duration.ofSeconds(60);
     private static final Duration CLOCK_WELL = Duration.ofSeconds(30);
-    private static final Duration CLOCK_LOOK = Duration.ofSeconds(10);
-    private static final Duration MEMBER_LOOK = Duration.ofSeconds(2);
+    private static final Duration CLOCK_CHECK_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration MEMBER_CHECK_INTERVAL = Duration.ofSeconds(2);
     private static final String CLOCK_WARNING = "Its clock is ";
 
     private final NodeLiveness liveness;
@@ -101,7 +101,7 @@ public final class MembershipController implements Controller {
         }
         NodeCondition condition = condition(key, context);
         if (!condition.isReliable()) {
-            return ReconcilePlan.later(MEMBER_LOOK);
+            return ReconcilePlan.later(MEMBER_CHECK_INTERVAL);
         }
         if (AbandonedJoinCleanup.isDue(node.get(), condition.silence().toNanos(), context)
                 && condition.quorum().member(key).isEmpty()) {
@@ -114,7 +114,7 @@ public final class MembershipController implements Controller {
         emitEvents(context, builder, node.get(), status);
         return ReconcilePlan.of(
                         builder, node.get().name() + " is " + EnumNames.of(status.state()) + because(status.why()))
-                .withRequeueAfter(nextLook(condition, nodeTimeout));
+                .withRequeueAfter(nextCheck(condition, nodeTimeout));
     }
 
     private NodeCondition condition(String node, ReconcileContext context) {
@@ -132,8 +132,8 @@ public final class MembershipController implements Controller {
     }
 
     /** Nothing announces a change in the database's view of a member, so that is polled. */
-    private static Duration nextLook(NodeCondition condition, Duration nodeTimeout) {
-        Duration poll = condition.quorum().member(condition.node()).isPresent() ? MEMBER_LOOK : CLOCK_LOOK;
+    private static Duration nextCheck(NodeCondition condition, Duration nodeTimeout) {
+        Duration poll = condition.quorum().member(condition.node()).isPresent() ? MEMBER_CHECK_INTERVAL : CLOCK_CHECK_INTERVAL;
         return Stream.of(nodeTimeout, condition.timeout(nodeTimeout))
                 .map(limit -> limit.minus(condition.silence()).plusMillis(1))
                 .filter(left -> left.isPositive() && left.compareTo(poll) < 0)

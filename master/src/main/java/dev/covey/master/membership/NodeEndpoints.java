@@ -140,14 +140,14 @@ public final class NodeEndpoints {
                 body.standInSeconds(),
                 new LabelPatch(body.labels()));
         Optional<String> role = body.role();
-        role.ifPresent(words -> keepsRole(call, words));
+        role.ifPresent(roleNames -> keepsRole(call, roleNames));
         return executor.change(call, new ChangeNode(call.variable("node"), call.ifMatch(), input));
     }
 
     /** Rejects role changes, which go through {@link MasterRoleEndpoints}. */
-    private void keepsRole(ApiCall call, String words) {
+    private void keepsRole(ApiCall call, String roleNames) {
         Resource<NodeSpec, NodeStatus> node = executor.reader().local().find(Type.NODE, call.variable("node"));
-        Set<NodeRole> roles = NodeInputParser.roles(Optional.of(words));
+        Set<NodeRole> roles = NodeInputParser.roles(Optional.of(roleNames));
         if (!roles.equals(node.spec().roles())) {
             String name = node.name();
             throw CommandPreconditions.conflict(
@@ -155,8 +155,8 @@ public final class NodeEndpoints {
                     "Expected node '%s' to keep its role, %s, but the request changes it to %s."
                                     .formatted(
                                             name,
-                                            NodeInputParser.words(node.spec().roles()),
-                                            NodeInputParser.words(roles))
+                                            NodeInputParser.roleNames(node.spec().roles()),
+                                            NodeInputParser.roleNames(roles))
                             + way(name, node.spec().roles(), roles));
         }
     }
@@ -170,7 +170,7 @@ public final class NodeEndpoints {
             return " Use 'covey master remove %s'.".formatted(name);
         }
         return " Remove it with 'covey node remove %s', then let its machine join".formatted(name)
-                + " again with a join string from 'covey join-info --role %s'.".formatted(NodeInputParser.words(to));
+                + " again with a join string from 'covey join-info --role %s'.".formatted(NodeInputParser.roleNames(to));
     }
 
     private ApiResponse delete(ApiCall call) {

@@ -65,9 +65,9 @@ public final class NodeInputParser {
     private static final String ROLES = "worker, master, master,worker, witness or observer";
 
     /** One of {@link #ROLES}; an observer is a master, too. */
-    static Set<NodeRole> roles(Optional<String> words) {
+    static Set<NodeRole> roles(Optional<String> roleNames) {
         Set<NodeRole> roles = EnumSet.noneOf(NodeRole.class);
-        for (String word : words.orElse("worker").split(",", -1)) {
+        for (String word : roleNames.orElse("worker").split(",", -1)) {
             Optional<NodeRole> role = Arrays.stream(NodeRole.values())
                     .filter(r -> r.name().toLowerCase(Locale.ROOT).equals(word.strip()))
                     .findFirst();
@@ -77,12 +77,12 @@ public final class NodeInputParser {
         if (roles.contains(NodeRole.OBSERVER)) {
             roles.add(NodeRole.MASTER);
         }
-        FieldChecks.that(!roles.contains(NodeRole.WITNESS) || roles.size() == 1, "role", ROLES, words.orElse(""));
+        FieldChecks.that(!roles.contains(NodeRole.WITNESS) || roles.size() == 1, "role", ROLES, roleNames.orElse(""));
         return roles;
     }
 
     /** Formats roles; the inverse of {@link #roles}. */
-    static String words(Set<NodeRole> roles) {
+    static String roleNames(Set<NodeRole> roles) {
         return roles.stream()
                 .sorted()
                 .map(r -> r.name().toLowerCase(Locale.ROOT))

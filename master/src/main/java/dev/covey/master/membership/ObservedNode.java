@@ -31,7 +31,7 @@ public record ObservedNode(String version, List<String> warnings, Optional<Capac
      *
      * @param cpuMillis thousandths of a CPU
      * @param containers whether it has a container engine
-     * @param leash whether it has a singleton watchdog
+     * @param watchdog whether it has a singleton watchdog
      * @param balancer whether it can run load balancers
      * @param tunnelKey WireGuard public key, base64; empty if tunnels are unavailable
      * @param machines absent if it cannot run virtual machines
@@ -41,7 +41,7 @@ public record ObservedNode(String version, List<String> warnings, Optional<Capac
             long memoryBytes,
             long diskBytes,
             boolean containers,
-            boolean leash,
+            boolean watchdog,
             boolean balancer,
             String tunnelKey,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Machines> machines) {

@@ -49,7 +49,7 @@ public final class SshConnectHandler {
         }
         FieldChecks.text("zone", zone, 0, DisplayNames.MAX_LENGTH);
         CommandPreconditions.unlocked(executor.reader().local());
-        Map<String, String> node = Map.of("name", name, "zone", zone, "roles", NodeInputParser.words(roles));
+        Map<String, String> node = Map.of("name", name, "zone", zone, "roles", NodeInputParser.roleNames(roles));
         return started(call, ServerProvisioner.NODE_CONNECT, access, node);
     }
 
@@ -82,7 +82,7 @@ public final class SshConnectHandler {
                 Json.bytes(ProblemResponses.details(problem).put("hostKey", key)));
     }
 
-    private ApiResponse started(ApiCall call, String type, ServerProvisioner.Access access, Map<String, String> wish) {
+    private ApiResponse started(ApiCall call, String type, ServerProvisioner.Access access, Map<String, String> fields) {
         if (access.hostKey().isEmpty()) {
             return unconfirmed(access);
         }
@@ -90,7 +90,7 @@ public final class SshConnectHandler {
         if (!call.isDryRun()) {
             provisioner.remember(id, access);
         }
-        Map<String, String> parameters = new HashMap<>(wish);
+        Map<String, String> parameters = new HashMap<>(fields);
         parameters.put("host", access.host());
         parameters.put("port", String.valueOf(access.port()));
         parameters.put("user", access.user());

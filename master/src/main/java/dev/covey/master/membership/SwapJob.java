@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 public final class SwapJob implements OperationJob {
 
     private static final Logger LOG = LoggerFactory.getLogger(SwapJob.class);
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration COPIED_WITHIN = Duration.ofMinutes(30);
     private static final Duration SETTLED_WITHIN = Duration.ofMinutes(2);
     private static final Duration FOLLOWED_WITHIN = Duration.ofSeconds(30);
@@ -178,7 +178,7 @@ public final class SwapJob implements OperationJob {
                 .toList();
         while (!missing(expected).isEmpty() && dependencies.clock().since(since).compareTo(FOLLOWED_WITHIN) < 0) {
             context.step();
-            dependencies.pause().accept(LOOK_AGAIN);
+            dependencies.pause().accept(POLL_INTERVAL);
         }
         List<String> missing = missing(expected);
         context.log(
@@ -238,7 +238,7 @@ public final class SwapJob implements OperationJob {
                         "Expected %s within %d s, but it has not. See 'covey events'."
                                 .formatted(what, bound.toSeconds())));
             }
-            dependencies.pause().accept(LOOK_AGAIN);
+            dependencies.pause().accept(POLL_INTERVAL);
         }
     }
 

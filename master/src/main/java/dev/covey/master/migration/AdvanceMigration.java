@@ -56,13 +56,13 @@ record AdvanceMigration(String instance, String operation, InstanceMigration.Pha
             begin(context, found, builder).write(view, instance, builder);
         } else if (copying.isPresent()) {
             copying.get().in(phase, context.now(), "").write(view, instance, builder);
-            InstanceSpec.Placement wish = found.spec().wish();
-            if (phase == InstanceMigration.Phase.COMMITTED && !wish.node().isEmpty()) {
+            InstanceSpec.Placement placement = found.spec().placement();
+            if (phase == InstanceMigration.Phase.COMMITTED && !placement.node().isEmpty()) {
                 builder.update(
                         found,
                         found.spec()
                                 .with(new InstanceSpec.Placement(
-                                        copying.get().target(), wish.zone(), wish.apart(), wish.together(), "")));
+                                        copying.get().target(), placement.zone(), placement.apart(), placement.together(), "")));
             }
         }
         return CommandPlan.of(builder, found.key(), "name " + found.name());

@@ -119,7 +119,7 @@ public final class DrainMigrationController implements Controller {
         boolean worthMoving = instance.options().machine().isPresent() || instance.kind() == InstanceClass.SINGLETON;
         return worthMoving
                 && !instance.options().volumes().isEmpty()
-                && instance.wish().node().isEmpty();
+                && instance.placement().node().isEmpty();
     }
 
     private static Stream<Resource<OperationSpec, OperationStatus>> of(

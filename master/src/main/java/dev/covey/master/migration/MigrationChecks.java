@@ -35,10 +35,10 @@ record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, Instanc
         String source = requireMovable();
         WorkerInventory workers = WorkerInventory.without(resources, instance.id());
         // A migration to a named worker moves the instance's pin with it.
-        InstanceSpec.Placement wish = instance.spec().wish();
+        InstanceSpec.Placement placement = instance.spec().placement();
         WorkerInstanceSpec spec = requested.isEmpty()
                 ? instance.spec()
-                : instance.spec().with(new InstanceSpec.Placement("", wish.zone(), wish.apart(), wish.together(), ""));
+                : instance.spec().with(new InstanceSpec.Placement("", placement.zone(), placement.apart(), placement.together(), ""));
         ResourceRequirements need = workers.needToMigrate(spec);
         if (requested.isEmpty()) {
             Set<String> unfit = resources.view().ids(Kind.NODE).stream()

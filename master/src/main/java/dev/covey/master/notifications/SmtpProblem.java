@@ -64,7 +64,7 @@ record SmtpProblem(MailSettings settings, String password, String code) {
                     quoted(String.valueOf(connection.get())),
                     "Check the name and port, and that the masters can reach them.");
         }
-        return failed(settings, "to accept a message", "it says: " + words(causes), "");
+        return failed(settings, "to accept a message", "it says: " + text(causes), "");
     }
 
     /** Describes a partial delivery; empty if no recipient was accepted. */
@@ -75,12 +75,12 @@ record SmtpProblem(MailSettings settings, String password, String code) {
                 : Optional.of("sent to %s only: %s"
                         .formatted(
                                 Arrays.stream(sent).map(Address::toString).collect(Collectors.joining(", ")),
-                                words(causes(failure))));
+                                text(causes(failure))));
     }
 
     /** Returns untrusted server text as one line, with secrets redacted. */
-    String quoted(@Nullable String words) {
-        String clean = words == null ? "" : words.replaceAll("\\p{Cntrl}+", " ").strip();
+    String quoted(@Nullable String text) {
+        String clean = text == null ? "" : text.replaceAll("\\p{Cntrl}+", " ").strip();
         for (String secret : List.of(password, code)) {
             clean = secret.isEmpty() ? clean : clean.replace(secret, "•••");
         }
@@ -88,7 +88,7 @@ record SmtpProblem(MailSettings settings, String password, String code) {
     }
 
     /** Returns the per-recipient errors if there are any, or else the root cause. */
-    private String words(List<Throwable> causes) {
+    private String text(List<Throwable> causes) {
         String refused = causes.stream()
                 .filter(SMTPAddressFailedException.class::isInstance)
                 .map(Throwable::getMessage)

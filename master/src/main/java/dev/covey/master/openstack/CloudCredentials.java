@@ -13,7 +13,7 @@ import dev.covey.model.CloudSpec;
  *     that id
  * @param project its name
  * @param secret the password, or the application credential's secret
- * @param authorities PEM certificates by which the cloud is believed; empty for those that every Java knows
+ * @param authorities PEM certificates by which the cloud is trusted; empty for those that every Java knows
  */
 public record CloudCredentials(
         String authUrl, String region, String user, String domain, String project, String secret, String authorities) {

@@ -11,7 +11,7 @@ import java.util.Optional;
  *     it is never touched.
  */
 public record DesiredStack(
-        String name, String owner, ListenerConfig entrance, List<Server> servers, Optional<Bastion> bastion) {
+        String name, String owner, ListenerConfig listener, List<Server> servers, Optional<Bastion> bastion) {
 
     /**
      * A server with a public address that is the only SSH route to the others.

@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Writes the parts of a Heat template that expose a server without a load balancer. */
-record FloatingIpTemplate(Server server, ListenerConfig entrance) {
+record FloatingIpTemplate(Server server, ListenerConfig listener) {
 
     private static final String PORT = "p_";
     private static final String ADDRESS = "a_";
@@ -23,8 +23,8 @@ record FloatingIpTemplate(Server server, ListenerConfig entrance) {
         ObjectNode port = Json.object().put("network", server.network());
         port.set("security_groups", properties.remove("security_groups"));
         resources.set(PORT + server.id(), part("OS::Neutron::Port", port));
-        if (!entrance.publicNetwork().isEmpty()) {
-            ObjectNode address = Json.object().put("floating_network", entrance.publicNetwork());
+        if (!listener.publicNetwork().isEmpty()) {
+            ObjectNode address = Json.object().put("floating_network", listener.publicNetwork());
             address.set("port_id", reference(PORT + server.id()));
             resources.set(ADDRESS + server.id(), part("OS::Neutron::FloatingIP", address));
         }
@@ -42,7 +42,7 @@ record FloatingIpTemplate(Server server, ListenerConfig entrance) {
     }
 
     private ObjectNode host() {
-        return entrance.publicNetwork().isEmpty()
+        return listener.publicNetwork().isEmpty()
                 ? attribute(PORT + server.id(), "fixed_ips", 0, "ip_address")
                 : attribute(ADDRESS + server.id(), "floating_ip_address");
     }

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  * here, because {@code rate:mean} is per polling interval, which Gnocchi does not know.
  */
 record GnocchiClient(OpenStackSession cloud) {
-    private static final Duration LOOK_BACK = Duration.ofMinutes(45);
+    private static final Duration QUERY_WINDOW = Duration.ofMinutes(45);
     private static final int STALE_AFTER_INTERVALS = 3;
     private static final Duration PROCESSING_DELAY = Duration.ofMinutes(1);
 
@@ -31,7 +31,7 @@ record GnocchiClient(OpenStackSession cloud) {
 
     /** Returns how many cores a server keeps busy, if there are recent measures after {@code since}. */
     OptionalDouble busyCores(String server, Instant since, Instant now) {
-        List<CpuMeasure> all = measures(server, now.minus(LOOK_BACK));
+        List<CpuMeasure> all = measures(server, now.minus(QUERY_WINDOW));
         double finest = all.stream().mapToDouble(CpuMeasure::granularity).min().orElse(0);
         List<CpuMeasure> newest = all.stream()
                 .filter(each -> each.granularity() <= finest && !each.at().isBefore(since))

@@ -40,7 +40,7 @@ record HeatTemplate(ObjectNode tree, String digest, Set<String> networks) {
         Set<String> networks = networks(order);
         networks.forEach(each -> parameters.putObject(subnet(each)).put("type", "string"));
         ObjectNode resources = tree.putObject("resources");
-        ListenerConfig config = order.entrance();
+        ListenerConfig config = order.listener();
         if (config.isBalanced()) {
             new LoadBalancerTemplate(order.name(), config).addTo(resources);
         }
@@ -64,7 +64,7 @@ record HeatTemplate(ObjectNode tree, String digest, Set<String> networks) {
 
     private static Set<String> networks(DesiredStack order) {
         Set<String> networks = new TreeSet<>();
-        networks.add(order.entrance().network());
+        networks.add(order.listener().network());
         order.servers().forEach(server -> networks.add(server.network()));
         return networks;
     }
@@ -81,7 +81,7 @@ record HeatTemplate(ObjectNode tree, String digest, Set<String> networks) {
     private static ObjectNode firewall(DesiredStack order) {
         ObjectNode properties = Json.object().put("description", "Servers of " + order.name());
         var rules = properties.putArray("rules");
-        String port = String.valueOf(order.entrance().instancePort());
+        String port = String.valueOf(order.listener().instancePort());
         rules.add(opened(port));
         boolean hasKeys = order.servers().stream().anyMatch(s -> !s.keypair().isEmpty());
         if (order.bastion().isPresent()) {
@@ -98,7 +98,7 @@ record HeatTemplate(ObjectNode tree, String digest, Set<String> networks) {
         ObjectNode wall = Json.object().put("description", "Bastion of " + order.name());
         wall.putArray("rules").add(opened(SSH_PORT));
         resources.set(BASTION_FIREWALL, part("OS::Neutron::SecurityGroup", wall));
-        ObjectNode port = Json.object().put("network", order.entrance().network());
+        ObjectNode port = Json.object().put("network", order.listener().network());
         port.putArray("security_groups").add(reference(BASTION_FIREWALL));
         resources.set(BASTION_PORT, part("OS::Neutron::Port", port));
         ObjectNode server = Json.object()
@@ -111,7 +111,7 @@ record HeatTemplate(ObjectNode tree, String digest, Set<String> networks) {
         server.putArray("networks").addObject().set("port", reference(BASTION_PORT));
         resources.set("bastion", part("OS::Nova::Server", server));
         ObjectNode address =
-                Json.object().put("floating_network", order.entrance().publicNetwork());
+                Json.object().put("floating_network", order.listener().publicNetwork());
         address.set("port_id", reference(BASTION_PORT));
         resources.set(BASTION_ADDRESS, part("OS::Neutron::FloatingIP", address));
     }

@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param name of the stack
  */
-record LoadBalancerTemplate(String name, ListenerConfig entrance) {
+record LoadBalancerTemplate(String name, ListenerConfig listener) {
 
     static final String BALANCER = "balancer";
     static final String LISTENER = "listener";
@@ -29,8 +29,8 @@ record LoadBalancerTemplate(String name, ListenerConfig entrance) {
 
     /** Returns the load balancer's DNS name without a trailing dot; empty for none. */
     static String domain(DesiredStack order) {
-        String zone = order.entrance().dnsZone().replaceAll("\\.$", "");
-        return zone.isEmpty() ? "" : label(order.name(), order.entrance()) + "." + zone;
+        String zone = order.listener().dnsZone().replaceAll("\\.$", "");
+        return zone.isEmpty() ? "" : label(order.name(), order.listener()) + "." + zone;
     }
 
     private static String label(String stack, ListenerConfig config) {
@@ -39,25 +39,25 @@ record LoadBalancerTemplate(String name, ListenerConfig entrance) {
 
     void addTo(ObjectNode resources) {
         ObjectNode balancer = Json.object().put("name", name);
-        balancer.set("vip_subnet", parameter(HeatTemplate.subnet(entrance.network())));
+        balancer.set("vip_subnet", parameter(HeatTemplate.subnet(listener.network())));
         resources.set(BALANCER, part("OS::Octavia::LoadBalancer", balancer));
-        resources.set(LISTENER, listener());
+        resources.set(LISTENER, listenerResource());
         resources.set(POOL, pool());
         resources.set("monitor", monitor());
-        if (!entrance.publicNetwork().isEmpty()) {
+        if (!listener.publicNetwork().isEmpty()) {
             resources.set(PUBLIC_ADDRESS, publicAddress());
         }
-        if (!entrance.dnsZone().isEmpty()) {
+        if (!listener.dnsZone().isEmpty()) {
             resources.set(RECORD, dnsRecord());
         }
     }
 
     private String protocol() {
-        return entrance.http() ? "HTTP" : "TCP";
+        return listener.http() ? "HTTP" : "TCP";
     }
 
-    private ObjectNode listener() {
-        ObjectNode properties = Json.object().put("protocol", protocol()).put("protocol_port", entrance.port());
+    private ObjectNode listenerResource() {
+        ObjectNode properties = Json.object().put("protocol", protocol()).put("protocol_port", listener.port());
         properties.set("loadbalancer", reference(BALANCER));
         return part("OS::Octavia::Listener", properties);
     }
@@ -74,34 +74,34 @@ record LoadBalancerTemplate(String name, ListenerConfig entrance) {
                 .put("timeout", ANSWER_WITHIN_SECONDS)
                 .put("max_retries", CHECKS_TO_TURN);
         properties.set("pool", reference(POOL));
-        if (entrance.healthPath().isEmpty()) {
+        if (listener.healthPath().isEmpty()) {
             properties.put("type", "TCP");
         } else {
             properties
                     .put("type", "HTTP")
-                    .put("url_path", entrance.healthPath())
+                    .put("url_path", listener.healthPath())
                     .put("expected_codes", "200-399");
         }
         return part("OS::Octavia::HealthMonitor", properties);
     }
 
     private ObjectNode publicAddress() {
-        ObjectNode properties = Json.object().put("floating_network", entrance.publicNetwork());
+        ObjectNode properties = Json.object().put("floating_network", listener.publicNetwork());
         properties.set("port_id", attribute(BALANCER, "vip_port_id"));
         return part("OS::Neutron::FloatingIP", properties);
     }
 
     private ObjectNode dnsRecord() {
-        String zone = entrance.dnsZone().replaceAll("\\.$", "") + ".";
+        String zone = listener.dnsZone().replaceAll("\\.$", "") + ".";
         ObjectNode properties = Json.object()
                 .put("zone", zone)
-                .put("name", label(name, entrance) + "." + zone)
+                .put("name", label(name, listener) + "." + zone)
                 .put("type", "A")
                 .put("ttl", KEEP_RECORD_SECONDS);
         properties
                 .putArray("records")
                 .add(
-                        entrance.publicNetwork().isEmpty()
+                        listener.publicNetwork().isEmpty()
                                 ? attribute(BALANCER, "vip_address")
                                 : attribute(PUBLIC_ADDRESS, "floating_ip_address"));
         return part("OS::Designate::RecordSet", properties);

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 public record ServerSnapshotJob(StackEffectHandler clouds, Consumer<Duration> pause) implements OperationJob {
 
     private static final String SAVE = "Save its disk in the cloud";
-    private static final Duration LOOK = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final Set<String> COMING = Set.of("queued", "saving", "importing");
 
     /** Creates a job that unseals cloud credentials with {@code unsealer}. */
@@ -77,7 +77,7 @@ public record ServerSnapshotJob(StackEffectHandler clouds, Consumer<Duration> pa
     private void await(JobContext context, NovaSnapshotClient snapshots, String image) throws InterruptedException {
         Optional<String> status = snapshots.status(image, context.operation());
         while (status.filter(COMING::contains).isPresent()) {
-            pause.accept(LOOK);
+            pause.accept(POLL_INTERVAL);
             context.step();
             status = snapshots.status(image, context.operation());
         }

@@ -77,7 +77,7 @@ public final class StackEffectHandler {
         DesiredStack order = new DesiredStack(
                 name,
                 effect.cluster(),
-                entrance(wanted.get(), cloud.spec()),
+                listener(wanted.get(), cloud.spec()),
                 servers(resources, effect.cluster()),
                 bastion(wanted.get()));
         ObservedStack stack = stacks.reconcile(credentials, order, () -> confirm(scope));
@@ -107,12 +107,12 @@ public final class StackEffectHandler {
     /** Records the average connections per healthy server; Octavia reports only the total. */
     private void count(
             CloudCredentials credentials, ObservedStack stack, String cluster, CloudConnectionMetrics metrics) {
-        long answering = stack.servers().values().stream()
+        long healthy = stack.servers().values().stream()
                 .filter(ObservedStack.Server::answers)
                 .count();
-        if (answering > 0 && !stack.balancer().isEmpty()) {
+        if (healthy > 0 && !stack.balancer().isEmpty()) {
             double all = stacks.connections(credentials, stack.balancer());
-            metrics.heard(cluster, all / answering);
+            metrics.heard(cluster, all / healthy);
         }
     }
 
@@ -145,8 +145,8 @@ public final class StackEffectHandler {
         }
     }
 
-    private static ListenerConfig entrance(ElasticSpec cluster, CloudSpec cloud) {
-        ElasticSpec.ListenerSpec listenerSpec = cluster.entrance();
+    private static ListenerConfig listener(ElasticSpec cluster, CloudSpec cloud) {
+        ElasticSpec.ListenerSpec listenerSpec = cluster.listener();
         return new ListenerConfig(
                 cluster.member().setting().network(),
                 cloud.publicNetwork(),

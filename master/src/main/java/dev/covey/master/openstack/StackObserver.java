@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
  */
 record StackObserver(OpenStackSession cloud, DesiredStack order) {
 
-    private static final Set<String> ANSWERING = Set.of("ONLINE", "NO_MONITOR");
+    private static final Set<String> HEALTHY = Set.of("ONLINE", "NO_MONITOR");
 
     /** A server of a pool, as Octavia sees it. */
     private record Member(String address, boolean answers) {
@@ -89,7 +89,7 @@ record StackObserver(OpenStackSession cloud, DesiredStack order) {
     }
 
     private String address(Map<String, StackResource> parts) {
-        if (order.entrance().publicNetwork().isEmpty()) {
+        if (order.listener().publicNetwork().isEmpty()) {
             return ready(parts, LoadBalancerTemplate.BALANCER)
                     .flatMap(resource ->
                             find(OpenStackService.OCTAVIA, "/lbaas/loadbalancers/" + resource.id(), "loadbalancer"))
@@ -141,7 +141,7 @@ record StackObserver(OpenStackSession cloud, DesiredStack order) {
     private static Member member(JsonNode tree) {
         return new Member(
                 tree.path("address").stringValue(""),
-                ANSWERING.contains(tree.path("operating_status").stringValue("")));
+                HEALTHY.contains(tree.path("operating_status").stringValue("")));
     }
 
     private static Optional<StackResource> ready(Map<String, StackResource> parts, String name) {

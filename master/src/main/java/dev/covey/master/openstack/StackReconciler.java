@@ -66,9 +66,9 @@ public final class StackReconciler {
         if (given.isPresent() && !given.get().hasFailed()) {
             State state = given.get().isBusy() ? State.COMING : State.SETTLED;
             ObservedStack seen = seen(session, given, order, state);
-            boolean isWhole =
-                    state == State.COMING || !order.entrance().isBalanced() || !StackDriftDetector.areLikely(seen);
-            if (isWhole || !markMissing(session, given.get(), confirm)) {
+            boolean skipDriftCheck =
+                    state == State.COMING || !order.listener().isBalanced() || !StackDriftDetector.areLikely(seen);
+            if (skipDriftCheck || !markMissing(session, given.get(), confirm)) {
                 return seen;
             }
         } else if (given.isPresent() && !backoff.isOver(order.owner(), template.digest())) {

@@ -214,18 +214,18 @@ public final class OperationsController implements Controller {
         TransactionBuilder builder = context.newTransaction();
         builder.status(operation.key(), now);
         String row = OperationEffect.row(operation.id());
-        String words = "%s '%s' attempt %d: %s"
+        String message = "%s '%s' attempt %d: %s"
                 .formatted(operation.spec().type(), operation.name(), now.attempt(), EnumNames.of(now.state()));
         if (now.state().ended()) {
             forget(operation.id(), context, builder);
             emitEvent(operation, now, context, builder);
-            return ReconcilePlan.of(builder, words);
+            return ReconcilePlan.of(builder, message);
         }
         byte[] running = Json.bytes(new Running(now.attempt(), context.epoch()));
         if (!isOfThisTerm(operation, context)) {
             builder.put(row, running);
         }
-        return ReconcilePlan.of(builder, words).with(new OperationEffect(operation.id(), operation.spec()));
+        return ReconcilePlan.of(builder, message).with(new OperationEffect(operation.id(), operation.spec()));
     }
 
     private static void emitEvent(

@@ -184,7 +184,7 @@ record BackupRepository(
     }
 
     /** Returns why the latest backup or check failed; empty if it did not. */
-    String trouble(Resources resources, RepositoryJob.Action action) {
+    String error(Resources resources, RepositoryJob.Action action) {
         return history(resources, each -> each.spec().type().equals(action.type))
                 .failure()
                 .orElse("");

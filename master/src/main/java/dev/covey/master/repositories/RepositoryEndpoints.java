@@ -107,8 +107,8 @@ public record RepositoryEndpoints(CommandExecutor executor, NodeRequestBroker br
      * A repository for backups of instances.
      *
      * @param nodeName The only worker that uses it; empty if every worker does.
-     * @param trouble Why the latest backup failed; empty if it did not.
-     * @param verifyTrouble Why the latest check failed; empty if it did not.
+     * @param error Why the latest backup failed; empty if it did not.
+     * @param verifyError Why the latest check failed; empty if it did not.
      */
     record RepositoryView(
             String name,
@@ -116,8 +116,8 @@ public record RepositoryEndpoints(CommandExecutor executor, NodeRequestBroker br
             String nodeName,
             RepositorySchedule schedule,
             @OmittedIfEmpty Optional<Instant> nextAt,
-            String trouble,
-            String verifyTrouble) {}
+            String error,
+            String verifyError) {}
 
     /** Writes or deletes a repository's row, unless it changes first. */
     private record WriteRepository(String verb, String name, Function<CommandContext, Optional<BackupRepository>> next)
@@ -192,8 +192,8 @@ public record RepositoryEndpoints(CommandExecutor executor, NodeRequestBroker br
                 resources.get(Type.NODE, repository.node()).map(Resource::name).orElse(repository.node()),
                 repository.currentSchedule(resources),
                 repository.next(resources, RepositoryJob.Action.SAVE),
-                repository.trouble(resources, RepositoryJob.Action.SAVE),
-                repository.trouble(resources, RepositoryJob.Action.VERIFY));
+                repository.error(resources, RepositoryJob.Action.SAVE),
+                repository.error(resources, RepositoryJob.Action.VERIFY));
     }
 
     private ApiResponse respond(int status, ApiCall call, WriteRepository command) {

@@ -80,7 +80,7 @@ public final class InboundStatusController implements Controller {
     private static ReconcilePlan plan(Resource<InboundSpec, InboundStatus> inbound, ReconcileContext context) {
         Optional<Resource<NodeSpec, NodeStatus>> node =
                 context.resources().get(Type.NODE, inbound.spec().node());
-        InboundStatus now = judge(
+        InboundStatus now = evaluate(
                 inbound.spec(),
                 node,
                 ObservedInbound.of(context.view(), inbound.id()),
@@ -123,7 +123,7 @@ public final class InboundStatusController implements Controller {
         return Optional.empty();
     }
 
-    private static InboundStatus judge(
+    private static InboundStatus evaluate(
             InboundSpec spec,
             Optional<Resource<NodeSpec, NodeStatus>> node,
             Optional<ObservedInbound> observed,

@@ -46,7 +46,7 @@ final class WatchStream {
     private long seconds;
     private long begun;
     private Roles roles;
-    private long sights;
+    private long seenLinkedChanges;
 
     /** Quorum state that node views show but the store does not hold: leader, voters, unreachable voters. */
     private record Roles(Optional<String> leader, List<String> voters, List<String> silent) {
@@ -74,7 +74,7 @@ final class WatchStream {
         this.options = options;
         this.sse = sse;
         this.roles = Roles.of(live.quorum().view());
-        this.sights = linkedClusters.changes();
+        this.seenLinkedChanges = linkedClusters.changes();
     }
 
     void run() throws IOException {
@@ -192,10 +192,10 @@ final class WatchStream {
     /** Sends linked clusters again when their observed state, which is not stored, changes. */
     private void linkedClustersChanged(long revision) throws IOException {
         long now = linkedClusters.changes();
-        if (now == sights || !options.kinds().contains(Kind.CLUSTER)) {
+        if (now == seenLinkedChanges || !options.kinds().contains(Kind.CLUSTER)) {
             return;
         }
-        sights = now;
+        seenLinkedChanges = now;
         Resources resources = reader.local();
         ViewContext views = new ViewContext(resources, live);
         for (var cluster : resources.list(Type.CLUSTER)) {

@@ -56,9 +56,9 @@ public final class WatchStreams implements EventStreamSource {
     }
 
     /** Parses comma-separated plural kind names; {@code metrics} is left to the caller. */
-    public static Set<Kind> kinds(String words) {
+    public static Set<Kind> kinds(String kindNames) {
         Set<Kind> kinds = EnumSet.noneOf(Kind.class);
-        Arrays.stream(words.split(",")).filter(word -> !word.equals("metrics")).forEach(word -> kinds.add(kind(word)));
+        Arrays.stream(kindNames.split(",")).filter(word -> !word.equals("metrics")).forEach(word -> kinds.add(kind(word)));
         return kinds;
     }
 

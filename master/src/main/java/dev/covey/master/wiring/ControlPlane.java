@@ -103,13 +103,13 @@ public final class ControlPlane implements AgentStreamAcceptor, AutoCloseable {
     }
 
     /** Sends a request if the node has a session with this master and {@code claim} agrees. */
-    public void offer(String node, NodeRequest errand, BooleanSupplier claim) {
+    public void offer(String node, NodeRequest request, BooleanSupplier claim) {
         LeaderTerm now;
         synchronized (this) {
             now = term;
         }
         if (now != null) {
-            now.dispatch().offer(node, errand, claim);
+            now.dispatch().offer(node, request, claim);
         }
     }
 

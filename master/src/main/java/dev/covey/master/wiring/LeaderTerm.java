@@ -96,9 +96,9 @@ final class LeaderTerm {
                 context.ids(),
                 sessions,
                 this::heardAfterSilence);
-        ControllerEngine.Ports ports = new ControllerEngine.Ports(
+        ControllerEngine.Dependencies dependencies = new ControllerEngine.Dependencies(
                 context.store().store(), context.store().cache(), context.time().cluster(), context.ids(), effector());
-        this.engine = new ControllerEngine(epoch, new ControllerRegistry(controllers()), ports, controllers, journal);
+        this.engine = new ControllerEngine(epoch, new ControllerRegistry(controllers()), dependencies, controllers, journal);
         running.add(controllers);
         running.add(sessions);
     }

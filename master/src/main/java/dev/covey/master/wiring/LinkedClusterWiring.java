@@ -22,14 +22,14 @@ final class LinkedClusterWiring {
     private final RemoteClient client;
     private final LinkedClusterCache cache = new LinkedClusterCache();
 
-    LinkedClusterWiring(ApiDependencies ports, StoreReader reader) {
-        this.machine = ports.machine();
-        this.seals = ports.trust().seals();
+    LinkedClusterWiring(ApiDependencies dependencies, StoreReader reader) {
+        this.machine = dependencies.machine();
+        this.seals = dependencies.trust().seals();
         this.reader = reader;
         this.client = new RemoteClient(machine.time(), machine.tasks());
     }
 
-    LinkedClusterCache sights() {
+    LinkedClusterCache cache() {
         return cache;
     }
 

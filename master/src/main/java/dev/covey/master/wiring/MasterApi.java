@@ -120,17 +120,17 @@ public final class MasterApi implements AutoCloseable {
      *
      * @param socket a Unix socket that serves the same API, with the same tokens, to this machine
      */
-    public MasterApi(ApiDependencies ports, EmbeddedHttpServer.Listen listen, Optional<Path> socket) {
-        Wiring wiring = new Wiring(ports);
-        ApiRouter router = wiring.door();
+    public MasterApi(ApiDependencies dependencies, EmbeddedHttpServer.Listen listen, Optional<Path> socket) {
+        Wiring wiring = new Wiring(dependencies);
+        ApiRouter router = wiring.router();
         Function<ApiRequest, ApiResponse> handler = request -> {
             ApiResponse response = router.apply(request);
             wiring.exporter.answered(response.status());
             return response;
         };
-        TaskRunner tasks = ports.machine().tasks();
-        server = EmbeddedHttpServer.start(listen, handler, ports.machine().clock(), tasks);
-        local = socket.flatMap(path -> listenLocally(path, handler, ports.machine()));
+        TaskRunner tasks = dependencies.machine().tasks();
+        server = EmbeddedHttpServer.start(listen, handler, dependencies.machine().clock(), tasks);
+        local = socket.flatMap(path -> listenLocally(path, handler, dependencies.machine()));
         backgroundTasks = List.of(
                 wiring.mirror().start(tasks),
                 wiring.linkedClusters.startPolling(tasks, wiring.commands),
@@ -148,8 +148,8 @@ public final class MasterApi implements AutoCloseable {
     }
 
     /** Returns all endpoints, as listed in the OpenAPI document. */
-    public static List<ApiEndpoint> endpoints(ApiDependencies ports) {
-        return new Wiring(ports).endpoints();
+    public static List<ApiEndpoint> endpoints(ApiDependencies dependencies) {
+        return new Wiring(dependencies).endpoints();
     }
 
     /** The port that it listens on. */
@@ -171,7 +171,7 @@ public final class MasterApi implements AutoCloseable {
 
     /** Constructs the endpoints and their shared components. */
     private static final class Wiring {
-        private final ApiDependencies ports;
+        private final ApiDependencies dependencies;
         private final StoreReader reader;
         private final LiveState live;
         private final CommandRunner commands;
@@ -184,32 +184,32 @@ public final class MasterApi implements AutoCloseable {
         private final LinkedClusterWiring linkedClusters;
         private final FailedLoginAudit failedLogins;
 
-        Wiring(ApiDependencies ports) {
-            this.ports = ports;
-            ApiDependencies.Machine machine = ports.machine();
-            ApiDependencies.State state = ports.state();
+        Wiring(ApiDependencies dependencies) {
+            this.dependencies = dependencies;
+            ApiDependencies.Machine machine = dependencies.machine();
+            ApiDependencies.State state = dependencies.state();
             ResourceCache cache = state.cache();
             this.reader = new StoreReader(state.store(), cache, machine.clock());
-            this.linkedClusters = new LinkedClusterWiring(ports, reader);
+            this.linkedClusters = new LinkedClusterWiring(dependencies, reader);
             this.live = new LiveState(
                     state.metrics(),
                     state.quorum(),
                     state.store().leadership(),
-                    new ResourceViews(linkedClusters.sights()),
-                    () -> X509Fingerprint.of(ports.trust().authorities().get().current()));
+                    new ResourceViews(linkedClusters.cache()),
+                    () -> X509Fingerprint.of(dependencies.trust().authorities().get().current()));
             this.commands = new CommandRunner(state.store(), machine.time(), machine.ids(), cache);
             this.executor = new CommandExecutor(reader, live, commands);
             this.authenticator =
-                    new RequestAuthenticator(machine.time(), ports.trust().root());
+                    new RequestAuthenticator(machine.time(), dependencies.trust().root());
             this.lists = new ListHandler(
                     executor,
-                    new WatchStreams(state.store(), reader, live, linkedClusters.sights(), machine.clock()),
+                    new WatchStreams(state.store(), reader, live, linkedClusters.cache(), machine.clock()),
                     authenticator);
             this.failedLogins = new FailedLoginAudit(state.store(), machine.time(), machine.ids());
             this.exporter = new MasterMetricsExporter(reader, live);
-            this.forwarder = ports.outside().forwarder().apply(reader);
+            this.forwarder = dependencies.outside().forwarder().apply(reader);
             this.formatter = new JoinCommandFormatter(
-                    ports.trust().authorities(), ports.trust().serverPin(), ports.self());
+                    dependencies.trust().authorities(), dependencies.trust().serverPin(), dependencies.self());
         }
 
         MetricsMirror mirror() {
@@ -217,10 +217,10 @@ public final class MasterApi implements AutoCloseable {
                     forwarder,
                     live.leadership(),
                     live.metrics(),
-                    ports.machine().ids());
+                    dependencies.machine().ids());
         }
 
-        ApiRouter door() {
+        ApiRouter router() {
             ApiRouter.Delegates delegates = new ApiRouter.Delegates(
                     live.leadership(), forwarder, linkedClusters.forwarder(), new ConsoleAssetHandler("/console/"));
             return new ApiRouter(
@@ -228,16 +228,16 @@ public final class MasterApi implements AutoCloseable {
                     authenticator,
                     reader,
                     delegates,
-                    ports.machine().ids());
+                    dependencies.machine().ids());
         }
 
         List<ApiEndpoint> endpoints() {
             List<ApiEndpoint> all = new ArrayList<>();
             all.addAll(new ClusterEndpoints(executor, lists).endpoints());
             StackEffectHandler clouds = new StackEffectHandler(
-                    new StackReconciler(ports.machine().clock()), ports.trust().seals()::open);
+                    new StackReconciler(dependencies.machine().clock()), dependencies.trust().seals()::open);
             ElasticClusterHandler elastic = new ElasticClusterHandler(
-                    executor, ports.trust().seals(), clouds, ports.machine().ids());
+                    executor, dependencies.trust().seals(), clouds, dependencies.machine().ids());
             all.addAll(new FleetEndpoints(
                             executor,
                             linkedClusters.linking(executor),
@@ -246,7 +246,7 @@ public final class MasterApi implements AutoCloseable {
                             elastic)
                     .endpoints());
             all.addAll(new DiscoveryEndpoints(
-                            executor, authenticator, ports.trust().authorities())
+                            executor, authenticator, dependencies.trust().authorities())
                     .endpoints());
             all.addAll(mail().endpoints());
             all.addAll(time().endpoints());
@@ -256,15 +256,15 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(fleet());
             all.addAll(vpn());
             var deletion = new ClusterDeletionEndpoints(
-                    executor, ports.trust().seals(), ports.machine().ids());
+                    executor, dependencies.trust().seals(), dependencies.machine().ids());
             all.addAll(FeatureLevel.LEVEL_2.gate(reader, configFiles(deletion).endpoints()));
             all.addAll(instances(clouds));
             all.addAll(FeatureLevel.LEVEL_2.gate(reader, guests()));
             all.addAll(accounts());
             all.addAll(new SystemEndpoints(
-                            reader, live, exporter, ports.outside().packages(), () -> formatter.here(reader.local()))
+                            reader, live, exporter, dependencies.outside().packages(), () -> formatter.here(reader.local()))
                     .endpoints());
-            all.addAll(new EpochEndpoint(ports.self(), reader, live).endpoints());
+            all.addAll(new EpochEndpoint(dependencies.self(), reader, live).endpoints());
             all.addAll(FeatureLevel.LEVEL_2.gate(reader, deletion.endpoints()));
             all.add(OpenApiEndpoint.create());
             return all.stream().map(deletion::guard).toList();
@@ -272,20 +272,20 @@ public final class MasterApi implements AutoCloseable {
 
         private SshConnectHandler connecting() {
             return new SshConnectHandler(
-                    executor, ports.outside().provisioner(), ports.machine().ids());
+                    executor, dependencies.outside().provisioner(), dependencies.machine().ids());
         }
 
         private TimeEndpoints time() {
             return new TimeEndpoints(
                     executor,
                     commands,
-                    ports.machine().clusterTime(),
-                    ports.machine().ids());
+                    dependencies.machine().clusterTime(),
+                    dependencies.machine().ids());
         }
 
         private MailEndpoints mail() {
-            ApiDependencies.Machine machine = ports.machine();
-            StoreSealer seals = ports.trust().seals();
+            ApiDependencies.Machine machine = dependencies.machine();
+            StoreSealer seals = dependencies.trust().seals();
             EmailSender sender = new EmailSender(seals::open, machine.tasks(), MAIL_TESTED_WITHIN);
             return new MailEndpoints(executor, seals, sender, machine.time());
         }
@@ -293,9 +293,9 @@ public final class MasterApi implements AutoCloseable {
         private ConfigEndpoints configFiles(ClusterDeletionEndpoints deletion) {
             return new ConfigEndpoints(
                     executor,
-                    ports.trust().seals(),
-                    ports.machine().ids(),
-                    ports.machine().clock(),
+                    dependencies.trust().seals(),
+                    dependencies.machine().ids(),
+                    dependencies.machine().clock(),
                     () -> {
                         FeatureLevel.LEVEL_2.require(reader.local().view());
                         deletion.requireWritable();
@@ -303,41 +303,41 @@ public final class MasterApi implements AutoCloseable {
         }
 
         private WebhookEndpoints webhook() {
-            StoreSealer seals = ports.trust().seals();
+            StoreSealer seals = dependencies.trust().seals();
             WebhookSender webhookSender =
-                    new WebhookSender(seals::open, ports.machine().clock());
+                    new WebhookSender(seals::open, dependencies.machine().clock());
             return new WebhookEndpoints(
-                    executor, seals, webhookSender, ports.machine().time());
+                    executor, seals, webhookSender, dependencies.machine().time());
         }
 
         private FirewallEndpoints firewall() {
-            ApiDependencies.Machine machine = ports.machine();
-            var inspector = new FirewallInspector(ports.outside().broker(), machine.tasks(), machine.clock());
+            ApiDependencies.Machine machine = dependencies.machine();
+            var inspector = new FirewallInspector(dependencies.outside().broker(), machine.tasks(), machine.clock());
             return new FirewallEndpoints(
-                    executor, inspector, ports.self(), machine.clock(), machine.time(), machine.ids());
+                    executor, inspector, dependencies.self(), machine.clock(), machine.time(), machine.ids());
         }
 
         private AddressEndpoints address() {
-            StoreSealer seals = ports.trust().seals();
+            StoreSealer seals = dependencies.trust().seals();
             return new AddressEndpoints(
                     executor,
                     seals,
-                    ports.outside().host(),
+                    dependencies.outside().host(),
                     new DnsPublisher(seals::open),
-                    ports.outside().dnsPorts());
+                    dependencies.outside().dnsPorts());
         }
 
         private List<ApiEndpoint> fleet() {
-            ApiDependencies.Machine machine = ports.machine();
-            ApiDependencies.External external = ports.outside();
+            ApiDependencies.Machine machine = dependencies.machine();
+            ApiDependencies.External external = dependencies.outside();
             NodeCredentialIssuer issuer = new NodeCredentialIssuer(
-                    ports.trust().keys(),
-                    ports.trust().authorities(),
-                    ports.trust().masters(),
+                    dependencies.trust().keys(),
+                    dependencies.trust().authorities(),
+                    dependencies.trust().masters(),
                     machine.time(),
                     machine.ids());
             LeadershipTransferHandler transfer = new LeadershipTransferHandler(
-                    executor, live.quorum(), ports.trust().seals(), machine.ids());
+                    executor, live.quorum(), dependencies.trust().seals(), machine.ids());
             List<ApiEndpoint> all = new ArrayList<>();
             all.addAll(new NodeEndpoints(executor, lists, connecting(), transfer).endpoints());
             all.addAll(new LeaveEndpoint(executor, transfer).endpoints());
@@ -349,7 +349,7 @@ public final class MasterApi implements AutoCloseable {
                             new MemberProber(
                                     machine.tasks(),
                                     machine.clock(),
-                                    ports.outside().routes()),
+                                    dependencies.outside().routes()),
                             machine.clock())
                     .endpoints());
             all.addAll(new MasterRoleEndpoints(executor, live.quorum()).endpoints());
@@ -357,11 +357,11 @@ public final class MasterApi implements AutoCloseable {
             DialBackProber dialBack = new DialBackProber(machine.tasks(), machine.ids(), machine.clock());
             all.addAll(new JoinEndpoint(executor, issuer, dialBack, machine.time(), machine.ids()).endpoints());
             all.addAll(new OperationEndpoints(executor, lists, external.provisioner()).endpoints());
-            all.addAll(new ConfirmationEndpoints(executor, ports.trust().seals()).endpoints());
+            all.addAll(new ConfirmationEndpoints(executor, dependencies.trust().seals()).endpoints());
             BackupLister files = new BackupLister(
-                    new BackupTargetResolver(machine.clock()), ports.trust().seals());
-            all.addAll(new BackupEndpoints(executor, files, ports.trust().seals(), machine.ids()).endpoints());
-            all.addAll(new CertificateEndpoints(executor, ports.trust().authorities(), machine.time(), machine.ids())
+                    new BackupTargetResolver(machine.clock()), dependencies.trust().seals());
+            all.addAll(new BackupEndpoints(executor, files, dependencies.trust().seals(), machine.ids()).endpoints());
+            all.addAll(new CertificateEndpoints(executor, dependencies.trust().authorities(), machine.time(), machine.ids())
                     .endpoints());
             all.addAll(new OverviewEndpoints(executor).endpoints());
             all.addAll(new UpgradeEndpoints(
@@ -374,20 +374,20 @@ public final class MasterApi implements AutoCloseable {
         }
 
         private List<ApiEndpoint> vpn() {
-            ApiDependencies.Trust trust = ports.trust();
-            ApiDependencies.Machine machine = ports.machine();
+            ApiDependencies.Trust trust = dependencies.trust();
+            ApiDependencies.Machine machine = dependencies.machine();
             SubscriptionService subscriptions = new SubscriptionService(
-                    ports.state().store()::view,
+                    dependencies.state().store()::view,
                     trust.seals()::open,
                     machine.time(),
-                    new RoutingSnapshotCache(live.metrics(), machine.clock(), ports.self()));
+                    new RoutingSnapshotCache(live.metrics(), machine.clock(), dependencies.self()));
             List<ApiEndpoint> all = new ArrayList<>();
             all.addAll(new InboundEndpoints(
                             executor,
                             lists,
                             trust.seals(),
-                            ports.machine().ids(),
-                            ports.outside().probe())
+                            dependencies.machine().ids(),
+                            dependencies.outside().probe())
                     .endpoints());
             all.addAll(new RouteEndpoints(executor, lists).endpoints());
             all.addAll(new UserEndpoints(executor, lists, trust.seals(), subscriptions).endpoints());
@@ -403,40 +403,40 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(new ImageEndpoints(
                             executor,
                             lists,
-                            ports.machine().images(),
-                            ports.outside().provisioner(),
-                            ports.machine().ids())
+                            dependencies.machine().images(),
+                            dependencies.outside().provisioner(),
+                            dependencies.machine().ids())
                     .endpoints());
             all.addAll(new InstanceDependencyEndpoints(executor, lists).endpoints());
             all.addAll(new DomainEndpoints(
                             executor,
-                            ports.trust().seals(),
-                            ports.machine().time(),
-                            ports.machine().ids())
+                            dependencies.trust().seals(),
+                            dependencies.machine().time(),
+                            dependencies.machine().ids())
                     .endpoints());
             all.addAll(new CloudEndpoints(
                             executor,
                             lists,
-                            ports.trust().seals(),
+                            dependencies.trust().seals(),
                             clouds,
-                            ports.machine().ids())
+                            dependencies.machine().ids())
                     .endpoints());
             all.addAll(new LoadBalancerEndpoints(executor, lists).endpoints());
-            all.addAll(new InstanceEndpoints(executor, lists, ports.trust().seals()).endpoints());
+            all.addAll(new InstanceEndpoints(executor, lists, dependencies.trust().seals()).endpoints());
             all.addAll(new InstanceConsoleEndpoints(
-                            executor, ports.outside().broker(), ports.machine().ids())
+                            executor, dependencies.outside().broker(), dependencies.machine().ids())
                     .endpoints());
             return all;
         }
 
         private List<ApiEndpoint> guests() {
-            IdGenerator ids = ports.machine().ids();
+            IdGenerator ids = dependencies.machine().ids();
             List<ApiEndpoint> all = new ArrayList<>();
             all.addAll(new VolumeEndpoints(executor, lists, ids).endpoints());
             all.addAll(new PoolEndpoints(executor, lists, ids).endpoints());
             all.addAll(new MigrationEndpoints(executor, ids).endpoints());
-            NodeRequestBroker broker = ports.outside().broker();
-            StoreSealer seals = ports.trust().seals();
+            NodeRequestBroker broker = dependencies.outside().broker();
+            StoreSealer seals = dependencies.trust().seals();
             all.addAll(new ArchiveEndpoints(executor, broker, seals, ids).endpoints());
             all.addAll(new RepositoryEndpoints(executor, broker, seals).endpoints());
             all.addAll(new InstanceBackupEndpoints(executor, broker, seals, ids).endpoints());
@@ -444,14 +444,14 @@ public final class MasterApi implements AutoCloseable {
         }
 
         private List<ApiEndpoint> accounts() {
-            ApiDependencies.Machine machine = ports.machine();
+            ApiDependencies.Machine machine = dependencies.machine();
             LoginService logins = new LoginService(
                     reader,
-                    ports.trust().passwords(),
+                    dependencies.trust().passwords(),
                     new LoginThrottle(machine.clock()),
                     new PasswordHashingPool(machine.tasks()::executeHeavy),
                     failedLogins,
-                    ports.outside().loggedIn());
+                    dependencies.outside().loggedIn());
             List<ApiEndpoint> all = new ArrayList<>();
             all.addAll(new SessionEndpoints(executor, logins, new BearerTokens(machine.ids()::secret)).endpoints());
             all.addAll(new AccountEndpoints(executor, lists, logins, machine.ids()).endpoints());

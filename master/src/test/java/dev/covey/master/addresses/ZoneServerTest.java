@@ -149,8 +149,8 @@ class ZoneServerTest {
                         ClientPolicy.DEFAULT),
                 ElasticSpec.Rollout.LAZY);
         seed.create("shop", new ElasticClusterSpec(shop));
-        seed.create("b1", new LoadBalancerSpec("shop", "w1", shop.entrance(), List.of(), List.of(), ""));
-        seed.create("b2", new LoadBalancerSpec("shop", "w2", shop.entrance(), List.of(), List.of(), ""));
+        seed.create("b1", new LoadBalancerSpec("shop", "w1", shop.listener(), List.of(), List.of(), ""));
+        seed.create("b2", new LoadBalancerSpec("shop", "w2", shop.listener(), List.of(), List.of(), ""));
         assertThat(ask("shop." + ZONE, org.xbill.DNS.Type.A, false).getRcode()).isEqualTo(Rcode.NXDOMAIN);
         RowMutation.Put serves = (RowMutation.Put) new ObservedBalancer("w2", "active", "", Map.of()).put("b2");
         seed.commit(new TransactionBuilder(store.view()).put(serves));

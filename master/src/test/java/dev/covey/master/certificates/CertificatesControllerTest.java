@@ -56,7 +56,7 @@ final class CertificatesControllerTest {
     void whoIsAwayIsNotWarnedOf() {
         bench.seed.node("w1", NodeRole.WORKER);
         is(NodeStatus.State.READY);
-        holds(Use.BOUGHT, Duration.ofMinutes(1));
+        holds(Use.PROVIDED, Duration.ofMinutes(1));
         bench.pass(Duration.ofMinutes(1));
         assertThat(warnings()).singleElement().asString().contains("--tls-cert");
         is(NodeStatus.State.LOST);

@@ -74,10 +74,10 @@ final class FakeNodes {
 
     /** Each node does what it is told. */
     void act() {
-        TrustBundle believed = ClusterTrust.of(bench.store.view())
+        TrustBundle trusted = ClusterTrust.of(bench.store.view())
                 .map(ClusterTrust::authorities)
                 .orElseGet(() -> TrustBundle.of(founding.certificate()));
-        String step = believed.certificates().size() + " " + X509Fingerprint.of(believed.current());
+        String step = trusted.certificates().size() + " " + X509Fingerprint.of(trusted.current());
         if (history.isEmpty() || !history.getLast().equals(step)) {
             history.add(step);
         }
@@ -89,7 +89,7 @@ final class FakeNodes {
                     .isPresent();
             if (ready) {
                 replaceKey(node);
-                show(node, believed);
+                show(node, trusted);
             }
         }
     }
@@ -108,12 +108,12 @@ final class FakeNodes {
         return Objects.requireNonNull(keys.get(node));
     }
 
-    private void show(String node, TrustBundle believed) {
+    private void show(String node, TrustBundle trusted) {
         CertificateTemplate order =
                 CertificateTemplate.node("c1", node, key(node).publicKey(), Set.of(), Set.of());
         Item own = Item.of(issuing().issue(order, NOW, ids::secret).getFirst());
         List<String> digests =
-                believed.certificates().stream().map(X509Fingerprint::of).toList();
+                trusted.certificates().stream().map(X509Fingerprint::of).toList();
         TransactionBuilder builder = new TransactionBuilder(bench.store.view());
         builder.put(ObservedCertificates.row(node), Json.bytes(new ObservedCertificates(node, List.of(own), digests)));
         bench.seed.commit(builder);

@@ -123,15 +123,15 @@ final class RotationTest {
             nodes.act();
         };
         assertThatThrownBy(this::run).hasStackTraceContaining("this master ends");
-        String heir = trust().heir().orElseThrow().certificate();
+        String successor = trust().successor().orElseThrow().certificate();
 
         bench.reign();
         run();
 
-        assertThat(trust().issuing().certificate()).isEqualTo(heir);
+        assertThat(trust().issuing().certificate()).isEqualTo(successor);
         assertThat(trust().isSettled()).isTrue();
         run();
-        assertThat(trust().issuing().certificate()).as("once").isEqualTo(heir);
+        assertThat(trust().issuing().certificate()).as("once").isEqualTo(successor);
     }
 
     @Test

@@ -235,18 +235,18 @@ class DispatchSessionTest {
     @Test
     void a_node_hears_what_it_is_to_the_masters_and_that_it_is_in_their_group_no_more() {
         FakeAgent agent = registered("w1");
-        assertThat(offices(agent)).containsExactly("");
+        assertThat(roleAssignments(agent)).containsExactly("");
 
         bench.group.add("w1");
         bench.seed.roles("w1", NodeRole.MASTER, NodeRole.WORKER);
         bench.pass(Duration.ofSeconds(2));
         bench.seed.roles("w1", NodeRole.WORKER);
         bench.pass(Duration.ofSeconds(2));
-        assertThat(offices(agent)).endsWith("master, member", "member");
+        assertThat(roleAssignments(agent)).endsWith("master, member", "member");
 
         bench.group.remove("w1");
         bench.pass(Duration.ofSeconds(2));
-        assertThat(offices(agent)).endsWith("");
+        assertThat(roleAssignments(agent)).endsWith("");
     }
 
     @Test
@@ -255,14 +255,14 @@ class DispatchSessionTest {
         bench.seed.roles("w1", NodeRole.MASTER, NodeRole.WORKER);
         bench.cluster.cut("m1");
         bench.pass(Duration.ofSeconds(5));
-        assertThat(offices(agent)).containsExactly("");
+        assertThat(roleAssignments(agent)).containsExactly("");
     }
 
-    private static List<String> offices(FakeAgent agent) {
+    private static List<String> roleAssignments(FakeAgent agent) {
         return agent.told.stream()
-                .filter(FromMaster::hasOffice)
-                .map(FromMaster::getOffice)
-                .map(office -> Stream.of(office.getMaster() ? "master" : "", office.getMember() ? "member" : "")
+                .filter(FromMaster::hasRoles)
+                .map(FromMaster::getRoles)
+                .map(roles -> Stream.of(roles.getMaster() ? "master" : "", roles.getMember() ? "member" : "")
                         .filter(word -> !word.isEmpty())
                         .collect(Collectors.joining(", ")))
                 .toList();

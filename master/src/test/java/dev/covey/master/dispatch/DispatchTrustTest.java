@@ -55,7 +55,7 @@ final class DispatchTrustTest {
         return HeldCertificates.newBuilder()
                 .addCertificates(ByteString.copyFrom(X509Fingerprint.der(
                         authority.issue(order, NOW, ids::secret).getFirst())))
-                .addBelieved(X509Fingerprint.of(authority.certificate()))
+                .addTrusted(X509Fingerprint.of(authority.certificate()))
                 .build();
     }
 
@@ -90,7 +90,7 @@ final class DispatchTrustTest {
         bench.settle();
         ObservedCertificates shown = ObservedCertificates.of(bench.store.view(), "w1");
         assertThat(shown.own().orElseThrow().expiresAt()).isEqualTo(NOW.plus(Duration.ofDays(1)));
-        assertThat(shown.believed()).hasSize(1);
+        assertThat(shown.trusted()).hasSize(1);
         assertThat(agent.closed).isFalse();
 
         agent.say(FromAgent.newBuilder().setHeld(held("w2")));

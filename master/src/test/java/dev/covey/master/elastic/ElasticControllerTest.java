@@ -25,7 +25,7 @@ final class ElasticControllerTest {
         ElasticFixture web =
                 new ElasticFixture(3).with(3, 5, "one", Rollout.LAZY).pass(5);
         assertThat(web.state().status().state()).isEqualTo(State.ACTIVE);
-        assertThat(web.state().answering()).isEqualTo(3);
+        assertThat(web.state().healthy()).isEqualTo(3);
         assertThat(web.instances()).extracting(Resource::name).contains("web-1", "web-2", "web-3");
         assertThat(web.instances().stream().flatMap(i -> i.spec().ports().stream()))
                 .extracting(PublishedPort::outside)
@@ -39,9 +39,9 @@ final class ElasticControllerTest {
                 new ElasticFixture(3).with(2, 6, "one", Rollout.LAZY).pass(60);
         web.work = 1.9;
         web.pass(60);
-        assertThat(web.state().answering()).isEqualTo(4);
+        assertThat(web.state().healthy()).isEqualTo(4);
         web.work = 0.1;
-        web.pass(900, () -> assertThat(web.state().answering()).isGreaterThanOrEqualTo(2));
+        web.pass(900, () -> assertThat(web.state().healthy()).isGreaterThanOrEqualTo(2));
         assertThat(web.instances()).hasSize(2);
         assertThat(web.state().decisions()).extracting("to").containsExactly(4, 3, 2);
     }
@@ -94,7 +94,7 @@ final class ElasticControllerTest {
                 new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
         web.change("two", ROLLING);
         web.pass(90, () -> {
-            assertThat(web.state().answering()).isGreaterThanOrEqualTo(3);
+            assertThat(web.state().healthy()).isGreaterThanOrEqualTo(3);
             assertThat(web.instances()).hasSizeLessThanOrEqualTo(5);
         });
         assertThat(web.running("two")).isEqualTo(3);
@@ -106,7 +106,7 @@ final class ElasticControllerTest {
         ElasticFixture web =
                 new ElasticFixture(3).with(4, 4, "one", Rollout.LAZY).pass(5);
         web.change("two", new Rollout(Mode.ROLLING, 3, 10, 1));
-        web.pass(90, () -> assertThat(web.state().answering()).isGreaterThanOrEqualTo(4));
+        web.pass(90, () -> assertThat(web.state().healthy()).isGreaterThanOrEqualTo(4));
         assertThat(web.running("two")).isEqualTo(1);
         assertThat(web.running("one")).isEqualTo(3);
         assertThat(web.state().status().why()).isEqualTo("1 of 4 instances are updated; the rollout is paused.");
@@ -117,7 +117,7 @@ final class ElasticControllerTest {
         web.pass(60, () -> assertThat(web.running("two")).isEqualTo(1));
         assertThat(web.running("one")).isEqualTo(2);
         web.change("two", ROLLING);
-        web.pass(90, () -> assertThat(web.state().answering()).isGreaterThanOrEqualTo(3));
+        web.pass(90, () -> assertThat(web.state().healthy()).isGreaterThanOrEqualTo(3));
         assertThat(web.running("two")).isEqualTo(3);
     }
 
@@ -157,7 +157,7 @@ final class ElasticControllerTest {
                 new ElasticFixture(3).with(4, 4, "one", Rollout.LAZY).pass(5);
         web.change("two", ROLLING);
         for (int i = 0; i < 15; i++) {
-            web.pass(7, () -> assertThat(web.state().answering()).isGreaterThanOrEqualTo(4));
+            web.pass(7, () -> assertThat(web.state().healthy()).isGreaterThanOrEqualTo(4));
             web.bench.reign();
         }
         assertThat(web.running("two")).isEqualTo(4);
@@ -172,7 +172,7 @@ final class ElasticControllerTest {
                 web.bench.resources().list(Type.LOAD_BALANCER).getFirst().spec().node();
         web.lose(gone);
         web.pass(30);
-        assertThat(web.state().answering()).isEqualTo(3);
+        assertThat(web.state().healthy()).isEqualTo(3);
         assertThat(web.instances())
                 .noneMatch(i -> i.status().map(InstanceStatus::node).orElse("").equals(gone));
         assertThat(web.bench.resources().list(Type.LOAD_BALANCER))
@@ -215,7 +215,7 @@ final class ElasticControllerTest {
         var node = resources.require(Type.NODE, drained);
         web.bench.seed.commit(new TransactionBuilder(resources.view())
                 .update(node, node.spec().withAvailability(NodeSpec.Availability.DRAINED)));
-        web.pass(60, () -> assertThat(web.state().answering()).isGreaterThanOrEqualTo(3));
+        web.pass(60, () -> assertThat(web.state().healthy()).isGreaterThanOrEqualTo(3));
         assertThat(web.instances())
                 .hasSize(3)
                 .noneMatch(i -> i.status().map(InstanceStatus::node).orElse("").equals(drained));

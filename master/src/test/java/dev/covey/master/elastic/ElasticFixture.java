@@ -171,7 +171,7 @@ final class ElasticFixture {
         var cluster = bench.resources().require(Type.CLUSTER, WEB);
         ElasticSpec was = cluster.spec().elastic().orElseThrow();
         ElasticSpec now = new ElasticSpec(
-                was.member(), was.version(), new ScalingPolicy(size, size, 0.7, 0.2), was.entrance(), was.rollout());
+                was.member(), was.version(), new ScalingPolicy(size, size, 0.7, 0.2), was.listener(), was.rollout());
         bench.seed.commit(new TransactionBuilder(bench.store.view()).update(cluster, new ElasticClusterSpec(now)));
     }
 
@@ -300,7 +300,7 @@ final class ElasticFixture {
     }
 
     private List<InstanceLoadSource.Point> load(String node) {
-        double share = Math.min(1, work / Math.max(1, state().answering()));
+        double share = Math.min(1, work / Math.max(1, state().healthy()));
         return lost.contains(node) || work == 0
                 ? List.of()
                 : IntStream.rangeClosed(0, 120)

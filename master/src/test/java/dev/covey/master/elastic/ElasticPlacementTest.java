@@ -23,7 +23,7 @@ final class ElasticPlacementTest {
 
     private static Runnable serving(ElasticFixture web, int least, int mostInstances) {
         return () -> {
-            assertThat(web.state().answering()).isGreaterThanOrEqualTo(least);
+            assertThat(web.state().healthy()).isGreaterThanOrEqualTo(least);
             assertThat(web.instances()).hasSizeLessThanOrEqualTo(mostInstances);
         };
     }
@@ -126,7 +126,7 @@ final class ElasticPlacementTest {
         ElasticFixture web = new ElasticFixture(3);
         web.firewalled.add("w2");
         web.unstartable.add("w3");
-        assertThat(web.with(3, 3, "one", ROLLING).pass(240).state().answering()).isEqualTo(3);
+        assertThat(web.with(3, 3, "one", ROLLING).pass(240).state().healthy()).isEqualTo(3);
     }
 
     @Test
@@ -142,7 +142,7 @@ final class ElasticPlacementTest {
         web.change("broken", IN_PLACE);
         web.pass(150, serving(web, 2, 3));
         assertThat(web.running("two")).isEqualTo(3);
-        assertThat(web.state().answering()).isEqualTo(3);
+        assertThat(web.state().healthy()).isEqualTo(3);
     }
 
     @Test

@@ -99,7 +99,7 @@ final class WorkerDrainTest {
     void rowsOfThePreviousVersionLoad() {
         ObjectNode old = Json.tree(on("w1"));
         old.remove("drain");
-        old.withObject("/entrance").remove("clients");
+        old.withObject("/listener").remove("clients");
         assertThat(Json.read(Json.bytes(old), LoadBalancerSpec.class)).isEqualTo(on("w1"));
     }
 

@@ -24,7 +24,7 @@ final class HostileServer implements AutoCloseable {
     /** The heads of the requests that it has read. */
     final List<String> heard = new CopyOnWriteArrayList<>();
 
-    private final SSLServerSocket door;
+    private final SSLServerSocket serverSocket;
     private final Script script;
 
     HostileServer(ServerCertificates papers, Script script) {
@@ -34,7 +34,7 @@ final class HostileServer implements AutoCloseable {
     HostileServer(SSLContext tls, Script script) {
         this.script = script;
         try {
-            door = (SSLServerSocket)
+            serverSocket = (SSLServerSocket)
                     tls.getServerSocketFactory().createServerSocket(0, 50, InetAddress.getLoopbackAddress());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -43,13 +43,13 @@ final class HostileServer implements AutoCloseable {
     }
 
     HostPort address() {
-        return new HostPort("127.0.0.1", door.getLocalPort());
+        return new HostPort("127.0.0.1", serverSocket.getLocalPort());
     }
 
     private void serve() {
-        while (!door.isClosed()) {
+        while (!serverSocket.isClosed()) {
             try {
-                SSLSocket caller = (SSLSocket) door.accept();
+                SSLSocket caller = (SSLSocket) serverSocket.accept();
                 Thread.ofVirtual().start(() -> answer(caller));
             } catch (IOException e) {
                 return; // closed
@@ -87,7 +87,7 @@ final class HostileServer implements AutoCloseable {
     @Override
     public void close() {
         try {
-            door.close();
+            serverSocket.close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -18,17 +18,17 @@ import java.util.concurrent.CompletionStage;
 
 /** A group whose members a test seats. */
 final class FakeQuorum implements QuorumMembership {
-    final Map<String, VotingRole> seats = new TreeMap<>();
+    final Map<String, VotingRole> votingRoles = new TreeMap<>();
     String leader;
 
     FakeQuorum(String leader) {
         this.leader = leader;
-        seats.put(leader, VotingRole.VOTER);
+        votingRoles.put(leader, VotingRole.VOTER);
     }
 
     @Override
     public QuorumView view() {
-        List<QuorumMember> members = seats.entrySet().stream()
+        List<QuorumMember> members = votingRoles.entrySet().stream()
                 .map(e -> member(e.getKey(), e.getValue()))
                 .toList();
         return new QuorumView(leader, Optional.of(leader), 1, 1, 1, members, false);
@@ -46,7 +46,7 @@ final class FakeQuorum implements QuorumMembership {
 
     @Override
     public boolean caughtUp(String node) {
-        return seats.containsKey(node);
+        return votingRoles.containsKey(node);
     }
 
     @Override

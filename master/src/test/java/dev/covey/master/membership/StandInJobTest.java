@@ -34,7 +34,7 @@ final class StandInJobTest {
     @BeforeEach
     void begin() {
         bench.seed.node("m1", NodeRole.MASTER).node("m2", NodeRole.MASTER).node("w1", NodeRole.WORKER);
-        group.seats.put("m2", VotingRole.VOTER);
+        group.votingRoles.put("m2", VotingRole.VOTER);
         is("w1", State.READY);
         is("m2", State.LOST);
         bench.seed.create(
@@ -53,9 +53,9 @@ final class StandInJobTest {
         is("m2", lost);
         for (String node : List.of("m2", "w1")) {
             if (roles(node).contains(NodeRole.MASTER)) {
-                group.seats.put(node, VotingRole.VOTER);
+                group.votingRoles.put(node, VotingRole.VOTER);
             } else {
-                group.seats.remove(node);
+                group.votingRoles.remove(node);
             }
         }
     }
@@ -83,7 +83,7 @@ final class StandInJobTest {
     void theWorkerVotesInTheLostMastersPlaceAndTheLeadStays() {
         assertThat(run()).isEqualTo("w1");
         assertThat(group.leader).isEqualTo("m1");
-        assertThat(group.seats).containsOnlyKeys("m1", "w1");
+        assertThat(group.votingRoles).containsOnlyKeys("m1", "w1");
         assertThat(roles("w1")).containsExactlyInAnyOrder(NodeRole.MASTER, NodeRole.WORKER);
         assertThat(roles("m2")).containsExactly(NodeRole.WORKER);
     }

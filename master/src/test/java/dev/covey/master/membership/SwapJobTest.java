@@ -70,12 +70,12 @@ final class SwapJobTest {
         }
         for (String node : List.of("m1", "w1")) {
             boolean master = roles(node).contains(NodeRole.MASTER);
-            if (master && group.seats.containsKey(node)) {
-                group.seats.put(node, VotingRole.VOTER);
+            if (master && group.votingRoles.containsKey(node)) {
+                group.votingRoles.put(node, VotingRole.VOTER);
             } else if (master) {
-                group.seats.put(node, VotingRole.LEARNER);
+                group.votingRoles.put(node, VotingRole.LEARNER);
             } else {
-                group.seats.remove(node);
+                group.votingRoles.remove(node);
             }
         }
     }
@@ -96,7 +96,7 @@ final class SwapJobTest {
     void the_worker_leads_in_the_end_and_the_master_works() {
         assertThat(run()).isEqualTo("w1");
         assertThat(group.leader).isEqualTo("w1");
-        assertThat(group.seats).containsOnlyKeys("w1");
+        assertThat(group.votingRoles).containsOnlyKeys("w1");
         assertThat(roles("w1")).containsExactlyInAnyOrder(NodeRole.MASTER, NodeRole.WORKER);
         assertThat(roles("m1")).containsExactly(NodeRole.WORKER);
     }

@@ -49,7 +49,7 @@ public final class FakeMailServer implements AutoCloseable {
 
     private final CertificateAuthority authority;
     private final SSLContext tls;
-    private final ServerSocket door;
+    private final ServerSocket serverSocket;
     private final Thread host;
 
     /** One with a certificate for an address. */
@@ -67,7 +67,7 @@ public final class FakeMailServer implements AutoCloseable {
             factory.init(keys, NO_PASSWORD);
             tls = SSLContext.getInstance("TLS");
             tls.init(factory.getKeyManagers(), null, null);
-            door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+            serverSocket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException(e);
         }
@@ -93,13 +93,13 @@ public final class FakeMailServer implements AutoCloseable {
 
     /** Where it listens on 127.0.0.1. */
     public int port() {
-        return door.getLocalPort();
+        return serverSocket.getLocalPort();
     }
 
     private void accept() {
-        while (!door.isClosed()) {
+        while (!serverSocket.isClosed()) {
             try {
-                Socket socket = door.accept();
+                Socket socket = serverSocket.accept();
                 Thread.ofVirtual().start(() -> serve(socket));
             } catch (IOException e) {
                 return;
@@ -173,11 +173,11 @@ public final class FakeMailServer implements AutoCloseable {
         }
     }
 
-    /** Returns when nobody is let in any more: until the thread at the door has gone, some are. */
+    /** Returns when nobody is let in any more: until the accepting thread has gone, some are. */
     @Override
     public void close() {
         try {
-            door.close();
+            serverSocket.close();
             host.join();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

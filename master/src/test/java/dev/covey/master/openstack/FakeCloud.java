@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** What the services of {@link CloudStub} know and say. For one thread at a time. */
 final class FakeCloud {
 
-    private static final int LOOKS = 2;
+    private static final int POLLS = 2;
 
     final TreeMap<String, FakeStack> stacks = new TreeMap<>();
     final Set<String> silent = new HashSet<>();
@@ -132,7 +132,7 @@ final class FakeCloud {
     }
 
     private static Answer begun(int status, FakeStack stack, String action, JsonNode body) {
-        stack.begin(action, body, LOOKS);
+        stack.begin(action, body, POLLS);
         return new Answer(status, Json.object());
     }
 
@@ -143,14 +143,14 @@ final class FakeCloud {
         }
         FakeStack stack = new FakeStack("stack-" + ++made, name);
         stacks.put(name, stack);
-        stack.begin("CREATE", body, LOOKS);
+        stack.begin("CREATE", body, POLLS);
         ObjectNode answer = Json.object();
         answer.putObject("stack").put("id", stack.id());
         return new Answer(201, answer);
     }
 
     private Answer list(String name) {
-        stacks.values().removeIf(stack -> stack.name().equals(name) && stack.look());
+        stacks.values().removeIf(stack -> stack.name().equals(name) && stack.poll());
         ObjectNode answer = Json.object();
         ArrayNode list = answer.putArray("stacks");
         Optional.ofNullable(stacks.get(name)).ifPresent(stack -> list.add(stack.summary()));

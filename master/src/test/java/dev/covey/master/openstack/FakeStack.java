@@ -16,7 +16,7 @@ final class FakeStack {
     private JsonNode goal = Json.object();
     private String action = "CREATE";
     private String outcome = "IN_PROGRESS";
-    private int looksToCome;
+    private int pollsLeft;
     private boolean isStuck;
     private int condemned;
 
@@ -44,16 +44,16 @@ final class FakeStack {
     }
 
     /** Takes what was ordered, and is busy with it. */
-    void begin(String newAction, JsonNode newGoal, int looks) {
+    void begin(String newAction, JsonNode newGoal, int polls) {
         action = newAction;
         goal = newAction.equals("DELETE") ? goal : newGoal;
         outcome = "IN_PROGRESS";
-        looksToCome = looks;
+        pollsLeft = polls;
     }
 
     /** Somebody looks; true if the stack has gone. */
-    boolean look() {
-        if (outcome.equals("IN_PROGRESS") && looksToCome-- <= 0) {
+    boolean poll() {
+        if (outcome.equals("IN_PROGRESS") && pollsLeft-- <= 0) {
             if (action.equals("DELETE") && !isStuck) {
                 return true;
             }

@@ -41,7 +41,7 @@ import tools.jackson.databind.JsonNode;
 class HeatClientTest {
 
     private static final String NAME = "covey-heat-test";
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     private final Clock clock = Clock.system();
     private final StackReconciler stacks = new StackReconciler(clock);
@@ -70,7 +70,7 @@ class HeatClientTest {
     }
 
     private OpenStackSession cloud() {
-        OpenStackHttpClient client = new OpenStackHttpClient(PATIENCE);
+        OpenStackHttpClient client = new OpenStackHttpClient(TIMEOUT);
         return new OpenStackSession(client, new KeystoneClient(client, clock), credentials);
     }
 
@@ -206,6 +206,6 @@ class HeatClientTest {
     }
 
     private static org.awaitility.core.ConditionFactory await() {
-        return Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1));
+        return Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(1));
     }
 }

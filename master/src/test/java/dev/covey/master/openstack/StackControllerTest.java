@@ -73,7 +73,7 @@ class StackControllerTest {
 
     /** Each server has as many. */
     private List<InstanceLoadSource.Point> heard() {
-        double each = connections / Math.max(1, state().answering());
+        double each = connections / Math.max(1, state().healthy());
         return IntStream.range(0, 120)
                 .mapToObj(
                         i -> new InstanceLoadSource.Point(bench.clock.instant().minusSeconds(5L * i), each))
@@ -100,7 +100,7 @@ class StackControllerTest {
             if (mute) {
                 step.end().completeExceptionally(silence());
             } else {
-                step.end().complete(look(((StackEffect) step.effect()).cluster()));
+                step.end().complete(poll(((StackEffect) step.effect()).cluster()));
             }
         }
     }
@@ -109,7 +109,7 @@ class StackControllerTest {
         return new ProblemException(new Problem.Failed("cloud_silent", "Nobody answers."));
     }
 
-    private String look(String cluster) {
+    private String poll(String cluster) {
         List<Resource<InstanceSpec, InstanceStatus>> wanted = bench.resources().list(Type.INSTANCE);
         servers.keySet().retainAll(wanted.stream().map(Resource::id).toList());
         if (bench.resources().get(Type.CLUSTER, cluster).isEmpty() && servers.isEmpty()) {
@@ -135,7 +135,7 @@ class StackControllerTest {
         bench.seed.create(SHOP, new ElasticClusterSpec(spec(1, 2, "one")));
         pass(Duration.ofSeconds(30));
         assertThat(state().status().state()).isEqualTo(ClusterStatus.State.ACTIVE);
-        assertThat(state().answering()).isEqualTo(2);
+        assertThat(state().healthy()).isEqualTo(2);
     }
 
     private List<String> images() {
@@ -149,7 +149,7 @@ class StackControllerTest {
         running();
         change(1, 4, "one");
         pass(Duration.ofSeconds(30));
-        assertThat(state().answering()).isEqualTo(4);
+        assertThat(state().healthy()).isEqualTo(4);
         change(1, 1, "one");
         pass(Duration.ofMinutes(1));
         assertThat(images()).containsExactly("one");
@@ -164,14 +164,14 @@ class StackControllerTest {
         var cluster = bench.resources().require(Type.CLUSTER, SHOP);
         ElasticSpec was = cluster.spec().elastic().orElseThrow();
         ScalingPolicy policy = ScalingPolicy.of(1, 6, 0.7, 0.2, "connections:100", 0, List.of());
-        ElasticSpec next = new ElasticSpec(was.member(), 1, policy, was.entrance(), was.rollout());
+        ElasticSpec next = new ElasticSpec(was.member(), 1, policy, was.listener(), was.rollout());
         bench.seed.commit(new TransactionBuilder(bench.store.view()).update(cluster, new ElasticClusterSpec(next)));
         connections = 250;
         pass(Duration.ofMinutes(2));
-        assertThat(state().answering()).isEqualTo(5);
+        assertThat(state().healthy()).isEqualTo(5);
         connections = 10;
         pass(Duration.ofMinutes(15));
-        assertThat(state().answering()).isEqualTo(1);
+        assertThat(state().healthy()).isEqualTo(1);
     }
 
     @Test
@@ -189,7 +189,7 @@ class StackControllerTest {
         mute = true;
         pass(Duration.ofMinutes(20));
         assertThat(images()).containsExactly("one", "one");
-        assertThat(state().answering()).isEqualTo(2);
+        assertThat(state().healthy()).isEqualTo(2);
         assertThat(state().status().why()).contains("Nobody answers.");
         mute = false;
         pass(Duration.ofSeconds(30));

@@ -147,7 +147,7 @@ class StackReconcilerTest {
         decided(ORDER);
         stacks.remove(cloud.login(), "web", ORDER.owner(), () -> {});
         String next = "5c7a52c9-5d18-4c52-b52d-9e6c31ad0a40";
-        DesiredStack again = new DesiredStack("web", next, ORDER.entrance(), ORDER.servers(), ORDER.bastion());
+        DesiredStack again = new DesiredStack("web", next, ORDER.listener(), ORDER.servers(), ORDER.bastion());
         assertThat(settle(again).why()).contains("earlier stack");
         assertThat(decided(again).state()).isEqualTo(State.SETTLED);
         assertThat(changes()).containsExactly("POST /heat/stacks", "DELETE /heat/stacks/web", "POST /heat/stacks");
@@ -157,7 +157,7 @@ class StackReconcilerTest {
     void aForeignStackIsNeverTouched() {
         decided(ORDER);
         String stranger = "5c7a52c9-5d18-4c52-b52d-9e6c31ad0a40";
-        DesiredStack other = new DesiredStack("web", stranger, ORDER.entrance(), ORDER.servers(), ORDER.bastion());
+        DesiredStack other = new DesiredStack("web", stranger, ORDER.listener(), ORDER.servers(), ORDER.bastion());
         assertThatThrownBy(() -> settle(other)).hasMessageContaining("Choose another name");
         assertThat(stacks.remove(cloud.login(), "web", stranger, () -> {})).isTrue();
         assertThat(cloud.stacks()).containsExactly("web");

@@ -31,7 +31,7 @@ final class TestStacks {
         return new DesiredStack(
                 order.name(),
                 order.owner(),
-                order.entrance(),
+                order.listener(),
                 order.servers(),
                 Optional.of(new DesiredStack.Bastion("app-v1", "m1.tiny", "lab")));
     }

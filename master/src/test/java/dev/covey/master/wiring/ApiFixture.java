@@ -81,7 +81,7 @@ public final class ApiFixture implements AutoCloseable {
     final ClusterTime clusterTime = new ClusterTime(time);
 
     /** Whether the API goes by {@link #clusterTime}, which holds jumps; set it before the start. */
-    boolean judgesByClusterTime;
+    boolean usesClusterTime;
 
     /** Live figures. */
     public final ClusterMetrics telemetry = new ClusterMetrics();
@@ -113,7 +113,7 @@ public final class ApiFixture implements AutoCloseable {
     private final IdGenerator ids = IdGenerator.secure();
     private final TaskRunner tasks = new TaskRunner("rig");
 
-    /** What does errands on all workers. */
+    /** Answers node requests for all workers. */
     final FakeRequestWorker worker = new FakeRequestWorker();
 
     private final Function<StoreReader, ActiveMasterForwarder> forwarder;
@@ -170,18 +170,18 @@ public final class ApiFixture implements AutoCloseable {
     /** Serves on a free port. */
     public int start(Optional<SSLContext> tls, HttpLimits limits) {
         MasterApi started =
-                new MasterApi(ports(), new EmbeddedHttpServer.Listen("127.0.0.1", 0, tls, limits), Optional.empty());
+                new MasterApi(dependencies(), new EmbeddedHttpServer.Listen("127.0.0.1", 0, tls, limits), Optional.empty());
         api = started;
         return started.port();
     }
 
     /** What the API works with. */
-    public ApiDependencies ports() {
+    public ApiDependencies dependencies() {
         return new ApiDependencies(
                 self,
                 new ApiDependencies.Machine(
                         Clock.system(),
-                        judgesByClusterTime ? clusterTime::now : time,
+                        usesClusterTime ? clusterTime::now : time,
                         clusterTime,
                         ids,
                         tasks,
@@ -202,12 +202,12 @@ public final class ApiFixture implements AutoCloseable {
                         forwarder,
                         loggedIn::add,
                         host,
-                        errands(),
+                        nodeRequests(),
                         _ -> {},
                         (_, link, _) -> link.address()));
     }
 
-    private NodeRequestBroker errands() {
+    private NodeRequestBroker nodeRequests() {
         NodeRequestBroker broker =
                 new NodeRequestBroker(worker, tasks, ids, store::view, NodeRequestBroker.RECONNECT_TIMEOUT);
         worker.answersTo(broker);

@@ -186,7 +186,7 @@ final class ClusterDeletionTest {
     private void lead() {
         Clock clock = Clock.system();
         IdGenerator ids = IdGenerator.secure();
-        StoreSealer seals = fixture.ports().trust().seals();
+        StoreSealer seals = fixture.dependencies().trust().seals();
         ResourceCache cache = new ResourceCache();
         var job = new ClusterDeletionJob(
                 new JobCommandRunner(new CommandRunner(fixture.store, fixture.time, ids, cache)),

@@ -13,10 +13,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/** Workers that answer each errand at once as a test says, or not at all. */
+/** Workers that answer each request at once as a test says, or not at all. */
 final class FakeRequestWorker implements NodeRequestSender {
 
-    /** What is said about an errand; nothing for no answer. */
+    /** The replies to a request; nothing for no answer. */
     volatile Function<NodeRequest, List<NodeReply.Builder>> says = _ -> List.of();
 
     /** Who answers, if it is not who was asked. */
@@ -31,18 +31,18 @@ final class FakeRequestWorker implements NodeRequestSender {
     }
 
     @Override
-    public void offer(String node, NodeRequest errand, BooleanSupplier claim) {
+    public void offer(String node, NodeRequest request, BooleanSupplier claim) {
         if (!claim.getAsBoolean()) {
             return;
         }
-        asked.add(errand);
-        List<NodeReply.Builder> all = says.apply(errand);
+        asked.add(request);
+        List<NodeReply.Builder> all = says.apply(request);
         if (all.isEmpty()) {
             return;
         }
         BlockingBidiStream<NodeReply, NodeRequestInput> stream = new BlockingBidiStream<>(new Hearing());
         StreamObserver<NodeReply> speaking = stream.observer();
-        all.getFirst().setErrand(errand.getId());
+        all.getFirst().setRequestId(request.getId());
         all.forEach(said -> speaking.onNext(said.build()));
         speaking.onCompleted();
         listener.onReply(impostor.isEmpty() ? node : impostor, stream);

@@ -139,8 +139,8 @@ final class ForwardTest {
     void anyNameComesThroughAsACallerAndInAPath() {
         TestApiClient root = start();
         for (String name : HostileNamesTest.NAMES) {
-            String wish = HostileNamesTest.body(name, ",\"role\":\"admin\"");
-            String token = root.post("/v1/tokens", wish).json().path("token").asString();
+            String tokenRequest = HostileNamesTest.body(name, ",\"role\":\"admin\"");
+            String token = root.post("/v1/tokens", tokenRequest).json().path("token").asString();
             TestApiClient caller = root.with("Authorization", "Bearer " + token);
             caller.post(USERS, HostileNamesTest.body(name, ""));
 

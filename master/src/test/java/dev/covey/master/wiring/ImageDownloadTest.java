@@ -90,7 +90,7 @@ final class ImageDownloadTest {
         assertThat(awaitState(operation, "Succeeded")).contains("Received 1 of 1 MiB.");
         JsonNode image = root.get(SELF + "/images/debian").json();
         assertThat(image.path("layout").asString()).isEqualTo("qcow2");
-        assertThat(image.path("whole").asBoolean()).isTrue();
+        assertThat(image.path("complete").asBoolean()).isTrue();
         Path content = blobs.find(image.path("digest").asString()).orElseThrow();
         assertThat(content).hasBinaryContent(QCOW2);
         assertThat(disk.toFile().list()).hasSize(1);
@@ -270,7 +270,7 @@ final class ImageDownloadTest {
                 new MasterContext.Timing(clock, new ClusterTime(fixture.time)),
                 ids,
                 new MasterContext.Secrets(
-                        fixture.ports().trust().seals()::open, (_, _, _) -> new CompletableFuture<>(), _ ->
+                        fixture.dependencies().trust().seals()::open, (_, _, _) -> new CompletableFuture<>(), _ ->
                                 new byte[] {1}),
                 fixture.telemetry,
                 new JobRegistry(List.of(new ImageDownloadJob(steps, blobs, fixture.vault, clock))),

@@ -38,7 +38,7 @@ final class LinkedClusterFixture implements AutoCloseable {
 
     private int serve() {
         var listen = new EmbeddedHttpServer.Listen("127.0.0.1", 0, Optional.of(papers.tls()), HttpLimits.PUBLIC);
-        masters.add(new MasterApi(fixture.ports(), listen, Optional.empty()));
+        masters.add(new MasterApi(fixture.dependencies(), listen, Optional.empty()));
         return masters.getLast().port();
     }
 
@@ -87,8 +87,8 @@ final class LinkedClusterFixture implements AutoCloseable {
 
     String token(String role) {
         tokens++;
-        String wish = "{\"name\":\"console-%d\",\"role\":\"%s\"}".formatted(tokens, role);
-        return root().post("/v1/tokens", wish).json().path("token").asString();
+        String tokenRequest = "{\"name\":\"console-%d\",\"role\":\"%s\"}".formatted(tokens, role);
+        return root().post("/v1/tokens", tokenRequest).json().path("token").asString();
     }
 
     /** What links it. */

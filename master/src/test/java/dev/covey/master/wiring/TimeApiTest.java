@@ -26,7 +26,7 @@ final class TimeApiTest {
 
     @BeforeEach
     void start() {
-        fixture.judgesByClusterTime = true;
+        fixture.usesClusterTime = true;
         fixture.clusterTime.begin(fixture.store.view(), false);
         nobody = fixture.start();
     }

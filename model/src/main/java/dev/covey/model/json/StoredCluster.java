@@ -100,7 +100,7 @@ record StoredCluster(
         if (spec.vpn().isEmpty()) {
             return spec;
         }
-        ElasticSpec.ListenerSpec old = spec.entrance();
+        ElasticSpec.ListenerSpec old = spec.listener();
         ElasticSpec.ListenerSpec mapped = new ElasticSpec.ListenerSpec(
                 mapping.apply(old.port()),
                 mapping.apply(old.inside()),

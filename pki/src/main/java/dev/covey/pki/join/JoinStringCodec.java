@@ -96,10 +96,10 @@ final class JoinStringCodec {
         }
         int end = all.length - CHECKSUM_BYTES;
         byte[] body = Arrays.copyOf(all, Math.max(0, end));
-        boolean whole = end > 0
+        boolean complete = end > 0
                 && Arrays.equals(checksum(body), Arrays.copyOfRange(all, end, all.length))
                 && encode(all).equals(code);
-        if (!whole) {
+        if (!complete) {
             throw refused("damaged", "its checksum is wrong: a part of it is missing or changed");
         }
         return body;

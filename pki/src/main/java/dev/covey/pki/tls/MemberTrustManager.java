@@ -89,9 +89,9 @@ public final class MemberTrustManager extends ChainTrustManager {
         }
     }
 
-    private void reporting(Judgement judgement) throws CertificateException {
+    private void reporting(TrustCheck check) throws CertificateException {
         try {
-            judgement.run();
+            check.run();
         } catch (CertificateException e) {
             events.refused(String.valueOf(e.getMessage()));
             throw e;
@@ -99,7 +99,7 @@ public final class MemberTrustManager extends ChainTrustManager {
     }
 
     @FunctionalInterface
-    private interface Judgement {
+    private interface TrustCheck {
         void run() throws CertificateException;
     }
 }

@@ -86,15 +86,15 @@ public record TrustBundle(List<X509Certificate> certificates) {
                 .limit(MAX_CERTIFICATES)
                 .filter(TrustBundle::maySign)
                 .toList());
-        List<X509Certificate> believed = new ArrayList<>(certificates);
-        for (int i = 0; i < believed.size(); i++) {
-            X509Certificate by = believed.get(i);
+        List<X509Certificate> trusted = new ArrayList<>(certificates);
+        for (int i = 0; i < trusted.size(); i++) {
+            X509Certificate by = trusted.get(i);
             List<X509Certificate> next =
                     others.stream().filter(o -> signed(o, by)).toList();
             others.removeAll(next);
-            believed.addAll(next);
+            trusted.addAll(next);
         }
-        return believed.stream().filter(each -> signed(first, each)).findFirst();
+        return trusted.stream().filter(each -> signed(first, each)).findFirst();
     }
 
     /** Returns the CA with the given {@link X509Fingerprint}. */

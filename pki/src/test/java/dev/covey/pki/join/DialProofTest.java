@@ -25,27 +25,27 @@ class DialProofTest {
         return out.toByteArray();
     }
 
-    private boolean believed(byte[] answer) throws IOException {
+    private boolean trusted(byte[] answer) throws IOException {
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
-        boolean believed = proof.verifyPeer(new ByteArrayInputStream(answer), sent, challenge);
+        boolean trusted = proof.verifyPeer(new ByteArrayInputStream(answer), sent, challenge);
         assertThat(sent.toByteArray()).isEqualTo(challenge);
-        return believed;
+        return trusted;
     }
 
     @Test
     void whoHasTheNonceIsBelieved() throws IOException {
         DialProof sent = DialProof.parse(proof.text());
-        assertThat(believed(answerOf(sent, challenge))).isTrue();
+        assertThat(trusted(answerOf(sent, challenge))).isTrue();
     }
 
     @Test
     void whoDoesNotHaveItIsNot() throws IOException {
-        assertThat(believed(answerOf(DialProof.generate(RANDOM), challenge))).isFalse();
-        assertThat(believed(answerOf(proof, RANDOM.bytes(DialProof.BYTES)))).isFalse();
-        assertThat(believed(challenge)).as("an echo").isFalse();
-        assertThat(believed(new byte[0])).isFalse();
-        assertThat(believed(Arrays.copyOf(answerOf(proof, challenge), 31))).isFalse();
-        assertThat(believed("SSH-2.0-OpenSSH_9.2p1 Debian-2+deb12u3\r\n".getBytes(StandardCharsets.US_ASCII)))
+        assertThat(trusted(answerOf(DialProof.generate(RANDOM), challenge))).isFalse();
+        assertThat(trusted(answerOf(proof, RANDOM.bytes(DialProof.BYTES)))).isFalse();
+        assertThat(trusted(challenge)).as("an echo").isFalse();
+        assertThat(trusted(new byte[0])).isFalse();
+        assertThat(trusted(Arrays.copyOf(answerOf(proof, challenge), 31))).isFalse();
+        assertThat(trusted("SSH-2.0-OpenSSH_9.2p1 Debian-2+deb12u3\r\n".getBytes(StandardCharsets.US_ASCII)))
                 .isFalse();
     }
 

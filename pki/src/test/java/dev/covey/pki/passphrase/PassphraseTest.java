@@ -22,11 +22,11 @@ class PassphraseTest {
     private static final String PHRASE = "öfters ein Bügeleisen";
     private static final int LOCKED = PassphraseKey.CHUNK + PassphraseKey.TAG;
 
-    private static byte[] written(byte[] plain, boolean whole) throws IOException {
+    private static byte[] written(byte[] plain, boolean complete) throws IOException {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         PassphraseOutput out = new PassphraseOutput(file, PHRASE, RANDOM);
         out.write(plain);
-        if (whole) {
+        if (complete) {
             out.finish();
         }
         return file.toByteArray();

@@ -42,10 +42,10 @@ final class MasterTrustManagerTest {
     }
 
     private SSLSession call(TlsCredentials shown) throws IOException {
-        var judge = new MasterTrustManager(trust::authorities, "m1"::equals);
-        SSLContext served = TlsContexts.context(new ReloadingKeyManager(new ReloadableCredentials(shown)), judge);
+        var evaluate = new MasterTrustManager(trust::authorities, "m1"::equals);
+        SSLContext served = TlsContexts.context(new ReloadingKeyManager(new ReloadableCredentials(shown)), evaluate);
         try (LoopbackTlsServer server = new LoopbackTlsServer(served, TlsContexts.memberClient())) {
-            return server.call(TlsContexts.context(null, judge), TlsContexts.clusterClient());
+            return server.call(TlsContexts.context(null, evaluate), TlsContexts.clusterClient());
         }
     }
 }

@@ -33,7 +33,7 @@ class MemberTlsTest {
     private final NodeIdentity worker = trust.node("w1");
     private final ReloadableCredentials masterLive = new ReloadableCredentials(master.credentials());
     private final AtomicReference<MemberList> members = new AtomicReference<>();
-    private final AtomicReference<TrustBundle> believed = new AtomicReference<>(trust.authorities());
+    private final AtomicReference<TrustBundle> trusted = new AtomicReference<>(trust.authorities());
     private final List<String> events = new CopyOnWriteArrayList<>();
     private LoopbackTlsServer server;
     private boolean pinned;
@@ -42,7 +42,7 @@ class MemberTlsTest {
     void serve() throws IOException {
         admit(master, worker);
         SSLContext context =
-                TlsContexts.context(new ReloadingKeyManager(masterLive), trusting(believed::get, ExpectedPeer.any()));
+                TlsContexts.context(new ReloadingKeyManager(masterLive), trusting(trusted::get, ExpectedPeer.any()));
         server = new LoopbackTlsServer(context, TlsContexts.memberServer());
     }
 
@@ -64,7 +64,7 @@ class MemberTlsTest {
 
     @Test
     void aClientWithoutACertificateIsRefused() {
-        SSLContext bare = TlsContexts.context(null, trusting(believed::get, ExpectedPeer.any()));
+        SSLContext bare = TlsContexts.context(null, trusting(trusted::get, ExpectedPeer.any()));
         assertThatThrownBy(() -> server.call(bare, TlsContexts.memberClient())).isInstanceOf(IOException.class);
     }
 
@@ -121,7 +121,7 @@ class MemberTlsTest {
     void certificatesOfOtherKindsAreRefused() {
         for (var kind : List.of(PeerName.Kind.READER, PeerName.Kind.CLIENT)) {
             var holder = new ReloadingKeyManager(new ReloadableCredentials(trust.holder(kind, "w1", NOW)));
-            SSLContext context = TlsContexts.context(holder, trusting(believed::get, ExpectedPeer.any()));
+            SSLContext context = TlsContexts.context(holder, trusting(trusted::get, ExpectedPeer.any()));
             events.clear();
             assertThatThrownBy(() -> server.call(context, TlsContexts.memberClient()))
                     .isInstanceOf(IOException.class);
@@ -154,10 +154,10 @@ class MemberTlsTest {
         TestTrust next = TestTrust.cluster("c1");
         NodeIdentity moved = next.node("w1", worker.key(), NOW);
         assertRefused(moved, "not from this cluster's CA");
-        believed.set(trust.authorities().with(next.authority().certificate()));
+        trusted.set(trust.authorities().with(next.authority().certificate()));
         call(worker);
         call(moved);
-        believed.set(next.authorities());
+        trusted.set(next.authorities());
         masterLive.swap(next.node("m1", master.key(), NOW).credentials());
         call(moved);
         assertRefused(worker, "not from this cluster's CA");
@@ -192,7 +192,7 @@ class MemberTlsTest {
     }
 
     private SSLContext context(NodeIdentity who, ExpectedPeer expected) {
-        return TlsContexts.context(keys(who), trusting(believed::get, expected));
+        return TlsContexts.context(keys(who), trusting(trusted::get, expected));
     }
 
     private static ReloadingKeyManager keys(NodeIdentity who) {
@@ -249,7 +249,7 @@ class MemberTlsTest {
     @Test
     void aMemberThatMissedANewAuthorityIsKnownByItsPinnedKey() throws IOException {
         TestTrust next = TestTrust.cluster("c1");
-        believed.set(next.authorities());
+        trusted.set(next.authorities());
         assertRefused(worker, "not from this cluster's CA");
         pinned = true;
         SSLContext old = TlsContexts.context(keys(worker), trusting(trust::authorities, ExpectedPeer.any()));

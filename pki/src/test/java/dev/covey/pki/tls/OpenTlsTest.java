@@ -139,21 +139,21 @@ class OpenTlsTest {
     @Test
     void aCertificateFromElsewhereIsShownToThoseWhoDoNotAskForTheCluster() throws Exception {
         KeyPair rsa = KeyPairGenerator.getInstance("RSA").generateKeyPair();
-        X509Certificate bought = ExternalCertificates.certificate(rsa);
-        var open = new ReloadableCredentials(new TlsCredentials(rsa.getPrivate(), List.of(bought)));
+        X509Certificate provided = ExternalCertificates.certificate(rsa);
+        var open = new ReloadableCredentials(new TlsCredentials(rsa.getPrivate(), List.of(provided)));
         try (LoopbackTlsServer two = serving(open)) {
             assertThat(leaf(two.call(client(null, NOW), TlsContexts.clusterClient())))
                     .isEqualTo(own.certificate());
             SSLContext browser = TlsContexts.context(null, new Credulous());
             assertThat(leaf(two.call(browser, TlsContexts.memberClient(), "vpn.example.com")))
-                    .isEqualTo(bought);
-            assertThat(leaf(two.call(browser, TlsContexts.memberClient()))).isEqualTo(bought);
+                    .isEqualTo(provided);
+            assertThat(leaf(two.call(browser, TlsContexts.memberClient()))).isEqualTo(provided);
         }
     }
 
     @Test
     void theJdksHttpClientReachesAMasterByAddress() throws Exception {
-        var context = TlsContexts.context(new ReloadingKeyManager(served), judge());
+        var context = TlsContexts.context(new ReloadingKeyManager(served), evaluate());
         HttpsServer http = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         http.setHttpsConfigurator(new HttpsConfigurator(context) {
             @Override
@@ -185,10 +185,10 @@ class OpenTlsTest {
 
     private LoopbackTlsServer serving(@Nullable ReloadableCredentials open) throws IOException {
         return new LoopbackTlsServer(
-                TlsContexts.context(new ReloadingKeyManager(served, open), judge()), TlsContexts.openServer());
+                TlsContexts.context(new ReloadingKeyManager(served, open), evaluate()), TlsContexts.openServer());
     }
 
-    private HttpsTrustManager judge() {
+    private HttpsTrustManager evaluate() {
         return new HttpsTrustManager(
                 trust::authorities,
                 EnumSet.of(PeerName.Kind.NODE),
@@ -201,8 +201,8 @@ class OpenTlsTest {
     }
 
     private SSLContext client(@Nullable TlsCredentials as, Instant clock) {
-        var judge = HttpsTrustManager.ofServers(trust::authorities, InstantSource.fixed(clock));
-        return TlsContexts.context(as == null ? null : new ReloadingKeyManager(new ReloadableCredentials(as)), judge);
+        var evaluate = HttpsTrustManager.ofServers(trust::authorities, InstantSource.fixed(clock));
+        return TlsContexts.context(as == null ? null : new ReloadingKeyManager(new ReloadableCredentials(as)), evaluate);
     }
 
     private void join(String expected, Instant clock) throws IOException {
@@ -214,7 +214,7 @@ class OpenTlsTest {
         return (X509Certificate) session.getPeerCertificates()[0];
     }
 
-    /** Believes any server. */
+    /** Trusts any server. */
     private static final class Credulous extends ChainTrustManager {
         @Override
         protected void checkClient(X509Certificate[] chain) {}

@@ -48,8 +48,8 @@ public final class BlobStore {
 
     /** Returns how many bytes of a blob have been received. */
     public synchronized long receivedBytes(String digest) throws IOException {
-        Path whole = directory.resolve(digest);
-        return Files.exists(whole) ? Files.size(whole) : part(digest).length();
+        Path completeFile = directory.resolve(digest);
+        return Files.exists(completeFile) ? Files.size(completeFile) : part(digest).length();
     }
 
     /**

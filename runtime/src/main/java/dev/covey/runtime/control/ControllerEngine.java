@@ -50,11 +50,11 @@ public final class ControllerEngine implements StepLoop.Step {
      *
      * @param cache the shared cache of decoded resources
      */
-    public record Ports(Store store, ResourceCache cache, ClusterTime time, IdGenerator ids, EffectExecutor executor) {}
+    public record Dependencies(Store store, ResourceCache cache, ClusterTime time, IdGenerator ids, EffectExecutor executor) {}
 
     private final Epoch epoch;
     private final ControllerRegistry registry;
-    private final Ports ports;
+    private final Dependencies dependencies;
     private final Consumer<CommittedPlan> journal;
     private final EngineInbox inbox;
     private final WorkQueue queue = new WorkQueue();
@@ -75,25 +75,25 @@ public final class ControllerEngine implements StepLoop.Step {
      * @param journal receives each committed plan
      */
     public ControllerEngine(
-            Epoch epoch, ControllerRegistry registry, Ports ports, Runnable wake, Consumer<CommittedPlan> journal) {
+            Epoch epoch, ControllerRegistry registry, Dependencies dependencies, Runnable wake, Consumer<CommittedPlan> journal) {
         this.epoch = epoch;
         this.registry = registry;
-        this.ports = ports;
+        this.dependencies = dependencies;
         this.journal = journal;
         this.inbox = new EngineInbox(wake);
-        this.effects = new RunningEffects(epoch, ports, ports.store().view().revision(), inbox, () -> over);
+        this.effects = new RunningEffects(epoch, dependencies, dependencies.store().view().revision(), inbox, () -> over);
     }
 
     /** Starts watching the store and schedules every controller's keys for reconciliation. */
     public ControllerEngine start() {
-        watchFrom(ports.store().view());
+        watchFrom(dependencies.store().view());
         inbox.wake();
         return this;
     }
 
     private void watchFrom(StoreView view) {
         seen = view.revision();
-        watch = ports.store().watch(view.revision(), "", batch -> inbox.add(new EngineMessage.Watched(batch)));
+        watch = dependencies.store().watch(view.revision(), "", batch -> inbox.add(new EngineMessage.Watched(batch)));
         sweepAt = Long.MIN_VALUE;
     }
 
@@ -122,7 +122,7 @@ public final class ControllerEngine implements StepLoop.Step {
         }
         if (inbox.overflowed()) {
             end();
-            watchFrom(ports.store().view());
+            watchFrom(dependencies.store().view());
         }
         if (nanos >= sweepAt) {
             sweep(nanos);
@@ -140,7 +140,7 @@ public final class ControllerEngine implements StepLoop.Step {
 
     private void sweep(long nanos) {
         sweepAt = nanos + SWEEP.toNanos();
-        StoreView view = ports.store().view();
+        StoreView view = dependencies.store().view();
         for (Controller controller : registry.controllers()) {
             controller.keys(view).forEach(key -> queue.sweep(queue.work(controller, key)));
         }
@@ -164,12 +164,12 @@ public final class ControllerEngine implements StepLoop.Step {
         switch (batch) {
             case WatchBatch.Changes changes -> {
                 seen = Math.max(seen, changes.revision());
-                StoreView view = ports.store().view();
+                StoreView view = dependencies.store().view();
                 changes.rows().forEach(row -> changed(row, view));
             }
             case WatchBatch.Bookmark _ -> {}
             case WatchBatch.CutOff _, WatchBatch.Compacted _ ->
-                watchFrom(ports.store().view());
+                watchFrom(dependencies.store().view());
         }
     }
 
@@ -182,11 +182,11 @@ public final class ControllerEngine implements StepLoop.Step {
     }
 
     private Duration plan(long nanos) {
-        StoreView view = ports.store().view();
+        StoreView view = dependencies.store().view();
         if (view.revision() < seen) {
             return CATCHING_UP;
         }
-        Instant time = ports.time().now();
+        Instant time = dependencies.time().now();
         sweepIfTimeStepped(time, nanos);
         for (int plans = 0; plans < MAX_PLANS_A_STEP && commits < MAX_COMMITS; plans++) {
             Optional<WorkItem> next = queue.next();
@@ -217,7 +217,7 @@ public final class ControllerEngine implements StepLoop.Step {
 
     private void reconcile(WorkItem work, ReadTrackingView reads, Instant time, long nanos) {
         List<EffectUpdate> news = work.news();
-        Resources resources = new Resources(reads, ports.cache());
+        Resources resources = new Resources(reads, dependencies.cache());
         try {
             ReconcileContext context = new ReconcileContext(resources, epoch.toString(), time, nanos, news);
             ReconcilePlan plan = work.controller.reconcile(work.key, context);
@@ -248,7 +248,7 @@ public final class ControllerEngine implements StepLoop.Step {
                         why.substring(0, Math.min(why.length(), MAX_REASON)))
                 .under(epoch);
         commits++;
-        ports.store()
+        dependencies.store()
                 .commit(transaction)
                 .whenComplete((outcome, failure) -> inbox.add(new EngineMessage.Committed(
                         pendingPlan, failure == null ? outcome : new CommitOutcome.Unknown(Optional.empty()))));
@@ -339,7 +339,7 @@ public final class ControllerEngine implements StepLoop.Step {
     }
 
     private void retryLater(WorkItem work, long nanos) {
-        Duration pause = RETRY_BACKOFF.after(work.failures++, ports.ids());
+        Duration pause = RETRY_BACKOFF.after(work.failures++, dependencies.ids());
         work.dirty = false;
         queue.at(work, nanos + pause.toNanos());
         queue.done(work);

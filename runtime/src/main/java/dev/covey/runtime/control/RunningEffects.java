@@ -15,16 +15,16 @@ final class RunningEffects {
     private static final int MAX_RUNNING = 64;
 
     private final Epoch epoch;
-    private final ControllerEngine.Ports ports;
+    private final ControllerEngine.Dependencies dependencies;
     private final long begun;
     private final EngineInbox inbox;
     private final BooleanSupplier over;
     private final Set<String> ids = new HashSet<>();
 
     /** Creates a tracker for the leader term that started at revision {@code begun}. */
-    RunningEffects(Epoch epoch, ControllerEngine.Ports ports, long begun, EngineInbox inbox, BooleanSupplier over) {
+    RunningEffects(Epoch epoch, ControllerEngine.Dependencies dependencies, long begun, EngineInbox inbox, BooleanSupplier over) {
         this.epoch = epoch;
-        this.ports = ports;
+        this.dependencies = dependencies;
         this.begun = begun;
         this.inbox = inbox;
         this.over = over;
@@ -42,7 +42,7 @@ final class RunningEffects {
         if (ids.size() >= MAX_RUNNING) {
             return false;
         }
-        long written = ports.store()
+        long written = dependencies.store()
                 .view()
                 .get(effect.row())
                 .map(StoreRow::modRevision)
@@ -59,10 +59,10 @@ final class RunningEffects {
     private void carryOut(Effect effect, WorkItem work) {
         EffectScope scope = new EffectScope(
                 epoch,
-                ports.store().leadership(),
+                dependencies.store().leadership(),
                 over,
                 (stage, line) -> tell(work, new EffectUpdate.Progress(effect, stage, line)));
-        ports.executor()
+        dependencies.executor()
                 .start(effect, scope)
                 .whenComplete((result, failure) -> tell(work, end(effect, result, failure)));
     }

@@ -15,9 +15,9 @@ public record FaultTolerance(List<Vote> votes) {
      * One voter.
      *
      * @param zone its failure domain; empty if unknown
-     * @param answers whether it is reachable
+     * @param reachable whether it is reachable
      */
-    public record Vote(String zone, boolean answers) {}
+    public record Vote(String zone, boolean reachable) {}
 
     /** Copies the list. */
     public FaultTolerance {
@@ -31,7 +31,7 @@ public record FaultTolerance(List<Vote> votes) {
 
     /** Returns the number of reachable voters. */
     public int reached() {
-        return (int) answering().count();
+        return (int) reachable().count();
     }
 
     /** Returns whether a majority is reachable. */
@@ -48,7 +48,7 @@ public record FaultTolerance(List<Vote> votes) {
     public List<String> fatalZones() {
         return mayLose() == 0
                 ? List.of()
-                : answering()
+                : reachable()
                         .map(Vote::zone)
                         .filter(zone -> !zone.isEmpty())
                         .distinct()
@@ -59,7 +59,7 @@ public record FaultTolerance(List<Vote> votes) {
 
     /** Returns the number of reachable voters in a zone. */
     public int in(String zone) {
-        return (int) answering().filter(vote -> vote.zone().equals(zone)).count();
+        return (int) reachable().filter(vote -> vote.zone().equals(zone)).count();
     }
 
     /** Returns the warning about unreachable voters, if there are any. */
@@ -77,7 +77,7 @@ public record FaultTolerance(List<Vote> votes) {
         return text.matches("[0-9]+ of [0-9]+ votes are available: .*");
     }
 
-    private Stream<Vote> answering() {
-        return votes.stream().filter(Vote::answers);
+    private Stream<Vote> reachable() {
+        return votes.stream().filter(Vote::reachable);
     }
 }

@@ -14,7 +14,7 @@ import java.util.OptionalLong;
  */
 public record QuorumMember(
         PeerSpec peer,
-        VotingRole seat,
+        VotingRole votingRole,
         boolean leads,
         OptionalLong lag,
         Optional<Duration> lastContact,
@@ -27,6 +27,6 @@ public record QuorumMember(
 
     /** Whether it votes. */
     public boolean votes() {
-        return seat == VotingRole.VOTER;
+        return votingRole == VotingRole.VOTER;
     }
 }

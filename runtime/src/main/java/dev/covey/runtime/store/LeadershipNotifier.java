@@ -12,18 +12,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeadershipNotifier {
 
-    private final Supplier<LeadershipState> look;
+    private final Supplier<LeadershipState> currentState;
     private final Executor executor;
     private final Set<Listener> listeners = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates a notifier.
      *
-     * @param look returns the current state quickly
+     * @param currentState returns the current state quickly
      * @param executor runs the listeners, possibly on the calling thread
      */
-    public LeadershipNotifier(Supplier<LeadershipState> look, Executor executor) {
-        this.look = look;
+    public LeadershipNotifier(Supplier<LeadershipState> currentState, Executor executor) {
+        this.currentState = currentState;
         this.executor = executor;
     }
 
@@ -54,7 +54,7 @@ public final class LeadershipNotifier {
         }
 
         private void tell() {
-            LeadershipState now = look.get();
+            LeadershipState now = currentState.get();
             if (!closed && !now.equals(told)) {
                 told = now;
                 consumer.accept(now);

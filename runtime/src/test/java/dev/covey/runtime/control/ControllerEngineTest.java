@@ -37,7 +37,7 @@ class ControllerEngineTest {
     private record Call(String id, String row) implements Effect {}
 
     /** Copies the rows {@code in/KEY} to {@code out/KEY}. */
-    private record Copier(String name, BiFunction<String, ReconcileContext, ReconcilePlan> judgement)
+    private record Copier(String name, BiFunction<String, ReconcileContext, ReconcilePlan> check)
             implements Controller {
         @Override
         public Set<String> inputs() {
@@ -61,7 +61,7 @@ class ControllerEngineTest {
 
         @Override
         public ReconcilePlan reconcile(String key, ReconcileContext context) {
-            return judgement.apply(key, context);
+            return check.apply(key, context);
         }
     }
 
@@ -78,16 +78,16 @@ class ControllerEngineTest {
         return ReconcilePlan.of(context.newTransaction().put("out/" + key, value), "copy " + wanted);
     }
 
-    private ControllerEngine engine(BiFunction<String, ReconcileContext, ReconcilePlan> judgement) {
+    private ControllerEngine engine(BiFunction<String, ReconcileContext, ReconcilePlan> check) {
         EffectExecutor executor = (effect, scope) -> {
             CompletableFuture<String> end = new CompletableFuture<>();
             started.add(new Started(effect, scope, end));
             return end;
         };
-        ControllerEngine.Ports ports = new ControllerEngine.Ports(
+        ControllerEngine.Dependencies dependencies = new ControllerEngine.Dependencies(
                 store, new ResourceCache(), new ClusterTime(clock), new SeededIdGenerator(1), executor);
-        ControllerRegistry registry = new ControllerRegistry(List.of(new Copier("copier", judgement)));
-        return new ControllerEngine(EPOCH, registry, ports, () -> {}, journal::add).start();
+        ControllerRegistry registry = new ControllerRegistry(List.of(new Copier("copier", check)));
+        return new ControllerEngine(EPOCH, registry, dependencies, () -> {}, journal::add).start();
     }
 
     private Duration settle(ControllerEngine engine) {
@@ -199,9 +199,9 @@ class ControllerEngineTest {
     @Test
     void a_key_is_looked_at_again_when_it_asked_for_it() {
         store.put("in/a", "1");
-        List<Long> looks = new ArrayList<>();
+        List<Long> polls = new ArrayList<>();
         ControllerEngine engine = engine((key, context) -> {
-            looks.add(Duration.ofNanos(context.nanos()).toSeconds());
+            polls.add(Duration.ofNanos(context.nanos()).toSeconds());
             return ReconcilePlan.later(Duration.ofSeconds(30));
         });
         for (int i = 0; i < 61; i++) {
@@ -209,7 +209,7 @@ class ControllerEngineTest {
             clock.advance(Duration.ofSeconds(1));
         }
 
-        assertThat(looks).containsExactly(0L, 30L, 60L);
+        assertThat(polls).containsExactly(0L, 30L, 60L);
     }
 
     @Test

@@ -22,7 +22,7 @@ public final class EngineFixture {
     /** The members of the store; the first leads. */
     public final MemoryCluster cluster = MemoryCluster.of("m1", "m2", "m3");
 
-    /** The leader's door. */
+    /** The leader's store. */
     public final MemoryStore store;
 
     /** Both clocks. */
@@ -60,9 +60,9 @@ public final class EngineFixture {
             started.add(new Started(effect, scope, end));
             return end;
         };
-        ControllerEngine.Ports ports =
-                new ControllerEngine.Ports(store, new ResourceCache(), time, new SeededIdGenerator(1), executor);
-        return new ControllerEngine(epoch, new ControllerRegistry(controllers), ports, () -> {}, journal::add).start();
+        ControllerEngine.Dependencies dependencies =
+                new ControllerEngine.Dependencies(store, new ResourceCache(), time, new SeededIdGenerator(1), executor);
+        return new ControllerEngine(epoch, new ControllerRegistry(controllers), dependencies, () -> {}, journal::add).start();
     }
 
     /** The same member begins a new reign with a new engine. */

@@ -98,19 +98,19 @@ public final class ScriptedStore implements Store, StoreLeadership {
         Fate fate = fates.isEmpty() ? Fate.DONE : fates.removeFirst();
         CompletableFuture<CommitOutcome> end = new CompletableFuture<>();
         switch (fate) {
-            case DONE -> end.complete(judge(transaction));
+            case DONE -> end.complete(evaluate(transaction));
             case APPLIED_BUT_UNKNOWN -> {
-                judge(transaction);
+                evaluate(transaction);
                 end.complete(new CommitOutcome.Unknown(Optional.empty()));
             }
             case LOST_AND_UNKNOWN -> end.complete(new CommitOutcome.Unknown(Optional.empty()));
             case NOT_LEADER -> end.complete(new CommitOutcome.NotLeader(Optional.empty()));
-            case HELD -> held.add(() -> end.complete(judge(transaction)));
+            case HELD -> held.add(() -> end.complete(evaluate(transaction)));
         }
         return end;
     }
 
-    private CommitOutcome judge(StoreTransaction transaction) {
+    private CommitOutcome evaluate(StoreTransaction transaction) {
         if (transaction.epoch() != null && !claimed.equals(transaction.epoch())) {
             return new CommitOutcome.Refused(new StoreRefusal.StaleEpoch(Optional.of(claimed)));
         }

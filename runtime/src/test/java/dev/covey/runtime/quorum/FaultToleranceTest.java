@@ -39,7 +39,7 @@ class FaultToleranceTest {
 
     private static void check(List<Vote> votes) {
         FaultTolerance tolerance = new FaultTolerance(votes);
-        long there = votes.stream().filter(Vote::answers).count();
+        long there = votes.stream().filter(Vote::reachable).count();
         assertThat(tolerance.quorate()).isEqualTo(majority(there, votes));
         if (tolerance.quorate()) {
             int lost = tolerance.mayLose();

@@ -24,10 +24,10 @@ public abstract class StoreConformance {
 
     private final String requestId = UUID.randomUUID().toString();
 
-    /** The door of an active leader over an empty store. The same one within a test. */
+    /** The store of an active leader over an empty database. The same one within a test. */
     protected abstract Store store();
 
-    /** The doors of the other members, if there are any. */
+    /** The stores of the other members, if there are any. */
     protected List<Store> others() {
         return List.of();
     }

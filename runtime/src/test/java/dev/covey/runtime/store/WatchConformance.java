@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
  */
 public abstract class WatchConformance {
 
-    /** The door of an active leader over an empty store. The same one within a test. */
+    /** The store of an active leader over an empty database. The same one within a test. */
     protected abstract Store store();
 
-    /** The doors of the other members, if there are any. */
+    /** The stores of the other members, if there are any. */
     protected List<Store> others() {
         return List.of();
     }

@@ -122,7 +122,7 @@ final class RandomStory {
             } else if (what < 40) {
                 faults.mend();
             } else if (what < 60) {
-                workload.wish();
+                workload.submitWrite();
             } else if (what < 75) {
                 writers.clash();
             } else {

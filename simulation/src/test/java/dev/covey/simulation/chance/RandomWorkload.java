@@ -72,8 +72,8 @@ final class RandomWorkload {
         }
     }
 
-    private final class Wish {
-        private final String id = "wish-" + ++count;
+    private final class PendingWrite {
+        private final String id = "write-" + ++count;
         private final String words;
         private final Runnable granted;
         private final Runnable refused;
@@ -81,7 +81,7 @@ final class RandomWorkload {
         private boolean doubtful;
         private int attempts;
 
-        Wish(String words, boolean alone, Runnable granted, Runnable refused) {
+        PendingWrite(String words, boolean alone, Runnable granted, Runnable refused) {
             this.words = words;
             this.granted = granted;
             this.refused = refused;
@@ -138,7 +138,7 @@ final class RandomWorkload {
     }
 
     /** Asks for something. */
-    void wish() {
+    void submitWrite() {
         switch (random.below(10)) {
             case 0, 1, 2, 3 -> create();
             case 4 -> somebody().ifPresent(this::delete);
@@ -150,7 +150,7 @@ final class RandomWorkload {
     }
 
     private void ask(String words) {
-        new Wish(words, true, () -> {}, () -> {}).ask();
+        new PendingWrite(words, true, () -> {}, () -> {}).ask();
     }
 
     private void create() {
@@ -164,12 +164,12 @@ final class RandomWorkload {
             words.append(" limit ").append(1000 + random.below(5000));
             person.touched = true;
         }
-        new Wish(words.toString(), true, () -> person.made = true, () -> person.never = true).ask();
+        new PendingWrite(words.toString(), true, () -> person.made = true, () -> person.never = true).ask();
     }
 
     /** Asks for something that others ask for, too: it may be refused for that. */
     void contend(String words, Runnable granted) {
-        new Wish(words, false, granted, () -> {}).ask();
+        new PendingWrite(words, false, granted, () -> {}).ask();
     }
 
     /** Anybody who was ever asked for. */
@@ -180,7 +180,7 @@ final class RandomWorkload {
     /** Asks for the deletion of a user. */
     void delete(Person person) {
         person.mayBeGone = true;
-        new Wish("user delete " + person.name, true, () -> person.gone = true, () -> {}).ask();
+        new PendingWrite("user delete " + person.name, true, () -> person.gone = true, () -> {}).ask();
     }
 
     /** Asks for some change of a user. */
@@ -197,7 +197,7 @@ final class RandomWorkload {
 
     private void route() {
         String name = "r" + ++count;
-        new Wish("route create " + name, true, () -> routes.add(name), () -> {}).ask();
+        new PendingWrite("route create " + name, true, () -> routes.add(name), () -> {}).ask();
     }
 
     private void drain() {

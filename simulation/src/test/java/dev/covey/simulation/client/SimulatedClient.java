@@ -32,14 +32,14 @@ public final class SimulatedClient {
     private static final CommandActor ACTOR = new CommandActor("admin:ada", AccessRole.ADMIN);
 
     /** A master at work. */
-    public record Office(SimulatedProcess process, SimulatedMaster master) {}
+    public record RunningMaster(SimulatedProcess process, SimulatedMaster master) {}
 
     /** What it lives in. */
     public record Surroundings(
             SimulatedNetwork network,
             SimulationTrace trace,
             TraceNames names,
-            Function<String, Optional<Office>> offices,
+            Function<String, Optional<RunningMaster>> runningMasters,
             Consumer<Throwable> faults) {}
 
     /**
@@ -99,21 +99,21 @@ public final class SimulatedClient {
         }
 
         private void arrive(String at, String from, boolean mayPassOn) {
-            Optional<Office> office = in.offices().apply(at);
+            Optional<RunningMaster> runningMaster = in.runningMasters().apply(at);
             if (!in.network().joined(from, at)) {
                 return;
             }
-            if (office.isEmpty()) {
+            if (runningMaster.isEmpty()) {
                 answer(at, from, new Result.Refused(unavailable(at + " does not answer")));
                 return;
             }
-            office.get().process().enter(() -> serve(office.get(), at, from, mayPassOn));
+            runningMaster.get().process().enter(() -> serve(runningMaster.get(), at, from, mayPassOn));
         }
 
-        private void serve(Office office, String at, String from, boolean mayPassOn) {
-            LeadershipState state = office.master().store().leadershipState();
+        private void serve(RunningMaster runningMaster, String at, String from, boolean mayPassOn) {
+            LeadershipState state = runningMaster.master().store().leadershipState();
             if (state.isActive()) {
-                run(office, at, from);
+                run(runningMaster, at, from);
             } else if (mayPassOn && state.leader().isPresent()) {
                 String leader = state.leader().get();
                 later(() -> arrive(leader, at, false));
@@ -122,10 +122,10 @@ public final class SimulatedClient {
             }
         }
 
-        private void run(Office office, String at, String from) {
+        private void run(RunningMaster runningMaster, String at, String from) {
             IdempotencyKey key =
                     new IdempotencyKey(request.id(), request.words().getBytes(StandardCharsets.UTF_8));
-            office.master()
+            runningMaster.master()
                     .commands()
                     .run(ACTOR, key, request.command())
                     .whenComplete((commandResult, failure) -> ended(at, from, commandResult, failure));

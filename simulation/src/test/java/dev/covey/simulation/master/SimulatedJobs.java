@@ -15,7 +15,7 @@ import java.util.Set;
 
 /**
  * Jobs with effects outside that can be seen: a {@code chore} can be taken over by the next active master, an
- * {@code errand} cannot. Who waits for a roll-out has no part in it, and is told at once. For one thread.
+ * {@code oneshot} cannot. Who waits for a roll-out has no part in it, and is told at once. For one thread.
  */
 public final class SimulatedJobs {
 
@@ -33,7 +33,7 @@ public final class SimulatedJobs {
 
     /** Both of them. */
     public JobRegistry jobs() {
-        return new JobRegistry(List.of(new Chore("chore", true), new Chore("errand", false), new Following()));
+        return new JobRegistry(List.of(new Chore("chore", true), new Chore("oneshot", false), new Following()));
     }
 
     /** Has a stage fail from now on, or no longer. */

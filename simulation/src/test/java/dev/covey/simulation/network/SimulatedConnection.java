@@ -167,7 +167,7 @@ public final class SimulatedConnection {
 
         @Override
         public BlockingBidiStream<NodeRequestInput, NodeReply> openReply() {
-            throw new AssertionError("nobody here has errands");
+            throw new AssertionError("the simulation sends no node requests");
         }
 
         @Override

@@ -8,7 +8,7 @@ import java.util.Deque;
 final class SimulatedPipe {
 
     /** How long the sender's kernel tries. */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final SimulatedNetwork network;
     private final String from;
@@ -45,7 +45,7 @@ final class SimulatedPipe {
     }
 
     private void waitFor(long first) {
-        network.agenda().after(PATIENCE, from, () -> {
+        network.agenda().after(TIMEOUT, from, () -> {
             if (!stuck.isEmpty() && sent < first) {
                 lost.run();
             }

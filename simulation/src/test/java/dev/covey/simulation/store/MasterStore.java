@@ -48,7 +48,7 @@ public final class MasterStore implements Store, StoreLeadership {
     private boolean behind;
     private boolean atOnce;
 
-    /** The door of a member for a process that has just begun. */
+    /** The store of a member for a process that has just begun. */
     public MasterStore(
             String member,
             SimulatedRaftGroup group,

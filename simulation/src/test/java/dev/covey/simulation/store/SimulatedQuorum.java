@@ -27,7 +27,7 @@ public final class SimulatedQuorum implements QuorumMembership {
     private final SimulatedRaftGroup group;
     private boolean changing;
 
-    /** The door of a member. */
+    /** One member's view of the quorum. */
     public SimulatedQuorum(String self, SimulatedRaftGroup group) {
         this.self = self;
         this.group = group;
@@ -36,7 +36,7 @@ public final class SimulatedQuorum implements QuorumMembership {
     @Override
     public QuorumView view() {
         Optional<LeaderClaim> claim = LeaderClaim.of(group.cluster().state(self));
-        boolean member = group.seat(self).isPresent();
+        boolean member = group.votingRole(self).isPresent();
         return new QuorumView(
                 self,
                 group.leader(),
@@ -50,7 +50,7 @@ public final class SimulatedQuorum implements QuorumMembership {
     private QuorumMember member(String name) {
         return new QuorumMember(
                 new PeerSpec(name, group.addresses(name)),
-                group.seat(name).orElseThrow(),
+                group.votingRole(name).orElseThrow(),
                 group.leader().equals(Optional.of(name)),
                 OptionalLong.of(0),
                 Optional.of(Duration.ZERO),
@@ -69,13 +69,13 @@ public final class SimulatedQuorum implements QuorumMembership {
 
     @Override
     public CompletionStage<Void> addLearner(String node) {
-        return change(Set.of(node), () -> group.seat(node, VotingRole.LEARNER));
+        return change(Set.of(node), () -> group.votingRole(node, VotingRole.LEARNER));
     }
 
     @Override
     public CompletionStage<Void> promote(List<String> nodes) {
         return change(
-                Set.copyOf(nodes), () -> new TreeSet<>(nodes).forEach(node -> group.seat(node, VotingRole.VOTER)));
+                Set.copyOf(nodes), () -> new TreeSet<>(nodes).forEach(node -> group.votingRole(node, VotingRole.VOTER)));
     }
 
     @Override

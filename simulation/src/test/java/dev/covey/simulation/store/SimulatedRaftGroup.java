@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  */
 public final class SimulatedRaftGroup {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     /** How long a member that is back takes to be told what it missed. */
     private static final Duration NEWS = Duration.ofMillis(20);
@@ -52,7 +52,7 @@ public final class SimulatedRaftGroup {
     private final SimulationTrace trace;
     private final EpochWriterChecker checker;
     private final Running running;
-    private final Map<String, VotingRole> seats = new TreeMap<>();
+    private final Map<String, VotingRole> votingRoles = new TreeMap<>();
 
     private final Set<String> witnesses = new HashSet<>();
     private final ResourceCache cache = new ResourceCache();
@@ -77,7 +77,7 @@ public final class SimulatedRaftGroup {
         this.trace = in.trace();
         this.checker = in.checker();
         this.running = running;
-        members.forEach(member -> seats.put(member, VotingRole.VOTER));
+        members.forEach(member -> votingRoles.put(member, VotingRole.VOTER));
         this.cluster = new MemoryCluster(members, Runnable::run);
         this.reached = new TreeSet<>(members);
     }
@@ -106,21 +106,21 @@ public final class SimulatedRaftGroup {
 
     /** All members, by name. */
     public List<String> members() {
-        return List.copyOf(seats.keySet());
+        return List.copyOf(votingRoles.keySet());
     }
 
     /** What a member may do; empty for who is none. */
-    public Optional<VotingRole> seat(String name) {
-        return Optional.ofNullable(seats.get(name));
+    public Optional<VotingRole> votingRole(String name) {
+        return Optional.ofNullable(votingRoles.get(name));
     }
 
     /** Who counts for a majority, by name. */
     public List<String> voters() {
-        return seats.keySet().stream().filter(this::votes).toList();
+        return votingRoles.keySet().stream().filter(this::votes).toList();
     }
 
     private boolean votes(String member) {
-        return seats.get(member) == VotingRole.VOTER;
+        return votingRoles.get(member) == VotingRole.VOTER;
     }
 
     private long voters(Set<String> among) {
@@ -128,7 +128,7 @@ public final class SimulatedRaftGroup {
     }
 
     private long majority() {
-        return voters(seats.keySet()) / 2 + 1;
+        return voters(votingRoles.keySet()) / 2 + 1;
     }
 
     /** A machine that may vote and never leads. */
@@ -164,7 +164,7 @@ public final class SimulatedRaftGroup {
 
     /** Where the others look for a member: at the links in the newest copy of the database. */
     List<HostPort> addresses(String member) {
-        String newest = Collections.max(seats.keySet(), Comparator.comparingLong(this::position));
+        String newest = Collections.max(votingRoles.keySet(), Comparator.comparingLong(this::position));
         int port = NodePorts.at(NodePorts.DEFAULT_BASE).raft();
         return new Resources(cluster.store(newest).view(), cache)
                 .get(Type.NODE, member)
@@ -173,15 +173,15 @@ public final class SimulatedRaftGroup {
     }
 
     /** Seats a member again, or for the first time. */
-    public void seat(String name, VotingRole role) {
-        seats.put(name, role);
+    public void votingRole(String name, VotingRole role) {
+        votingRoles.put(name, role);
         trace.say("masters", name + " is a " + role.name().toLowerCase(Locale.ROOT));
         reseated();
     }
 
     /** Takes a member out. */
     public void unseat(String name) {
-        seats.remove(name);
+        votingRoles.remove(name);
         reached.remove(name);
         cluster.cut(name);
         trace.say("masters", name + " is out");
@@ -189,7 +189,7 @@ public final class SimulatedRaftGroup {
     }
 
     private void reseated() {
-        cluster.vote(seats.keySet().stream().filter(this::votes).collect(Collectors.toSet()));
+        cluster.vote(votingRoles.keySet().stream().filter(this::votes).collect(Collectors.toSet()));
         review();
     }
 
@@ -206,7 +206,7 @@ public final class SimulatedRaftGroup {
     /** The members that reach a majority, themselves included; empty if none does. */
     private Set<String> able() {
         Set<String> able = new TreeSet<>();
-        for (String member : seats.keySet()) {
+        for (String member : votingRoles.keySet()) {
             if (running.runs(member) && peers(member) >= majority()) {
                 able.add(member);
             }
@@ -215,7 +215,7 @@ public final class SimulatedRaftGroup {
     }
 
     private long peers(String member) {
-        return seats.keySet().stream()
+        return votingRoles.keySet().stream()
                 .filter(this::votes)
                 .filter(other -> answers(other, member))
                 .count();
@@ -227,7 +227,7 @@ public final class SimulatedRaftGroup {
         if (!able.isEmpty()) {
             return able;
         }
-        return Stream.concat(leader.stream(), seats.keySet().stream())
+        return Stream.concat(leader.stream(), votingRoles.keySet().stream())
                 .filter(running::runs)
                 .limit(1)
                 .collect(Collectors.toSet());
@@ -253,7 +253,7 @@ public final class SimulatedRaftGroup {
             return;
         }
         Set<String> target = target();
-        for (String member : seats.keySet()) {
+        for (String member : votingRoles.keySet()) {
             if (!target.contains(member) && reached.remove(member)) {
                 cluster.cut(member);
             }
@@ -274,7 +274,7 @@ public final class SimulatedRaftGroup {
     }
 
     private boolean hasMissedNothing(String member) {
-        return seats.keySet().stream().allMatch(other -> position(other) <= position(member));
+        return votingRoles.keySet().stream().allMatch(other -> position(other) <= position(member));
     }
 
     private long position(String member) {
@@ -289,7 +289,7 @@ public final class SimulatedRaftGroup {
     private void await() {
         if (!waiting && !isLed()) {
             waiting = true;
-            scheduler.after(PATIENCE, "masters", this::elect);
+            scheduler.after(TIMEOUT, "masters", this::elect);
         }
     }
 
@@ -344,8 +344,8 @@ public final class SimulatedRaftGroup {
 
     /** A member goes on alone with a state once it runs; the others are members no more. */
     public void goOnAlone(String member, KeySpace state) {
-        seats.clear();
-        seats.put(member, VotingRole.VOTER);
+        votingRoles.clear();
+        votingRoles.put(member, VotingRole.VOTER);
         reached.retainAll(Set.of(member));
         reached.add(member);
         leader = Optional.empty();

@@ -1,5 +1,5 @@
 /**
- * The masters' store: one group over a simulated log, elections, and each master's own door to it, which takes time,
+ * The masters' store: one group over a simulated log, elections, and each master's own access to it, which takes time,
  * can fall behind, and is gone with its process.
  */
 @NullMarked

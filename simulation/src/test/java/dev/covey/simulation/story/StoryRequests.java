@@ -98,7 +98,7 @@ final class StoryRequests {
             simulation.startNode(scriptLine.at(2));
         }
         if (scriptLine.line().startsWith("master add")) {
-            simulation.seat(scriptLine.at(2));
+            simulation.votingRole(scriptLine.at(2));
         }
     }
 

@@ -31,7 +31,7 @@ public final class StoryRunner {
     private @Nullable StoryRequests requests;
     private @Nullable StoryAssertions assertions;
     private boolean started;
-    private boolean whole;
+    private boolean logFromStart;
     private int beginning;
     private long users;
 
@@ -51,7 +51,7 @@ public final class StoryRunner {
             }
         }
         List<String> lines = new ArrayList<>(simulation().chronicle().lines());
-        if (!whole) {
+        if (!logFromStart) {
             lines.subList(0, beginning).clear();
         }
         simulation().errors().forEach(error -> lines.add("logged as an error: " + error));
@@ -62,7 +62,7 @@ public final class StoryRunner {
 
     private void play(ScriptLine line) {
         switch (line.verb()) {
-            case "from-the-beginning" -> whole = true;
+            case "from-the-beginning" -> logFromStart = true;
             case "masters" -> masters.addAll(line.rest(1).all());
             case "workers" -> workers.addAll(line.rest(1).all());
             case "blank" -> simulation().addBlank(line.at(1));

@@ -23,7 +23,7 @@ public final class AvailabilityTracker {
     void now(String machine, String instance, boolean runs) {
         String place = instance + "@" + machine + ".example";
         boolean _ = runs ? running.add(place) : running.remove(place);
-        look();
+        sample();
     }
 
     boolean runs(MemberItem member) {
@@ -31,7 +31,7 @@ public final class AvailabilityTracker {
     }
 
     /** Remembers the worst since somebody asked. */
-    void look() {
+    void sample() {
         fewest.replaceAll((port, least) -> Math.min(least, now(port)));
     }
 

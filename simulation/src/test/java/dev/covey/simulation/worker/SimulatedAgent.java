@@ -66,7 +66,7 @@ public final class SimulatedAgent {
     /**
      * Starts an agent.
      *
-     * @param roles beside a master it knows its own door; only as a worker it drives the core
+     * @param roles beside a master it knows its own address; only as a worker it drives the core
      * @param listener is told what the active master wants this node to be
      * @param end called when the cluster has removed this node
      */
@@ -126,7 +126,7 @@ public final class SimulatedAgent {
     private InstanceReconciler keeper(SingletonLeases leases, StatusReporter report) {
         return new InstanceReconciler(
                 desired,
-                new InstanceReconciler.Ports(
+                new InstanceReconciler.Dependencies(
                         body.containers(),
                         body.containers(),
                         () -> SimulatedContainers.CAPACITY,

@@ -54,14 +54,14 @@ public final class SimulatedBalancers implements LoadBalancerDriver {
     @Override
     public List<MemberStatus> serve(BalancerItem balancer) {
         balancers.put(balancer.getId(), balancer);
-        tracker.look();
+        tracker.sample();
         return balancer.getMembersList().stream().map(this::status).toList();
     }
 
     @Override
     public boolean drain(String balancer) {
         balancers.remove(balancer);
-        tracker.look();
+        tracker.sample();
         return true;
     }
 
@@ -81,6 +81,6 @@ public final class SimulatedBalancers implements LoadBalancerDriver {
     @Override
     public void keepOnly(Set<String> wanted) {
         balancers.keySet().retainAll(wanted);
-        tracker.look();
+        tracker.sample();
     }
 }

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The containers of one machine, which go on whatever becomes of the agent, and a leash that ends singletons as late as
+ * The containers of one machine, which go on whatever becomes of the agent, and a watchdog that ends singletons as late as
  * it may. For one thread.
  */
 public final class SimulatedContainers implements InstanceEngine, ImageFetcher, SingletonWatchdog {
@@ -34,11 +34,11 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
             .setDiskBytes(100L << 30)
             .setBalancer(true)
             .setContainers(true)
-            .setLeash(true)
+            .setWatchdog(true)
             .build();
 
     /** What is not permitted at all is found at the next look. */
-    private static final Duration LOOK = Duration.ofMillis(250);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     /** What a clock may lose, that has been running slower since its machine was told to look. */
     private static final Duration SLOWER = Duration.ofMillis(900);
@@ -88,7 +88,7 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
         return running;
     }
 
-    /** Has the leash be late by so much, which it must never be. */
+    /** Has the watchdog be late by so much, which it must never be. */
     public void delay(Duration late) {
         delay = late;
     }
@@ -113,14 +113,14 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
         }
     }
 
-    private void judge() {
+    private void evaluate() {
         for (String instance : tied.stream().sorted().toList()) {
             if (Boolean.TRUE.equals(containers.get(instance))) {
                 Duration left = Duration.ofNanos(until.getOrDefault(instance, clock.nanos()) - clock.nanos())
-                        .plus(until.containsKey(instance) ? GRACE : LOOK)
+                        .plus(until.containsKey(instance) ? GRACE : POLL_INTERVAL)
                         .plus(delay)
                         .plusNanos(1000); // for what is lost when clocks are converted
-                scheduler.after(clock.truly(left), machine + " leash", () -> pull(instance));
+                scheduler.after(clock.truly(left), machine + " watchdog", () -> pull(instance));
             }
         }
     }
@@ -132,9 +132,9 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
             return;
         }
         if (!left.isPositive()) {
-            put(instance, false, "its leash ends");
+            put(instance, false, "its watchdog ends");
         } else if (left.compareTo(SLOWER) < 0) {
-            scheduler.after(clock.truly(left.plusNanos(1000)), machine + " leash", () -> pull(instance));
+            scheduler.after(clock.truly(left.plusNanos(1000)), machine + " watchdog", () -> pull(instance));
         }
     }
 
@@ -152,13 +152,13 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     public void updateLeases(Map<String, Long> now) {
         until.clear();
         until.putAll(now);
-        judge();
+        evaluate();
     }
 
     @Override
     public void watch(String instance, String container) {
         if (tied.add(instance)) {
-            judge();
+            evaluate();
         }
     }
 
@@ -218,7 +218,7 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     @Override
     public void start(InstanceItem instance) {
         put(instance.getId(), true, "starts");
-        judge();
+        evaluate();
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.covey.wire.client;
 
 import dev.covey.wire.request.BlockingBidiStream;
-import dev.covey.wire.v1.ErrandsGrpc;
+import dev.covey.wire.v1.NodeRequestsGrpc;
 import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.NodeRequestInput;
 import io.grpc.ManagedChannel;
@@ -20,7 +20,7 @@ final class NodeRequestCall implements ClientResponseObserver<NodeReply, NodeReq
     /** Starts a call on a session's channel. */
     static BlockingBidiStream<NodeRequestInput, NodeReply> on(ManagedChannel channel) {
         NodeRequestCall call = new NodeRequestCall();
-        var _ = ErrandsGrpc.newStub(channel).answer(call);
+        var _ = NodeRequestsGrpc.newStub(channel).answer(call);
         return Objects.requireNonNull(call.stream);
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Multiplexes all forwarded connections between two nodes onto the active link. When the link changes, it resends all
- * unacknowledged parcels. Thread-safe.
+ * unacknowledged segments. Thread-safe.
  */
 final class FlowMultiplexer {
 
@@ -39,7 +39,7 @@ final class FlowMultiplexer {
         this.begun = begun;
     }
 
-    /** Recently closed flows, which a late parcel must not reopen. */
+    /** Recently closed flows, which a late segment must not reopen. */
     private static final class Recent extends LinkedHashMap<Long, Boolean> {
         private static final long serialVersionUID = 1;
 
@@ -59,12 +59,12 @@ final class FlowMultiplexer {
         return Optional.ofNullable(activeStream.get());
     }
 
-    /** Switches to another stream and resends all unacknowledged parcels on it. */
+    /** Switches to another stream and resends all unacknowledged segments on it. */
     void switchTo(LinkStream stream) {
         if (!stream.equals(activeStream.getAndSet(stream))) {
             for (MultipathFlow flow : flows.values()) {
                 sendReceipt(flow);
-                flow.inFlight().forEach(parcel -> stream.send(frame(parcel)));
+                flow.inFlight().forEach(segment -> stream.send(frame(segment)));
             }
         }
     }
@@ -79,7 +79,7 @@ final class FlowMultiplexer {
         flow.enqueue(content, end).map(FlowMultiplexer::frame).ifPresent(this::send);
     }
 
-    /** Acknowledges the parcels that a flow has delivered. */
+    /** Acknowledges the segments that a flow has delivered. */
     void sendReceipt(MultipathFlow flow) {
         Receipt.Builder receipt = Receipt.newBuilder().setFlow(flow.id()).setNumber(flow.delivered());
         send(Frame.newBuilder().setReceipt(receipt).build());
@@ -90,29 +90,29 @@ final class FlowMultiplexer {
         activeStream().ifPresent(stream -> stream.send(frame));
     }
 
-    private static Frame frame(DataSegment parcel) {
-        return Frame.newBuilder().setParcel(parcel).build();
+    private static Frame frame(DataSegment segment) {
+        return Frame.newBuilder().setSegment(segment).build();
     }
 
-    /** Handles a parcel received on any link. */
-    void arrived(DataSegment parcel) {
-        long id = parcel.getFlow();
-        if (parcel.getEnd() == DataSegment.End.BROKEN) {
+    /** Handles a segment received on any link. */
+    void arrived(DataSegment segment) {
+        long id = segment.getFlow();
+        if (segment.getEnd() == DataSegment.End.BROKEN) {
             Optional.ofNullable(flows.get(id)).ifPresent(this::end);
             return;
         }
-        Optional<MultipathFlow> flow = find(parcel);
+        Optional<MultipathFlow> flow = find(segment);
         if (flow.isEmpty()) {
             sendAbort(id);
-        } else if (!flow.get().receive(parcel)) {
+        } else if (!flow.get().receive(segment)) {
             abort(flow.get());
         }
     }
 
-    private synchronized Optional<MultipathFlow> find(DataSegment parcel) {
-        MultipathFlow flow = flows.get(parcel.getFlow());
-        if (flow == null && !over.contains(parcel.getFlow()) && flows.size() < MAX_FLOWS) {
-            flow = new MultipathFlow(parcel.getFlow(), parcel.getDoor());
+    private synchronized Optional<MultipathFlow> find(DataSegment segment) {
+        MultipathFlow flow = flows.get(segment.getFlow());
+        if (flow == null && !over.contains(segment.getFlow()) && flows.size() < MAX_FLOWS) {
+            flow = new MultipathFlow(segment.getFlow(), segment.getService());
             flows.put(flow.id(), flow);
             begun.accept(this, flow);
         }

@@ -18,7 +18,7 @@ record FlowRelay(Socket socket, MultipathFlow flow, FlowMultiplexer multiplexer)
 
     private static final Logger LOG = LoggerFactory.getLogger(FlowRelay.class);
 
-    /** The number of parcels per acknowledgement during a continuous transfer. */
+    /** The number of segments per acknowledgement during a continuous transfer. */
     private static final int RECEIPT_EACH = MultipathFlow.WINDOW / 4;
 
     /** Starts copying on two threads. */
@@ -48,7 +48,7 @@ record FlowRelay(Socket socket, MultipathFlow flow, FlowMultiplexer multiplexer)
     private void read() throws IOException, InterruptedException {
         socket.setTcpNoDelay(true);
         InputStream in = socket.getInputStream();
-        byte[] bytes = new byte[MultipathFlow.MAX_PARCEL_BYTES];
+        byte[] bytes = new byte[MultipathFlow.MAX_SEGMENT_BYTES];
         for (int n = in.read(bytes); n >= 0; n = in.read(bytes)) {
             multiplexer.sendData(flow, ByteString.copyFrom(bytes, 0, n), DataSegment.End.NONE);
         }
@@ -58,17 +58,17 @@ record FlowRelay(Socket socket, MultipathFlow flow, FlowMultiplexer multiplexer)
     private void write() throws IOException, InterruptedException {
         OutputStream out = socket.getOutputStream();
         while (true) {
-            DataSegment parcel = flow.next();
-            if (parcel.getEnd() == DataSegment.End.BROKEN) {
+            DataSegment segment = flow.next();
+            if (segment.getEnd() == DataSegment.End.BROKEN) {
                 close(socket);
                 return;
             }
-            parcel.getContent().writeTo(out);
-            flow.delivered(parcel);
-            if (flow.isIdle() || parcel.getNumber() % RECEIPT_EACH == 0) {
+            segment.getContent().writeTo(out);
+            flow.delivered(segment);
+            if (flow.isIdle() || segment.getNumber() % RECEIPT_EACH == 0) {
                 multiplexer.sendReceipt(flow);
             }
-            if (parcel.getEnd() == DataSegment.End.LAST) {
+            if (segment.getEnd() == DataSegment.End.LAST) {
                 socket.shutdownOutput();
             }
         }

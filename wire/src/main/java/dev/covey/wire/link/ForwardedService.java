@@ -18,7 +18,7 @@ public enum ForwardedService {
         this.number = number;
     }
 
-    /** Returns the number that identifies the service in a parcel. */
+    /** Returns the number that identifies the service in a segment. */
     int number() {
         return number;
     }

@@ -27,9 +27,9 @@ record LoopbackListener(ServerSocket socket) implements AutoCloseable {
     /** Starts listening on a free port, using one of {@code threads}. */
     static LoopbackListener open(SocketHandler handler, Executor threads) throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
-        LoopbackListener door = new LoopbackListener(new ServerSocket(0, BACKLOG, loopback));
-        threads.execute(() -> door.accept(handler));
-        return door;
+        LoopbackListener listener = new LoopbackListener(new ServerSocket(0, BACKLOG, loopback));
+        threads.execute(() -> listener.accept(handler));
+        return listener;
     }
 
     private void accept(SocketHandler handler) {

@@ -82,7 +82,7 @@ final class MonitoredLink {
     }
 
     /** Sends a heartbeat, or closes the stream if it has timed out. */
-    void beat(boolean carries, long now) {
+    void beat(boolean inUse, long now) {
         LinkStream open = stream;
         if (open == null) {
             return;
@@ -94,13 +94,13 @@ final class MonitoredLink {
             helloTimeout = greeted ? helloTimeout : Math.min(2 * helloTimeout, MAX_HELLO_NANOS);
             open.close();
         } else if (greeted) { // an earlier one would include the connect time
-            open.send(beat(estimator.recordSent(now), carries));
+            open.send(beat(estimator.recordSent(now), inUse));
         }
     }
 
-    private static Frame beat(long number, boolean carries) {
+    private static Frame beat(long number, boolean inUse) {
         return Frame.newBuilder()
-                .setBeat(Beat.newBuilder().setNumber(number).setCarries(carries))
+                .setBeat(Beat.newBuilder().setNumber(number).setInUse(inUse))
                 .build();
     }
 
@@ -119,7 +119,7 @@ final class MonitoredLink {
     }
 
     /** Returns the link's health for display. */
-    LinkHealth health(boolean carries, long now) {
-        return new LinkHealth(address, isHealthy(now), carries, estimator.roundTrip(), estimator.late(now));
+    LinkHealth health(boolean inUse, long now) {
+        return new LinkHealth(address, isHealthy(now), inUse, estimator.roundTrip(), estimator.late(now));
     }
 }

@@ -190,7 +190,7 @@ public final class MultipathClient implements AutoCloseable {
             switch (frame.getFrameCase()) {
                 case HELLO -> greeted(link, frame.getHello().getProcess());
                 case BEAT -> answered(link, frame.getBeat().getNumber());
-                case PARCEL -> multiplexer.arrived(frame.getParcel());
+                case SEGMENT -> multiplexer.arrived(frame.getSegment());
                 case RECEIPT -> multiplexer.acknowledged(frame.getReceipt());
                 case FRAME_NOT_SET -> LOG.debug("node {} sent an unknown frame", node);
             }

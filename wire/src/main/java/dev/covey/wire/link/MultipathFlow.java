@@ -18,10 +18,10 @@ import java.util.concurrent.LinkedBlockingQueue;
  */
 final class MultipathFlow {
 
-    /** The maximum payload of a parcel in bytes. */
-    static final int MAX_PARCEL_BYTES = 32 << 10;
+    /** The maximum payload of a segment in bytes. */
+    static final int MAX_SEGMENT_BYTES = 32 << 10;
 
-    /** The maximum number of parcels in flight. It applies back-pressure to the sender. */
+    /** The maximum number of segments in flight. It applies back-pressure to the sender. */
     static final int WINDOW = 32;
 
     private final long id;
@@ -40,11 +40,11 @@ final class MultipathFlow {
      * Creates a flow.
      *
      * @param id identifies it at both ends
-     * @param door the number of the target service
+     * @param service the number of the target service
      */
-    MultipathFlow(long id, int door) {
+    MultipathFlow(long id, int service) {
         this.id = id;
-        this.service = door;
+        this.service = service;
     }
 
     long id() {
@@ -55,7 +55,7 @@ final class MultipathFlow {
         return service;
     }
 
-    /** Numbers and buffers a parcel, blocking while the window is full. Returns empty once closed. */
+    /** Numbers and buffers a segment, blocking while the window is full. Returns empty once closed. */
     synchronized Optional<DataSegment> enqueue(ByteString content, DataSegment.End end) throws InterruptedException {
         while (inFlight.size() >= WINDOW && !over) {
             wait();
@@ -63,19 +63,19 @@ final class MultipathFlow {
         if (over) {
             return Optional.empty();
         }
-        DataSegment parcel = DataSegment.newBuilder()
+        DataSegment segment = DataSegment.newBuilder()
                 .setFlow(id)
                 .setNumber(++given)
-                .setDoor(service)
+                .setService(service)
                 .setContent(content)
                 .setEnd(end)
                 .build();
-        inFlight.add(parcel);
+        inFlight.add(segment);
         gaveLast |= end == DataSegment.End.LAST;
-        return Optional.of(parcel);
+        return Optional.of(segment);
     }
 
-    /** Drops the parcels that the peer has acknowledged, up to this number. */
+    /** Drops the segments that the peer has acknowledged, up to this number. */
     synchronized void acknowledged(long number) {
         while (!inFlight.isEmpty() && inFlight.getFirst().getNumber() <= number) {
             inFlight.removeFirst();
@@ -83,20 +83,20 @@ final class MultipathFlow {
         notifyAll();
     }
 
-    /** Returns the unacknowledged parcels in order, for resending on another link. */
+    /** Returns the unacknowledged segments in order, for resending on another link. */
     synchronized List<DataSegment> inFlight() {
         return List.copyOf(inFlight);
     }
 
-    /** Accepts a parcel in any order. Returns false if the peer violates the protocol. */
-    synchronized boolean receive(DataSegment parcel) {
-        if (parcel.getNumber() <= inOrder) {
+    /** Accepts a segment in any order. Returns false if the peer violates the protocol. */
+    synchronized boolean receive(DataSegment segment) {
+        if (segment.getNumber() <= inOrder) {
             return true; // duplicate
         }
-        if (parcel.getNumber() > delivered + WINDOW || parcel.getContent().size() > MAX_PARCEL_BYTES) {
+        if (segment.getNumber() > delivered + WINDOW || segment.getContent().size() > MAX_SEGMENT_BYTES) {
             return false;
         }
-        early.put(parcel.getNumber(), parcel);
+        early.put(segment.getNumber(), segment);
         for (DataSegment next = early.remove(inOrder + 1); next != null; next = early.remove(inOrder + 1)) {
             inOrder++;
             arrived.add(next);
@@ -104,15 +104,15 @@ final class MultipathFlow {
         return true;
     }
 
-    /** Waits for the next parcel and returns it. */
+    /** Waits for the next segment and returns it. */
     DataSegment next() throws InterruptedException {
         return arrived.take();
     }
 
-    /** Marks a parcel from {@link #next()} as delivered. */
-    synchronized void delivered(DataSegment parcel) {
-        delivered = parcel.getNumber();
-        passedLast |= parcel.getEnd() == DataSegment.End.LAST;
+    /** Marks a segment from {@link #next()} as delivered. */
+    synchronized void delivered(DataSegment segment) {
+        delivered = segment.getNumber();
+        passedLast |= segment.getEnd() == DataSegment.End.LAST;
     }
 
     /** Returns whether both directions are finished and fully delivered. */
@@ -120,12 +120,12 @@ final class MultipathFlow {
         return gaveLast && passedLast && inFlight.isEmpty();
     }
 
-    /** Returns the number of the last delivered parcel. */
+    /** Returns the number of the last delivered segment. */
     synchronized long delivered() {
         return delivered;
     }
 
-    /** Returns whether no parcel awaits delivery, so that an acknowledgement is due. */
+    /** Returns whether no segment awaits delivery, so that an acknowledgement is due. */
     boolean isIdle() {
         return arrived.isEmpty();
     }

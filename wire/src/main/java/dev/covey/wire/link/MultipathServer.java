@@ -34,12 +34,12 @@ public final class MultipathServer {
     /**
      * Creates a server.
      *
-     * @param doors the local addresses of this node's services
+     * @param services the local addresses of this node's services
      * @param threads each connection blocks two for its lifetime
      * @param process a random id of this process
      */
-    public MultipathServer(Map<ForwardedService, HostPort> doors, Executor threads, String process) {
-        this.services = Map.copyOf(doors);
+    public MultipathServer(Map<ForwardedService, HostPort> services, Executor threads, String process) {
+        this.services = Map.copyOf(services);
         this.threads = threads;
         this.process = process;
     }
@@ -114,12 +114,12 @@ public final class MultipathServer {
 
         private void onFrame(Frame frame, FlowMultiplexer multiplexer) {
             if (frame.hasBeat()) {
-                if (frame.getBeat().getCarries()) {
+                if (frame.getBeat().getInUse()) {
                     multiplexer.switchTo(stream);
                 }
                 stream.send(frame);
-            } else if (frame.hasParcel()) {
-                multiplexer.arrived(frame.getParcel());
+            } else if (frame.hasSegment()) {
+                multiplexer.arrived(frame.getSegment());
             } else if (frame.hasReceipt()) {
                 multiplexer.acknowledged(frame.getReceipt());
             }

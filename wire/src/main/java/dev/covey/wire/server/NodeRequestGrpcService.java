@@ -1,7 +1,7 @@
 package dev.covey.wire.server;
 
 import dev.covey.wire.request.BlockingBidiStream;
-import dev.covey.wire.v1.ErrandsGrpc;
+import dev.covey.wire.v1.NodeRequestsGrpc;
 import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.NodeRequestInput;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -9,7 +9,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.function.Supplier;
 
 /** Accepts the gRPC calls in which agents reply to node requests. */
-final class NodeRequestGrpcService extends ErrandsGrpc.ErrandsImplBase {
+final class NodeRequestGrpcService extends NodeRequestsGrpc.NodeRequestsImplBase {
 
     private final NodeReplyListener listener;
     private final Supplier<AuthenticatedNode> caller;

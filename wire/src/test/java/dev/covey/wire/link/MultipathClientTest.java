@@ -88,7 +88,7 @@ final class MultipathClientTest {
         return new Socket(at.host(), at.port());
     }
 
-    private boolean carries(HostPort link) {
+    private boolean inUse(HostPort link) {
         return client.linkHealth().stream()
                 .anyMatch(s -> s.active() && s.address().equals(link));
     }
@@ -128,41 +128,41 @@ final class MultipathClientTest {
 
     @Test
     void theBestLinkCarriesAndALinkThatFallsSilentCostsNothing() throws Exception {
-        until(() -> carries(BEST));
+        until(() -> inUse(BEST));
         assertNothingIsLost(() -> links.silence(BEST));
-        assertThat(carries(OTHER)).isTrue();
+        assertThat(inUse(OTHER)).isTrue();
         assertThat(client.linkHealth().getFirst().healthy()).isFalse();
         links.heal(BEST);
-        until(() -> carries(BEST));
+        until(() -> inUse(BEST));
         assertNothingIsLost(() -> {});
     }
 
     @Test
     void linksMayComeAndGo() throws Exception {
-        until(() -> carries(BEST));
+        until(() -> inUse(BEST));
         assertNothingIsLost(() -> {
             client.setAddresses(List.of(OTHER));
-            until(() -> carries(OTHER));
+            until(() -> inUse(OTHER));
             client.setAddresses(List.of(BEST, OTHER));
         });
     }
 
     @Test
     void whoIsStartedAnewBreaksWhatStoodBefore() throws Exception {
-        until(() -> carries(BEST));
+        until(() -> inUse(BEST));
         try (Socket socket = dial(ForwardedService.AGENTS)) {
             socket.getOutputStream().write(1);
             assertThat(socket.getInputStream().read()).isEqualTo(1);
             links.replace(host("2"));
             assertThat(ends(socket)).isTrue();
         }
-        until(() -> carries(BEST));
+        until(() -> inUse(BEST));
         assertNothingIsLost(() -> {});
     }
 
     @Test
     void aDoorThatIsNotThereEndsTheConnection() throws Exception {
-        until(() -> carries(BEST));
+        until(() -> inUse(BEST));
         try (Socket socket = dial(ForwardedService.GROUP)) {
             socket.getOutputStream().write(1);
             assertThat(ends(socket)).isTrue();

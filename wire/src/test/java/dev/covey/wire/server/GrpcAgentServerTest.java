@@ -237,9 +237,9 @@ class GrpcAgentServerTest {
     @Test
     void an_errand_is_answered_beside_the_session() throws InterruptedException {
         BlockingBidiStream<NodeRequestInput, NodeReply> node = dial("m1").openReply();
-        assertThat(node.send(NodeReply.newBuilder().setErrand("e1").build())).isTrue();
+        assertThat(node.send(NodeReply.newBuilder().setRequestId("e1").build())).isTrue();
         BlockingBidiStream<NodeReply, NodeRequestInput> here = exchanges.poll(LONG.toSeconds(), TimeUnit.SECONDS);
-        assertThat(here.next(LONG)).map(NodeReply::getErrand).hasValue("e1");
+        assertThat(here.next(LONG)).map(NodeReply::getRequestId).hasValue("e1");
 
         here.send(NodeRequestInput.newBuilder().setEndOfInput(true).build());
         assertThat(node.next(LONG)).map(NodeRequestInput::getEndOfInput).hasValue(true);

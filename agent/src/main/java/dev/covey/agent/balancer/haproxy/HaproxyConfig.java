@@ -50,7 +50,7 @@ final class HaproxyConfig {
         lines.add("    srvtcpka-cnt 3");
         lines.add(ClientRules.TABLE);
         if (balancer.getPort() != 0) {
-            lines.add("frontend entrance");
+            lines.add("frontend plain");
             lines.add("    bind " + wildcardAddress(balancer.getPort()));
             lines.addAll(ClientRules.lines(balancer, "http"));
             lines.addAll(plainHttpRules(balancer));

@@ -45,13 +45,13 @@ final class BulkUserUpdate {
      *
      * @throws DriverException if a change failed for another reason
      */
-    Set<Long> refusedAs(String words) throws DriverException {
+    Set<Long> refusedAs(String text) throws DriverException {
         // Each change has a deadline, so this waits no longer than that.
         slots.acquireUninterruptibly(MAX_UNDER_WAY);
         Set<Long> expected = new HashSet<>();
         for (Map.Entry<Long, Status> each : refused().entrySet()) {
             String description = String.valueOf(each.getValue().getDescription());
-            if (!description.contains(words)) {
+            if (!description.contains(text)) {
                 // The core's message may quote a credential, so report only the status code.
                 throw new DriverException("The VPN core rejected a change to user "
                         + each.getKey()

@@ -116,10 +116,10 @@ final class CoreApi implements AutoCloseable {
         // Protobuf merges concatenated messages, so the users can simply be appended.
         ByteString config =
                 inbound.getProxySettings().getValue().concat(clients.build().toByteString());
-        Core.InboundHandlerConfig.Builder whole = inbound.toBuilder();
-        whole.getProxySettingsBuilder().setValue(config);
+        Core.InboundHandlerConfig.Builder withUsers = inbound.toBuilder();
+        withUsers.getProxySettingsBuilder().setValue(config);
         AddInboundRequest request =
-                AddInboundRequest.newBuilder().setInbound(whole).build();
+                AddInboundRequest.newBuilder().setInbound(withUsers).build();
         try {
             call("open an inbound", () -> handlers().addInbound(request));
         } catch (DriverException e) {

@@ -37,18 +37,18 @@ final class StrayConnectionSweeper {
         try {
             Set<InetAddress> addresses = addresses(user);
             Set<InetAddress> shared = addressesOfOthers(user, addresses);
-            List<TcpFlow> quarry = new ArrayList<>();
+            List<TcpFlow> strays = new ArrayList<>();
             for (int port : ports()) {
                 for (TcpFlow flow : killer.listOnPort(port)) {
                     InetAddress from = flow.remote().getAddress();
                     boolean alone = addresses.contains(from) && !shared.contains(from);
                     if (alone && connections.owner(flow).isEmpty()) {
-                        quarry.add(flow);
+                        strays.add(flow);
                     }
                 }
             }
-            LOG.info("user {}: closing {} untracked connections", user, quarry.size());
-            killer.kill(quarry);
+            LOG.info("user {}: closing {} untracked connections", user, strays.size());
+            killer.kill(strays);
             return shared.isEmpty()
                     ? Optional.empty()
                     : Optional.of("User "

@@ -61,7 +61,7 @@ public final class DockerClientWarmup {
         try (SocketChannel asking = server.accept()) {
             byte[] question = new byte[8192];
             ByteBuffer rest = ByteBuffer.wrap(question);
-            while (asking.read(rest) > 0 && !isWhole(question, rest.position())) {
+            while (asking.read(rest) > 0 && !isComplete(question, rest.position())) {
                 LOG.trace("reading more of the request");
             }
             asking.write(ByteBuffer.wrap(ANSWER.getBytes(StandardCharsets.US_ASCII)));
@@ -70,7 +70,7 @@ public final class DockerClientWarmup {
         }
     }
 
-    private static boolean isWhole(byte[] question, int length) {
+    private static boolean isComplete(byte[] question, int length) {
         return new String(question, 0, length, StandardCharsets.US_ASCII).endsWith("\r\n\r\n");
     }
 

@@ -34,8 +34,8 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
     private static final String MTU = "1420";
 
     /** Configures a new container to join a network, creating the network if necessary. */
-    void attach(DockerClient docker, NetworkAttachmentItem seat, HostConfig container) throws IOException {
-        String bridge = ensureNetwork(docker, seat);
+    void attach(DockerClient docker, NetworkAttachmentItem attachment, HostConfig container) throws IOException {
+        String bridge = ensureNetwork(docker, attachment);
         container
                 .withNetworkMode(bridge)
                 .withBinds(new Bind(
@@ -43,12 +43,12 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
     }
 
     /** Creates the network if it is missing and returns its name. */
-    private String ensureNetwork(DockerClient docker, NetworkAttachmentItem seat) {
-        String name = BridgeNames.name(node, seat.getNetwork());
+    private String ensureNetwork(DockerClient docker, NetworkAttachmentItem attachment) {
+        String name = BridgeNames.name(node, attachment.getNetwork());
         boolean there = docker.listNetworksCmd().withNameFilter(name).exec().stream()
                 .anyMatch(network -> network.getName().equals(name));
         if (!there) {
-            PrivateSubnet range = PrivateSubnet.parse(seat.getRange());
+            PrivateSubnet range = PrivateSubnet.parse(attachment.getRange());
             docker.createNetworkCmd()
                     .withName(name)
                     .withDriver("bridge")

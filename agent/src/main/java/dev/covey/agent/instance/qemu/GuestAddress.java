@@ -23,12 +23,12 @@ record GuestAddress(String network, String address, String gateway, String range
     /** Without a network the address follows from the instance's id, and only its worker sees it. */
     static GuestAddress of(InstanceItem instance) {
         if (instance.hasNetwork()) {
-            NetworkAttachmentItem seat = instance.getNetwork();
+            NetworkAttachmentItem attachment = instance.getNetwork();
             return new GuestAddress(
-                    seat.getNetwork(),
-                    seat.getAddress(),
-                    PrivateSubnet.parse(seat.getRange()).gateway(),
-                    seat.getRange());
+                    attachment.getNetwork(),
+                    attachment.getAddress(),
+                    PrivateSubnet.parse(attachment.getRange()).gateway(),
+                    attachment.getRange());
         }
         int host = 2
                 + Math.floorMod(

@@ -92,9 +92,9 @@ final class NatFixture implements AutoCloseable {
     }
 
     private static List<String> inside(String namespace, String... command) {
-        List<String> whole = new ArrayList<>(List.of("ip", "netns", "exec", namespace));
-        whole.addAll(List.of(command));
-        return whole;
+        List<String> fullCommand = new ArrayList<>(List.of("ip", "netns", "exec", namespace));
+        fullCommand.addAll(List.of(command));
+        return fullCommand;
     }
 
     private void must(List<String> command) throws IOException {

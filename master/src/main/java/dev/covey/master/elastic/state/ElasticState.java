@@ -24,7 +24,7 @@ import java.util.Optional;
  * @param leaving instances that get no new connections, by id, since when
  * @param seen how each instance was at the last look, by id
  * @param status for people
- * @param answering how many instances are healthy
+ * @param healthy how many instances are healthy
  * @param refusal why the version {@code refused} was rolled back
  * @param spread the state of rebalancing
  */
@@ -37,7 +37,7 @@ public record ElasticState(
         Map<String, Instant> leaving,
         Map<String, Seen> seen,
         ClusterStatus status,
-        int answering,
+        int healthy,
         Optional<Refusal> refusal,
         SpreadState spread) {
 
@@ -69,7 +69,7 @@ public record ElasticState(
         /** Started, but unhealthy. */
         SILENT,
         /** Healthy. */
-        ANSWERING
+        HEALTHY
     }
 
     /** Copies the collections. */
@@ -125,13 +125,13 @@ public record ElasticState(
         all.add(decision);
         List<Decision> kept = all.subList(Math.max(0, all.size() - MAX_DECISIONS), all.size());
         return new ElasticState(
-                decision.to(), kept, last, proven, refused, leaving, seen, status, answering, refusal, spread);
+                decision.to(), kept, last, proven, refused, leaving, seen, status, healthy, refusal, spread);
     }
 
     /** Returns a copy that records the roll-back of a version. */
     public ElasticState rolledBack(int version, Refusal why) {
         return new ElasticState(
-                size, decisions, last, proven, version, leaving, seen, status, answering, Optional.of(why), spread);
+                size, decisions, last, proven, version, leaving, seen, status, healthy, Optional.of(why), spread);
     }
 
     /** Returns the time of the last scale-out or scale-in; {@code Instant.EPOCH} if there was none. */

@@ -83,10 +83,10 @@ public final class FirewallPlanner {
                 var outcome = new Outcome(clauses(before, protocol, port), clauses(after, protocol, port));
                 pieces.computeIfAbsent(outcome, _ -> new ArrayList<>()).add(PortRanges.range(port, starts.get(i) - 1));
             }
-            boolean whole = pieces.size() == 1;
+            boolean unsplit = pieces.size() == 1;
             pieces.remove(rest);
             for (var piece : pieces.entrySet()) {
-                String ports = whole ? "" : "/" + PortRanges.format(piece.getValue());
+                String ports = unsplit ? "" : "/" + PortRanges.format(piece.getValue());
                 rows.add(piece.getKey().row(target, IpProtocols.name(protocol) + ports));
             }
         }

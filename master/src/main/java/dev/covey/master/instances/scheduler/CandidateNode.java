@@ -114,18 +114,18 @@ public final class CandidateNode {
         if (requirements.failedOn().contains(id)) {
             return UnschedulableReason.FAILED;
         }
-        return misfit(requirements);
+        return unmetRequirement(requirements);
     }
 
     /** Returns what this worker lacks, whether or not it is schedulable; null if nothing. */
     @Nullable
-    UnschedulableReason misfit(ResourceRequirements requirements) {
+    UnschedulableReason unmetRequirement(ResourceRequirements requirements) {
         UnschedulableReason lacking = requirements.host().obstacle(id, all);
         if (lacking != null) {
             return lacking;
         }
         if (requirements.watchdog() && !all.watchdog()) {
-            return UnschedulableReason.LEASH;
+            return UnschedulableReason.NO_WATCHDOG;
         }
         if (requirements.network() && !all.tunnels()) {
             return UnschedulableReason.NETWORK;
@@ -174,7 +174,7 @@ public final class CandidateNode {
         return Math.max(Math.max(memory, cpu), share(diskBytes, all.diskBytes()));
     }
 
-    private static double share(long part, long whole) {
-        return whole <= 0 ? 1 : (double) part / whole;
+    private static double share(long part, long total) {
+        return total <= 0 ? 1 : (double) part / total;
     }
 }

@@ -84,7 +84,7 @@ public record ResourceRequirements(
                 instance.ports().stream().map(PublishedPort::outside).collect(Collectors.toUnmodifiableSet()),
                 instance.kind() == InstanceClass.SINGLETON,
                 !instance.setting().network().isEmpty(),
-                instance.wish(),
+                instance.placement(),
                 Set.of(),
                 host);
     }

@@ -60,11 +60,11 @@ public final class Scheduler {
     }
 
     private Optional<CandidateNode> preferred(ResourceRequirements requirements, Optional<CandidateNode> home) {
-        String wished = requirements.placement().prefer();
-        return wished.isEmpty()
+        String preferredNode = requirements.placement().prefer();
+        return preferredNode.isEmpty()
                 ? Optional.empty()
                 : hosts.stream()
-                        .filter(node -> node.id().equals(wished))
+                        .filter(node -> node.id().equals(preferredNode))
                         .filter(node -> obstacle(node, requirements, home) == null)
                         .findFirst();
     }
@@ -128,7 +128,7 @@ public final class Scheduler {
                 .findFirst()
                 .map(host -> Optional.ofNullable(
                                 resident
-                                        ? host.misfit(requirements)
+                                        ? host.unmetRequirement(requirements)
                                         : obstacle(host, requirements, affinityNode(requirements)))
                         .map(reason -> words(reason, List.of(host), requirements)))
                 .orElse(Optional.of("not a worker"));
@@ -154,7 +154,7 @@ public final class Scheduler {
                 "not in zone '%s'".formatted(requirements.placement().zone());
             case CLOSED -> closed(hosts);
             case FAILED -> "on which it already failed";
-            case LEASH -> "that cannot stop a singleton by itself";
+            case NO_WATCHDOG -> "that cannot stop a singleton by itself";
             case NETWORK -> "without WireGuard (packages wireguard-tools and nftables)";
             case TOGETHER ->
                 "without the others of '%s'".formatted(requirements.placement().together());

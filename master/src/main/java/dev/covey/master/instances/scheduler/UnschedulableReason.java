@@ -12,7 +12,7 @@ enum UnschedulableReason {
     CPU_MODEL,
     FIRMWARE,
     BRIDGE,
-    LEASH,
+    NO_WATCHDOG,
     NETWORK,
     TOGETHER,
     APART,

@@ -151,7 +151,7 @@ public final class WorkerInventory {
                         c.cpuMillis(),
                         c.memoryBytes(),
                         c.diskBytes(),
-                        c.leash(),
+                        c.watchdog(),
                         !c.tunnelKey().isEmpty(),
                         c.containers(),
                         c.machines()))

@@ -73,7 +73,7 @@ public final class DialBackProber {
         List<CompletableFuture<DialBackResult>> running = new ArrayList<>();
         for (DialBackTarget target : aims) {
             CompletableFuture<DialBackResult> found = new CompletableFuture<>();
-            tasks.execute(() -> found.complete(look(origin, target, proof)));
+            tasks.execute(() -> found.complete(probe(origin, target, proof)));
             running.add(found);
         }
         long begun = clock.nanos();
@@ -96,7 +96,7 @@ public final class DialBackProber {
         }
     }
 
-    private DialBackResult look(InetAddress origin, DialBackTarget target, DialProof proof) {
+    private DialBackResult probe(InetAddress origin, DialBackTarget target, DialProof proof) {
         try {
             InetAddress address = InetAddress.getByName(target.link().address());
             return DialBackAddressFilter.admits(address, origin) ? call(address, target, proof) : DialBackResult.BARRED;

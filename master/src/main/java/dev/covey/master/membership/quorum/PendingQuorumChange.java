@@ -9,13 +9,13 @@ import java.util.Optional;
 /**
  * The stored record of the membership change in progress.
  *
- * @param words what change
+ * @param description what change
  * @param epoch under which it was last begun
  * @param attempt from 1
  * @param retryAt cluster time; absent while the attempt is under way
  * @param error why the last attempt failed; empty if none has
  */
-record PendingQuorumChange(String words, String epoch, int attempt, Optional<Instant> retryAt, String error) {
+record PendingQuorumChange(String description, String epoch, int attempt, Optional<Instant> retryAt, String error) {
     static final String ROW = "e/quorum";
 
     static Optional<PendingQuorumChange> of(StoreView view) {

@@ -46,9 +46,9 @@ public final class QuorumController implements Controller {
 
     /** Returns whether a node's removal from the Raft group is in progress. */
     public static boolean isRemoving(StoreView view, String node) {
-        String words = new QuorumChange.Remove(node).description();
+        String description = new QuorumChange.Remove(node).description();
         return PendingQuorumChange.of(view)
-                .filter(row -> row.words().equals(words))
+                .filter(row -> row.description().equals(description))
                 .isPresent();
     }
 
@@ -107,7 +107,7 @@ public final class QuorumController implements Controller {
     private static ReconcilePlan begin(
             ReconcileContext context, Optional<PendingQuorumChange> before, QuorumChange change) {
         Optional<PendingQuorumChange> same = before.filter(
-                r -> r.words().equals(change.description()) && r.epoch().equals(context.epoch()));
+                r -> r.description().equals(change.description()) && r.epoch().equals(context.epoch()));
         boolean waiting = same.flatMap(PendingQuorumChange::retryAt)
                 .filter(at -> context.time().isBefore(at))
                 .isPresent();
@@ -136,12 +136,12 @@ public final class QuorumController implements Controller {
                 ? ReconcilePlan.NOTHING
                 : ReconcilePlan.of(
                         context.newTransaction().delete(PendingQuorumChange.ROW),
-                        row.get().words() + ": over");
+                        row.get().description() + ": over");
     }
 
     private static ReconcilePlan ended(ReconcileContext context, PendingQuorumChange row, EffectUpdate.Done done) {
         TransactionBuilder builder = context.newTransaction().delete(PendingQuorumChange.ROW);
-        String text = "The group of masters changed: " + row.words() + ".";
+        String text = "The group of masters changed: " + row.description() + ".";
         context.event(builder, new EventSpec(Severity.NOTICE, "quorum_changed", "", text));
         return ReconcilePlan.of(builder, done.effect() + ": done").withRequeueAfter(OFTEN);
     }
@@ -151,16 +151,16 @@ public final class QuorumController implements Controller {
         String cut = error.substring(0, Math.min(error.length(), MAX_ERROR));
         Duration pause = FIRST_RETRY.multipliedBy(1L << Math.min(row.attempt(), MAX_DOUBLINGS));
         PendingQuorumChange next = new PendingQuorumChange(
-                row.words(),
+                row.description(),
                 row.epoch(),
                 row.attempt(),
                 Optional.of(context.time().plus(pause)),
                 cut);
         TransactionBuilder builder = context.newTransaction().put(PendingQuorumChange.ROW, next.bytes());
         if (!row.error().equals(cut)) {
-            String text = "The group of masters could not %s: %s".formatted(row.words(), cut);
+            String text = "The group of masters could not %s: %s".formatted(row.description(), cut);
             context.event(builder, new EventSpec(Severity.WARNING, "quorum_change_failed", "", text));
         }
-        return ReconcilePlan.of(builder, row.words() + " failed: " + cut).withRequeueAfter(pause);
+        return ReconcilePlan.of(builder, row.description() + " failed: " + cut).withRequeueAfter(pause);
     }
 }

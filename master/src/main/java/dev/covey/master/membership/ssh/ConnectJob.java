@@ -22,7 +22,7 @@ public final class ConnectJob implements OperationJob {
     /** The parameter that holds the node's comma-separated roles. */
     public static final String ROLES = "roles";
 
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private final Dependencies dependencies;
 
@@ -106,7 +106,7 @@ public final class ConnectJob implements OperationJob {
                     return invited.get();
                 },
                 node -> ready(context, node),
-                () -> dependencies.pause().accept(LOOK_AGAIN),
+                () -> dependencies.pause().accept(POLL_INTERVAL),
                 progress);
     }
 

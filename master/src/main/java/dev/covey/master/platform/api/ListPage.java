@@ -38,16 +38,16 @@ record ListPage(List<String> ids, Optional<String> next) {
     static ListPage of(StoreView view, Kind kind, ApiCall call) {
         int limit = limit(call);
         Optional<String> after = CONTINUE.of(call).map(ListPage::decode);
-        String sought = DisplayNames.normalized(SEARCH.of(call).orElse("")).toLowerCase(Locale.ROOT);
-        FieldChecks.text("q", sought, 0, 2 * DisplayNames.MAX_LENGTH);
+        String search = DisplayNames.normalized(SEARCH.of(call).orElse("")).toLowerCase(Locale.ROOT);
+        FieldChecks.text("q", search, 0, 2 * DisplayNames.MAX_LENGTH);
         return kind.named()
-                ? byName(view, kind, new Query(limit, sought), after.orElse(""))
+                ? byName(view, kind, new Query(limit, search), after.orElse(""))
                 : newestFirst(view, kind, limit, after);
     }
 
-    private record Query(int limit, String sought) {
+    private record Query(int limit, String search) {
         boolean fits(String name) {
-            return sought.isEmpty() || name.toLowerCase(Locale.ROOT).contains(sought);
+            return search.isEmpty() || name.toLowerCase(Locale.ROOT).contains(search);
         }
     }
 

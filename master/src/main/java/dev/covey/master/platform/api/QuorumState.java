@@ -22,7 +22,7 @@ public record QuorumState(QuorumView view, boolean confirmed) {
         return confirmed && view.leader().isPresent() && view.tolerance(_ -> "").quorate();
     }
 
-    /** The leader's node id; empty without quorum, whatever this member still believes. */
+    /** The leader's node id; empty without quorum, even if this member still knows one. */
     public Optional<String> leader() {
         return view.leader().filter(_ -> ok());
     }

@@ -28,7 +28,7 @@ final class CommandAttempt {
     private final IdempotencyKey key;
     private final Command command;
     private long since = -1;
-    private int judged;
+    private int attempts;
 
     CommandAttempt(
             Store store, CommandTransactionFactory factory, CommandActor actor, IdempotencyKey key, Command command) {
@@ -61,19 +61,19 @@ final class CommandAttempt {
                 .thenCompose(outcome -> concluded(outcome, Optional.of(plan)));
     }
 
-    private CompletionStage<CommandResult> concluded(CommitOutcome outcome, Optional<CommandPlan> drafted) {
+    private CompletionStage<CommandResult> concluded(CommitOutcome outcome, Optional<CommandPlan> planned) {
         return switch (outcome) {
-            case CommitOutcome.Done _ when drafted.isPresent() && !drafted.get().last() -> again();
+            case CommitOutcome.Done _ when planned.isPresent() && !planned.get().last() -> again();
             case CommitOutcome.Done(long revision, boolean repeated)
-            when drafted.isEmpty() || repeated ->
+            when planned.isEmpty() || repeated ->
                 done(RepeatedRequestLookup.done(store.view(), command.kind(), revision));
             case CommitOutcome.Done(long revision, boolean _) ->
                 done(new CommandResult(
-                        present(drafted.orElseThrow()),
+                        present(planned.orElseThrow()),
                         revision,
-                        drafted.orElseThrow().secret(),
+                        planned.orElseThrow().secret(),
                         false));
-            case CommitOutcome.Refused(StoreRefusal.Conflict _) when drafted.isPresent() -> again();
+            case CommitOutcome.Refused(StoreRefusal.Conflict _) when planned.isPresent() -> again();
             case CommitOutcome.Refused(StoreRefusal refusal) -> throw refused(refusal);
             case CommitOutcome.NotLeader _ -> throw unavailable("this master is not the active one");
             case CommitOutcome.Unknown _ -> throw new ProblemException(new Problem.Unknown(key.id()));
@@ -81,8 +81,8 @@ final class CommandAttempt {
     }
 
     private CompletionStage<CommandResult> again() {
-        judged++;
-        if (judged >= MAX_ATTEMPTS) {
+        attempts++;
+        if (attempts >= MAX_ATTEMPTS) {
             throw unavailable("concurrent changes kept conflicting");
         }
         return begin();

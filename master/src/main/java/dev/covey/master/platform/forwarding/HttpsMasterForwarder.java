@@ -236,7 +236,7 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
         Optional<String> type = answer.headers().firstValue("Content-Type");
         ApiResponse response = type.filter(t -> t.startsWith(SseWriter.TYPE)).isPresent()
                 ? ApiResponse.stream(SseWriter.TYPE, out -> copy(answer.body(), out))
-                : ApiResponse.of(answer.statusCode(), type.orElse(""), whole(answer.body()));
+                : ApiResponse.of(answer.statusCode(), type.orElse(""), readBody(answer.body()));
         for (String name : HANDED_BACK) {
             Optional<String> value = answer.headers().firstValue(name);
             response = value.isPresent() ? response.with(name, value.get()) : response;
@@ -244,7 +244,7 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
         return response;
     }
 
-    private static byte[] whole(InputStream in) throws IOException {
+    private static byte[] readBody(InputStream in) throws IOException {
         try (in) {
             return in.readAllBytes();
         }

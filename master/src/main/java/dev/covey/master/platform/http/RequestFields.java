@@ -45,8 +45,8 @@ final class RequestFields {
     /** Returns an optional integer. */
     Optional<Long> number(String name) {
         return value(name).map(v -> {
-            boolean whole = v.isIntegralNumber() && v.canConvertToLong();
-            return checked(v, whole, name, "a whole number").longValue();
+            boolean integral = v.isIntegralNumber() && v.canConvertToLong();
+            return checked(v, integral, name, "a whole number").longValue();
         });
     }
 

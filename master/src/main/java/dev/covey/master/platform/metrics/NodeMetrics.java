@@ -89,12 +89,12 @@ public record NodeMetrics(
      * The health of one link to a multi-link master, as this node sees it.
      *
      * @param master its node id
-     * @param carries whether the link is in use
+     * @param inUse whether the link is in use
      * @param roundTripMicros 0 if it never responded
      * @param late fraction of probes that were late or lost, 0-1
      */
     public record LinkMetrics(
-            String master, String address, boolean answers, boolean carries, long roundTripMicros, double late) {}
+            String master, String address, boolean reachable, boolean inUse, long roundTripMicros, double late) {}
 
     /** The metrics and online users in one heartbeat. */
     public record Beat(NodeMetrics figures, Set<Long> users) {

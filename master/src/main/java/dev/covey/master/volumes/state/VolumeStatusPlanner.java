@@ -161,7 +161,7 @@ public final class VolumeStatusPlanner {
     }
 
     private void warnOfNewProblem(PlacedVolume volume, VolumeStatus now, Optional<ObservedVolume> report) {
-        boolean troubled = report.filter(each -> !each.state().equals("preparing")
+        boolean failing = report.filter(each -> !each.state().equals("preparing")
                         && !each.why().isEmpty()
                         && each.why().equals(now.why()))
                 .isPresent();
@@ -169,7 +169,7 @@ public final class VolumeStatusPlanner {
                 .status()
                 .filter(old -> old.state() == now.state() && !old.why().isEmpty())
                 .isPresent();
-        if (troubled && !known) {
+        if (failing && !known) {
             context.event(
                     builder,
                     new EventSpec(

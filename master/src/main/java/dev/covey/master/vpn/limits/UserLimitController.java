@@ -75,7 +75,7 @@ public final class UserLimitController implements Controller {
         } else {
             limited.remove(spec.number());
         }
-        State now = judge(spec, context);
+        State now = evaluate(spec, context);
         ReconcilePlan plan = user.status().filter(s -> s.state() == now).isPresent()
                 ? ReconcilePlan.NOTHING
                 : write(user, now, context);
@@ -85,7 +85,7 @@ public final class UserLimitController implements Controller {
                 .orElse(plan);
     }
 
-    private static State judge(UserSpec spec, ReconcileContext context) {
+    private static State evaluate(UserSpec spec, ReconcileContext context) {
         if (!spec.enabled()) {
             return State.DISABLED;
         }

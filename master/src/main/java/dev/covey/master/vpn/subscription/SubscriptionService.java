@@ -101,12 +101,12 @@ public final class SubscriptionService {
 
     /** Writes a profile in the format that a request asks for. */
     public static SubscriptionResponse render(SubscriptionRequest request, SubscriptionProfile profile) {
-        Optional<RequestedFormat> wish = RequestedFormat.of(request.format(), request.accept(), request.userAgent());
-        if (wish.isEmpty()) {
-            String words = SubscriptionFormat.words() + ", " + RequestedFormat.PAGE;
-            return SubscriptionResponse.refusal(400, "Expected format to be one of " + words + ".");
+        Optional<RequestedFormat> requested = RequestedFormat.of(request.format(), request.accept(), request.userAgent());
+        if (requested.isEmpty()) {
+            String formats = SubscriptionFormat.words() + ", " + RequestedFormat.PAGE;
+            return SubscriptionResponse.refusal(400, "Expected format to be one of " + formats + ".");
         }
-        return switch (wish.get()) {
+        return switch (requested.get()) {
             case RequestedFormat.Page _ -> SubscriptionHeaders.page(profile, SubscriptionPage.html(profile));
             case RequestedFormat.File(SubscriptionFormat format) -> SubscriptionHeaders.file(profile, format, request);
         };

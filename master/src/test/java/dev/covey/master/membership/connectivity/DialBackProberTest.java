@@ -33,13 +33,13 @@ final class DialBackProberTest {
     private final TaskRunner tasks = new TaskRunner("dial");
     private final DialProof proof = DialProof.generate(IdGenerator.secure()::secret);
     private final DialBackProber dialBack = new DialBackProber(tasks, IdGenerator.secure(), Clock.system());
-    private final List<ServerSocket> doors = new ArrayList<>();
+    private final List<ServerSocket> serverSockets = new ArrayList<>();
     private final AtomicInteger visits = new AtomicInteger();
 
     @AfterEach
     void stop() throws IOException {
-        for (ServerSocket door : doors) {
-            door.close();
+        for (ServerSocket serverSocket : serverSockets) {
+            serverSocket.close();
         }
         tasks.close();
     }
@@ -49,22 +49,22 @@ final class DialBackProberTest {
         void meet(Socket visitor) throws IOException;
     }
 
-    private int door(Manners manners) throws IOException {
-        ServerSocket door = new ServerSocket(0, 10, HERE);
-        doors.add(door);
+    private int serverSocket(Manners manners) throws IOException {
+        ServerSocket serverSocket = new ServerSocket(0, 10, HERE);
+        serverSockets.add(serverSocket);
         tasks.execute(() -> {
-            try (Socket visitor = door.accept()) {
+            try (Socket visitor = serverSocket.accept()) {
                 visits.incrementAndGet();
                 manners.meet(visitor);
             } catch (IOException e) {
                 // The dialler hung up, or the test is over.
             }
         });
-        return door.getLocalPort();
+        return serverSocket.getLocalPort();
     }
 
     private int own(DialProof with) throws IOException {
-        return door(visitor -> {
+        return serverSocket(visitor -> {
             with.answer(visitor.getInputStream(), visitor.getOutputStream());
             assertThat(visitor.getInputStream().read()).isEqualTo(-1);
         });
@@ -90,9 +90,9 @@ final class DialBackProberTest {
     void theMachineThatAskedIsKnownAndNoOtherIs() throws IOException {
         int mine = own(proof);
         int another = own(DialProof.generate(IdGenerator.secure()::secret));
-        int mute = door(
+        int mute = serverSocket(
                 visitor -> assertThat(visitor.getInputStream().readNBytes(33)).hasSize(32));
-        int chatty = door(visitor -> visitor.getOutputStream().write(new byte[5000]));
+        int chatty = serverSocket(visitor -> visitor.getOutputStream().write(new byte[5000]));
         assertThat(dial(HERE, "127.0.0.1", mine, another, mute, chatty, closed()))
                 .containsExactly(
                         DialBackResult.YES,

@@ -36,7 +36,7 @@ final class DryRunTest {
         root.post(SELF + "/flavors", "{\"name\":\"anna\",\"memoryBytes\":67108864}");
         root.post("/v1/tokens", "{\"name\":\"anna\"}");
         root.patch(SELF + "/nodes/m1", "{\"name\":\"anna\"}");
-        List<ApiEndpoint> writes = MasterApi.endpoints(fixture.ports()).stream()
+        List<ApiEndpoint> writes = MasterApi.endpoints(fixture.dependencies()).stream()
                 .filter(each -> !each.route().method().safe())
                 .toList();
         assertThat(writes).filteredOn(ApiEndpoint::offersPlan).hasSizeGreaterThan(80);

@@ -23,7 +23,7 @@ final class OpenApiGoldenTest {
     private static final Path GOLDEN = Path.of(System.getProperty("covey.root", "."), "docs/openapi.json");
 
     private final ApiFixture fixture = new ApiFixture();
-    private final List<ApiEndpoint> endpoints = MasterApi.endpoints(fixture.ports());
+    private final List<ApiEndpoint> endpoints = MasterApi.endpoints(fixture.dependencies());
     private final ObjectNode document = OpenApiDocument.of(endpoints);
 
     @AfterEach

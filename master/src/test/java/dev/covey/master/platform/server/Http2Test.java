@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(60)
 final class Http2Test {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int DATA = 0;
     private static final int HEADERS = 1;
     private static final int RST_STREAM = 3;
@@ -49,7 +49,7 @@ final class Http2Test {
                     "127.0.0.1",
                     0,
                     Optional.of(tls.server()),
-                    new HttpLimits(8, 16 << 10, 4, PATIENCE, PATIENCE, PATIENCE)),
+                    new HttpLimits(8, 16 << 10, 4, TIMEOUT, TIMEOUT, TIMEOUT)),
             this::answer,
             Clock.system(),
             tasks);
@@ -67,7 +67,7 @@ final class Http2Test {
     void connect() throws IOException {
         socket = tls.client(new Socket(InetAddress.getLoopbackAddress(), server.port()), "h2");
         socket.setTcpNoDelay(true);
-        socket.setSoTimeout((int) PATIENCE.toMillis());
+        socket.setSoTimeout((int) TIMEOUT.toMillis());
         out = socket.getOutputStream();
         in = new DataInputStream(socket.getInputStream());
         out.write(ascii("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"));
@@ -113,7 +113,7 @@ final class Http2Test {
 
     private static boolean within(CountDownLatch latch) {
         try {
-            return latch.await(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            return latch.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

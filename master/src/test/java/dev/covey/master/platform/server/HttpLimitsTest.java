@@ -32,9 +32,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class HttpLimitsTest {
 
     private static final int ROOM = 32;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final HttpLimits BOUNDS =
-            new HttpLimits(ROOM, 16 << 10, 8, PATIENCE.multipliedBy(10), PATIENCE.multipliedBy(10), PATIENCE);
+            new HttpLimits(ROOM, 16 << 10, 8, TIMEOUT.multipliedBy(10), TIMEOUT.multipliedBy(10), TIMEOUT);
 
     private final TestTls tls = new TestTls();
     private final FakeClock clock = new FakeClock();
@@ -59,7 +59,7 @@ final class HttpLimitsTest {
     private Socket silent(int host) throws IOException {
         InetAddress from = InetAddress.ofLiteral("127.0.1." + host);
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port(), from, 0);
-        socket.setSoTimeout((int) PATIENCE.toMillis());
+        socket.setSoTimeout((int) TIMEOUT.toMillis());
         socket.setTcpNoDelay(true);
         opened.add(socket);
         return socket;
@@ -87,7 +87,7 @@ final class HttpLimitsTest {
 
     private void awaitFinish() {
         try {
-            assertThat(finish.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(finish.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -140,7 +140,7 @@ final class HttpLimitsTest {
                 assertThat(ask(visitor(1), "/")).startsWith("HTTP/1.1 200");
             }
         }
-        await("the first that said nothing is sent away").atMost(PATIENCE).until(() -> ended(first));
+        await("the first that said nothing is sent away").atMost(TIMEOUT).until(() -> ended(first));
         finish.countDown();
         assertThat(read(served)).contains("done");
     }
@@ -155,7 +155,7 @@ final class HttpLimitsTest {
         for (int i = 0; i < BOUNDS.perNetwork(); i++) {
             assertThat(ask(visitor(1), "/")).startsWith("HTTP/1.1 200");
         }
-        await().atMost(PATIENCE).until(() -> ended(first));
+        await().atMost(TIMEOUT).until(() -> ended(first));
         assertThat(ask(administrator, "/")).startsWith("HTTP/1.1 200");
         assertThat(ask(other, "/")).startsWith("HTTP/1.1 200");
     }
@@ -203,7 +203,7 @@ final class HttpLimitsTest {
         Socket handshake = silent(1);
         Socket slow = visitor(1);
         slow.getOutputStream().write(bytes(begun));
-        await().atMost(PATIENCE.dividedBy(2)).until(() -> {
+        await().atMost(TIMEOUT.dividedBy(2)).until(() -> {
             clock.advance(BOUNDS.readTimeout());
             return ended(slow) && ended(handshake);
         });

@@ -32,9 +32,9 @@ class BalanceTest {
     private void carry(int one, int two, int three) {
         for (int i = 0; i < 30; i++) {
             fixture.clock.advance(Duration.ofSeconds(5));
-            fixture.carries("w1", (long) one * MEGABYTE)
-                    .carries("w2", (long) two * MEGABYTE)
-                    .carries("w3", (long) three * MEGABYTE);
+            fixture.withTraffic("w1", (long) one * MEGABYTE)
+                    .withTraffic("w2", (long) two * MEGABYTE)
+                    .withTraffic("w3", (long) three * MEGABYTE);
         }
     }
 
@@ -83,7 +83,7 @@ class BalanceTest {
         carry(10, 10, 10);
         Map<Long, String> before = servers();
         fixture.clock.advance(Duration.ofSeconds(5));
-        fixture.carries("w1", 60 * MEGABYTE);
+        fixture.withTraffic("w1", 60 * MEGABYTE);
 
         assertThat(servers()).isEqualTo(before);
     }

@@ -38,7 +38,7 @@ public final class SubscriptionFixture {
     /** A key such as Reality has. */
     public static final String PUBLIC_KEY = "jNXHt1yRo0vDuchQlIP6Z0ZvjT3KtzVI-T4E7RoLJS0";
 
-    /** The cores' and the store's door. */
+    /** Gives access to the cores and the store. */
     public final MemoryStore store = MemoryStore.single();
 
     /** Writes rows. */
@@ -158,7 +158,7 @@ public final class SubscriptionFixture {
     }
 
     /** A node tells how much its users' traffic is. */
-    public SubscriptionFixture carries(String node, long bytesPerSecond) {
+    public SubscriptionFixture withTraffic(String node, long bytesPerSecond) {
         NodeMetrics figures = new NodeMetrics(
                 node,
                 0,

@@ -22,7 +22,7 @@ final class MemoryReplica {
     /** The term it has last heard of. */
     long term;
 
-    /** The leader it believes in. */
+    /** The leader that it knows of. */
     Optional<String> leader = Optional.empty();
 
     MemoryReplica(String name, Executor executor) {

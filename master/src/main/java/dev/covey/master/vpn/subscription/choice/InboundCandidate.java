@@ -41,7 +41,7 @@ public record InboundCandidate(
                 inbound.name(),
                 InboundEndpoint.of(node.spec(), inbound.spec()),
                 node.spec().coefficientMilli(),
-                serves(inbound) && carries(node),
+                serves(inbound) && acceptsTraffic(node),
                 ipv6(node.spec()));
     }
 
@@ -61,7 +61,7 @@ public record InboundCandidate(
                 .isPresent();
     }
 
-    private static boolean carries(Resource<NodeSpec, NodeStatus> node) {
+    private static boolean acceptsTraffic(Resource<NodeSpec, NodeStatus> node) {
         return node.spec().worker()
                 && node.spec().availability() == NodeSpec.Availability.ACTIVE
                 && node.status()

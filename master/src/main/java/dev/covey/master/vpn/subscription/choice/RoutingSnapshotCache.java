@@ -42,7 +42,7 @@ public final class RoutingSnapshotCache {
      * @param revision the store revision it reflects
      * @param nanos when the loads were read
      */
-    private record Kept(RoutingSnapshot board, long revision, long nanos) {}
+    private record Kept(RoutingSnapshot snapshot, long revision, long nanos) {}
 
     /**
      * Creates an empty cache.
@@ -58,7 +58,7 @@ public final class RoutingSnapshotCache {
     /** Returns a snapshot at least as recent as the view. */
     public RoutingSnapshot at(StoreView view) {
         Kept last = kept;
-        return last != null && current(last, view) ? last.board() : renew(view);
+        return last != null && current(last, view) ? last.snapshot() : renew(view);
     }
 
     private boolean current(Kept last, StoreView view) {
@@ -72,21 +72,21 @@ public final class RoutingSnapshotCache {
     private synchronized RoutingSnapshot renew(StoreView view) {
         Kept last = kept;
         if (last != null && current(last, view)) {
-            return last.board();
+            return last.snapshot();
         }
         Kept next = last == null ? build(view, Set.of()) : follow(last, view);
         kept = next;
-        return next.board();
+        return next.snapshot();
     }
 
     private Kept follow(Kept last, StoreView view) {
         if (last.revision() < view.revision() && !unchanged(view, last.revision())) {
-            return build(view, last.board().busy());
+            return build(view, last.snapshot().busy());
         }
         long revision = Math.max(last.revision(), view.revision());
         return weighed(last)
-                ? new Kept(last.board(), revision, last.nanos())
-                : weigh(last.board().topology(), revision, last.board().busy());
+                ? new Kept(last.snapshot(), revision, last.nanos())
+                : weigh(last.snapshot().topology(), revision, last.snapshot().busy());
     }
 
     private Kept build(StoreView view, Set<String> busy) {

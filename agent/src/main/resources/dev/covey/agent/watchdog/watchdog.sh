@@ -1,7 +1,7 @@
 #!/bin/sh
 # Ends the containers of singletons whose time is over, whatever becomes of the agent.
 #
-# sh leash.sh DIRECTORY HOME [PROC]
+# sh watchdog.sh DIRECTORY HOME [PROC]
 #
 # It ends when there is nothing to hold any more, or the node's data directory, HOME, is gone.
 # DIRECTORY/feed: a number that rises with each change; then a line for each container: when it is
@@ -70,7 +70,7 @@ end_all() {
 
 cd "$directory" || exit 1
 
-# Who ends the leash ends what it holds.
+# Who ends the watchdog ends what it holds.
 trap 'end_all 2>/dev/null' EXIT
 trap 'exit 1' HUP INT TERM
 while [ -e feed ] && [ -e "$home" ]; do
@@ -79,5 +79,5 @@ while [ -e feed ] && [ -e "$home" ]; do
 done 2>/dev/null
 [ -e feed ] && end_all 2>/dev/null
 trap - EXIT
-rm -f feed feed.next seen leash.sh
+rm -f feed feed.next seen watchdog.sh
 cd / && rmdir "$directory" "${directory%/*}" 2>/dev/null

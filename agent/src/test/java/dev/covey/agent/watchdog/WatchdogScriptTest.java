@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The script against real processes, whose control groups and clock it is told by files. */
-final class LeashScriptTest {
+final class WatchdogScriptTest {
 
     private static final Duration BOUND = Duration.ofSeconds(30);
     private static final String ONE = "a1".repeat(32);
@@ -31,12 +31,12 @@ final class LeashScriptTest {
 
     @BeforeEach
     void prepare() throws IOException {
-        for (String each : new String[] {"leash", "home", "proc"}) {
+        for (String each : new String[] {"watchdog", "home", "proc"}) {
             Files.createDirectory(root.resolve(each));
         }
-        try (InputStream script = ProcessWatchdog.class.getResourceAsStream("leash.sh")) {
+        try (InputStream script = ProcessWatchdog.class.getResourceAsStream("watchdog.sh")) {
             assertThat(script).isNotNull();
-            Files.copy(script, root.resolve("leash/leash.sh"));
+            Files.copy(script, root.resolve("watchdog/watchdog.sh"));
         }
         now("100.00");
     }
@@ -73,25 +73,25 @@ final class LeashScriptTest {
         return process;
     }
 
-    private Process leash() throws IOException {
-        Process leash = run(
+    private Process watchdog() throws IOException {
+        Process watchdog = run(
                 "/bin/sh",
-                root.resolve("leash/leash.sh").toString(),
-                root.resolve("leash").toString(),
+                root.resolve("watchdog/watchdog.sh").toString(),
+                root.resolve("watchdog").toString(),
                 root.resolve("home").toString(),
                 root.resolve("proc").toString());
-        await().atMost(BOUND).until(() -> Files.exists(root.resolve("leash/seen")));
-        return leash;
+        await().atMost(BOUND).until(() -> Files.exists(root.resolve("watchdog/seen")));
+        return watchdog;
     }
 
     private static void ends(Process process) {
         await().atMost(BOUND).until(() -> !process.isAlive());
     }
 
-    private void looksAgain(int number) {
-        replace("leash/feed", number + "\n" + line(ONE) + line(OTHER));
+    private void pollsAgain(int number) {
+        replace("watchdog/feed", number + "\n" + line(ONE) + line(OTHER));
         await().atMost(BOUND)
-                .until(() -> Files.readString(root.resolve("leash/seen")).startsWith(number + " "));
+                .until(() -> Files.readString(root.resolve("watchdog/seen")).startsWith(number + " "));
     }
 
     private static String line(String container) {
@@ -105,13 +105,13 @@ final class LeashScriptTest {
         Process stubborn =
                 contained("docker-" + OTHER + ".scope", "/bin/sh", "-c", "trap '' TERM; while :; do sleep 1; done");
         Process stranger = contained("cron.service", "sleep", "600");
-        replace("leash/feed", "1\n" + line(ONE) + line(OTHER));
-        leash();
-        looksAgain(2);
+        replace("watchdog/feed", "1\n" + line(ONE) + line(OTHER));
+        watchdog();
+        pollsAgain(2);
         assertThat(polite.isAlive()).as("its time is not over").isTrue();
         now("108.00");
         ends(polite);
-        looksAgain(3);
+        pollsAgain(3);
         assertThat(stubborn.isAlive()).as("it was only asked").isTrue();
         now("110.00");
         ends(stubborn);
@@ -121,36 +121,36 @@ final class LeashScriptTest {
     @Test
     void whatStartsTooLateIsKilledAsWell() throws IOException {
         now("200.00");
-        replace("leash/feed", "1\n" + line(ONE));
-        leash();
+        replace("watchdog/feed", "1\n" + line(ONE));
+        watchdog();
         ends(contained("libpod-" + ONE + ".scope", "sleep", "600"));
     }
 
     @Test
     void whoEndsTheLeashEndsWhatItHolds() throws IOException {
         Process held = contained("libpod-" + ONE + ".scope", "sleep", "600");
-        replace("leash/feed", "1\n" + line(ONE));
-        leash().destroy();
+        replace("watchdog/feed", "1\n" + line(ONE));
+        watchdog().destroy();
         ends(held);
     }
 
     @Test
     void itGoesWhenThereIsNothingToHold() throws IOException {
-        replace("leash/feed", "1\n" + line(ONE));
-        Process leash = leash();
-        Files.delete(root.resolve("leash/feed"));
-        ends(leash);
-        assertThat(root.resolve("leash")).doesNotExist();
+        replace("watchdog/feed", "1\n" + line(ONE));
+        Process watchdog = watchdog();
+        Files.delete(root.resolve("watchdog/feed"));
+        ends(watchdog);
+        assertThat(root.resolve("watchdog")).doesNotExist();
     }
 
     @Test
     void itGoesWithItsNodeAndEndsWhatThatLeft() throws IOException {
         Process held = contained("libpod-" + ONE + ".scope", "sleep", "600");
-        replace("leash/feed", "1\n" + line(ONE));
-        Process leash = leash();
+        replace("watchdog/feed", "1\n" + line(ONE));
+        Process watchdog = watchdog();
         Files.delete(root.resolve("home"));
-        ends(leash);
+        ends(watchdog);
         ends(held);
-        assertThat(root.resolve("leash")).doesNotExist();
+        assertThat(root.resolve("watchdog")).doesNotExist();
     }
 }

@@ -2,7 +2,7 @@ import type { ApiProblem } from "~/api/problem";
 import { FieldRow, TextField } from "~/ui/Field";
 import { fieldError } from "./useAction";
 
-export interface Entrance {
+export interface Listener {
   port: string;
   instancePort: string;
   healthPath: string;
@@ -17,7 +17,7 @@ interface Props<T> {
 }
 
 /** Where an elastic cluster is reached, and how one sees that an instance is well. */
-export function EntranceFields(props: Props<Entrance>) {
+export function ListenerFields(props: Props<Listener>) {
   const { fields, set, problem } = props;
   return (
     <>
