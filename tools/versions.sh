@@ -2,10 +2,6 @@
 # What ./covey and ./dev fetch when a machine lacks it: one version each, a digest for each archive.
 # Raise a version by changing its number and its digests together, from the publisher's own list.
 
-# The last release of Covey. ./dev test --long builds it from the history and upgrades from it.
-previous_version=1.0.0
-previous_commit=80a5376c19d2bf938263cc2f9fe674f36c93ac67
-
 java_min=25
 # Eclipse Temurin; digests from the release's .sha256.txt files.
 jdk_version=25.0.4.1+1

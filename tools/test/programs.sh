@@ -88,20 +88,3 @@ export_guest_images() {
         die "Expected tools/test/guest/build to build the guest images, but it failed."
     export COVEY_GUEST_IMAGES
 }
-
-# Prints the package of the last release, without its console. Builds it from the history, once.
-previous_package() (
-    home=$(cache_dir)/covey-$previous_version-${previous_commit:0:12}
-    package=$home/covey-linux-$(machine).tar.gz
-    [ ! -e "$package" ] || { echo "$package" && exit; }
-    git cat-file -e "$previous_commit" 2>/dev/null ||
-        die "Expected commit $previous_commit in the history. Run 'git fetch --unshallow'."
-    say "building Covey $previous_version from the history"
-    mkdir -p "$home" && tree=$(mktemp -d "$home/source.XXXXXX") || exit 1
-    trap 'rm -rf "$tree"' EXIT
-    git archive "$previous_commit" | tar -C "$tree" -x && cd "$tree" &&
-        sed -i "s/>[0-9.]*-SNAPSHOT</>$previous_version</" pom.xml ./*/pom.xml &&
-        "$maven" -B -ntp -q -Dquick -pl dist -am package </dev/null >&2 &&
-        ln -sf "$(root=$tree need_etcd)" dist/target/app/bin/covey-etcd &&
-        dist/target/app/bin/covey-bundle "$package" && echo "$package"
-)

@@ -8,7 +8,7 @@ all_layers=(static unit conformance scenarios store acceptance console)
 shellcheck_all=(shellcheck -a -x covey dev .ci/run tools/gates "$root"/dist/src/main/package/bin/*
     dist/src/main/resources/dev/covey/dist/{bundle/install,upgrade/unpack}.sh
     dist/src/test/resources/dev/covey/dist/acceptance/block-storage.sh
-    tools/test/{release-data,storage-guest,guest/build} "$root"/tools/test/guest/tiny/*.sh)
+    tools/test/{storage-guest,guest/build} "$root"/tools/test/guest/tiny/*.sh)
 
 # Maven's arguments to compile the program and its tests and to write down their class paths.
 build_for_tests=(-T1C -DskipTests package dependency:build-classpath
@@ -181,9 +181,6 @@ dev_test() {
     install_test_packages
     [ -z "$classes" ] || { need_java && export_go_programs; }
     export_guest_images
-    if [[ $classes == *.UpgradeUnderLoadTest* ]]; then
-        COVEY_PREVIOUS_PACKAGE=$(previous_package) && export COVEY_PREVIOUS_PACKAGE || exit 1
-    fi
     [ $heat = no ] || need_heat || excluded_tags+='|heat'
     trap stop_jobs INT TERM HUP
     in_background run_layers

@@ -9,7 +9,7 @@ const NODES = [
 const NEXT = {
   level: 2,
   minVersion: "1.1.0",
-  features: "configuration files, firewall, cluster deletion",
+  features: "an example feature",
   waitingFor: [],
 };
 const finalized = new WeakSet<World>();
@@ -29,7 +29,7 @@ export const plan: Handler = ({ body }) =>
   ok({
     version: body["back"] ? "1.0.0" : "1.2.0",
     steps: NODES.map(({ name, role, version }) => ({ node: name, name, role, version })),
-    obstacles: body["back"] ? ["Covey 1.0 cannot take part in a cluster-wide upgrade."] : [],
+    obstacles: body["back"] ? ["Node 'fra-2' does not answer."] : [],
     notes: ["VPN connections, load balancers and containers keep running."],
   });
 

@@ -28,8 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** The {@code covey upgrade local} command, which needs no help from the node's running version. */
 @Command(
         name = "local",
-        description = "Changes the version of this machine's node only. Use it from and to Covey 1.0, and"
-                + " to repair a node.")
+        description = "Changes the version of this machine's node only. Use it to repair a node.")
 public final class LocalUpgradeCommand implements Runnable {
     private static final int TIMEOUT_SECONDS = 180;
 

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three masters and two workers go from the last release to this checkout and back, and then to a later version and
- * back, while clients write, download through the VPN and send HTTP requests.
+ * Three masters and two workers go to a later build of this checkout and back, first together and then node by node,
+ * while clients write, download through the VPN and send HTTP requests.
  */
 @Tag("acceptance")
 @Tag("long")
@@ -29,14 +29,13 @@ final class UpgradeUnderLoadTest {
     @Test
     void nothingIsLostAndNothingIsCut(@TempDir Path folder) {
         TestMachines.needPodman();
-        String previous = System.getenv("COVEY_PREVIOUS_PACKAGE");
-        assertThat(previous).as("the package that './dev test --long' builds").isNotNull();
-        TestMachines.play(machines -> new Run(machines, folder).play(Path.of(previous)));
+        TestMachines.play(machines -> new Run(machines, folder).play());
     }
 
     private static final class Run {
         private final TestMachines machines;
         private final UpgradeLab lab;
+        private final Path first;
         private final SoakCluster cluster;
         private final List<LabHost> masters;
         private final List<LabHost> nodes;
@@ -44,11 +43,7 @@ final class UpgradeUnderLoadTest {
         Run(TestMachines machines, Path folder) {
             this.machines = machines;
             lab = new UpgradeLab(machines, folder);
-            lab.signer.run("""
-                    mkdir covey-1.1.0; cp %s covey-1.1.0/covey-linux-$(machine).tar.gz
-                    index_release covey-1.1.0 1.1.0
-                    """.formatted(
-                    new PackageBuilder(BuiltProgram.home(), folder).tarball().file()));
+            first = new PackageBuilder(BuiltProgram.home(), folder).tarball().file();
             // Copies of the daemons make this a package of many chunks.
             lab.release(
                     "1.2.0",
@@ -58,8 +53,8 @@ final class UpgradeUnderLoadTest {
             nodes = Stream.concat(masters.stream(), cluster.workers.stream()).toList();
         }
 
-        void play(Path previous) {
-            start(previous);
+        void play() {
+            start();
             CountingWriter writer =
                     new CountingWriter(masters, machines.value(cluster.master, "token create writer --role admin"));
             RunningProcess traffic = machines.startClass(cluster.client, SoakClient.class, "");
@@ -70,32 +65,26 @@ final class UpgradeUnderLoadTest {
             List<String> daemons = daemons();
             try (TaskRunner tasks = new TaskRunner("writer")) {
                 var _ = tasks.every(Duration.ofMillis(200), writer::step);
-                step("1.0.0", writer, () -> {});
-                step("1.1.0", writer, () -> eachNode("upgrade local --from"));
-                assertThat(lab.refused(cluster.master, "covey upgrade --back")).contains("covey upgrade local");
-                assertThat(lab.refused(nodes.getLast(), "touch /etc/covey/cluster/early"))
-                        .contains("Read-only");
-                step("1.0.0", writer, () -> eachNode("upgrade local --back"));
-                step("1.1.0", writer, () -> eachNode("upgrade local --from"));
-                lab.runDocumented(cluster.master, "finalize");
-                assertThat(lab.refused(nodes.getLast(), "covey upgrade local --back --force"))
-                        .contains("feature level 2");
+                step("1.1.0", writer, () -> {});
                 cluster.workers.forEach(worker -> worker.run("rm -r /srv/covey-*"));
                 step("1.2.0", writer, () -> lab.runDocumented(cluster.master, "--plan"));
                 step("1.1.0", writer, () -> lab.runDocumented(cluster.master, "upgrade --back"));
+                cluster.workers.forEach(lab::offerReleases);
+                step("1.2.0", writer, () -> eachNode("upgrade local --from"));
+                step("1.1.0", writer, () -> eachNode("upgrade local --back"));
             }
             assertThat(daemons()).as("the daemons' process ids").isEqualTo(daemons);
             verify(traffic);
-            lab.install(cluster.client, previous);
+            lab.install(cluster.client, lab.release("1.0.9", ""));
             assertThat(lab.refused(
                             cluster.client, "covey join " + machines.value(cluster.master, "join-info --role worker")))
-                    .contains("feature level 2");
+                    .contains("feature level 1");
         }
 
-        private void start(Path previous) {
+        private void start() {
             masters.getLast().startSystemd();
             cluster.workers.getFirst().startSystemd();
-            nodes.forEach(host -> lab.install(host, previous));
+            nodes.forEach(host -> lab.install(host, first));
             nodes.forEach(lab::offerReleases);
             lab.create(cluster.master);
             masters.stream().skip(1).forEach(host -> lab.join(host, "master"));

@@ -12,7 +12,6 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.RequestBinder;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.volumes.state.PlacedVolume;
 import dev.covey.model.CloudServerSpec;
 import dev.covey.model.DisplayNames;
@@ -112,8 +111,6 @@ public record ChangeInstance(String instance, OptionalLong revision, UpdateInsta
         if (next.owner().isPresent()) {
             throw owned(old);
         }
-        // An older worker would ignore the change.
-        FeatureLevel.LEVEL_2.require(resources.view());
         if (next.kind() != old.spec().kind()
                 && old.status()
                         .filter(status -> status.state() == InstanceStatus.State.STOPPED

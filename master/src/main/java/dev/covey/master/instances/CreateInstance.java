@@ -6,7 +6,6 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.volumes.state.PlacedVolume;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
@@ -143,7 +142,6 @@ public record CreateInstance(CreateInstanceRequest request, StoreSealer seals) i
             WorkerInstanceSpec spec,
             Resource<ImageSpec, NoStatus> image,
             TransactionBuilder builder) {
-        FeatureLevel.LEVEL_2.require(context.resources().view());
         long bytes = InstanceShape.size(context.resources(), spec).diskBytes();
         Optional<Resource<PoolSpec, NoStatus>> pool =
                 request.pool().map(name -> context.resources().find(Type.POOL, name));

@@ -3,7 +3,6 @@ package dev.covey.master.instances;
 import dev.covey.master.instances.scheduler.InstanceShape;
 import dev.covey.master.membership.ObservedNode;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.ContainerPrivileges;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.FlavorSpec;
@@ -119,9 +118,6 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
                 "class",
                 "keep or singleton, because only one instance may open a volume",
                 "replica");
-        if (!next.options().equals(old.options()) && !next.options().equals(InstanceOptions.DEFAULT)) {
-            FeatureLevel.LEVEL_2.require(resources.view());
-        }
         return next;
     }
 

@@ -1,7 +1,6 @@
 package dev.covey.master.instances;
 
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.volumes.state.PlacedVolume;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.InstanceClass;
@@ -32,7 +31,6 @@ public final class VolumeAttachments {
             PlacedVolume volume,
             String path,
             TransactionBuilder builder) {
-        FeatureLevel.LEVEL_2.require(resources.view());
         requireDetached(resources, volume);
         if (!volume.spec().filling().isEmpty()
                 || volume.spec().deleting()

@@ -35,9 +35,6 @@ record UpgradePlanner(
         QuorumView quorum,
         Map<String, UpgradeReport> reports,
         Optional<ReleaseRepository.Release> release) {
-    /** The first release that takes upgrade orders and can resume the operation. */
-    private static final ReleaseVersion SELF_UPGRADING = new ReleaseVersion(1, 1, 0);
-
     UpgradePlanView plan() {
         ReleaseVersion target = release.map(ReleaseRepository.Release::version)
                 .or(() -> request.version().flatMap(ReleaseVersion::parse))
@@ -96,10 +93,6 @@ record UpgradePlanner(
         Optional<Problem> refusal = state.level().refusal(target.toString());
         if (refusal.isPresent()) {
             return refusal.map(Problem::message);
-        }
-        if (Stream.concat(running(), Stream.of(target)).anyMatch(version -> version.isBefore(SELF_UPGRADING))) {
-            return Optional.of("Covey 1.0 cannot take part in a cluster-wide upgrade. Run 'covey upgrade"
-                    + " local' on one node after the other; see docs/upgrading.md.");
         }
         return running()
                 .filter(version -> VersionSkewPolicy.apart(version.toString(), target.toString()))

@@ -70,7 +70,6 @@ import dev.covey.master.platform.forwarding.MetricsMirror;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.recovery.EpochEndpoint;
 import dev.covey.master.repositories.InstanceBackupEndpoints;
 import dev.covey.master.repositories.RepositoryEndpoints;
@@ -252,20 +251,20 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(time().endpoints());
             all.addAll(webhook().endpoints());
             all.addAll(address().endpoints());
-            all.addAll(FeatureLevel.LEVEL_2.gate(reader, firewall().endpoints()));
+            all.addAll(firewall().endpoints());
             all.addAll(fleet());
             all.addAll(vpn());
             var deletion = new ClusterDeletionEndpoints(
                     executor, dependencies.trust().seals(), dependencies.machine().ids());
-            all.addAll(FeatureLevel.LEVEL_2.gate(reader, configFiles(deletion).endpoints()));
+            all.addAll(configFiles(deletion).endpoints());
             all.addAll(instances(clouds));
-            all.addAll(FeatureLevel.LEVEL_2.gate(reader, guests()));
+            all.addAll(guests());
             all.addAll(accounts());
             all.addAll(new SystemEndpoints(
                             reader, live, exporter, dependencies.outside().packages(), () -> formatter.here(reader.local()))
                     .endpoints());
             all.addAll(new EpochEndpoint(dependencies.self(), reader, live).endpoints());
-            all.addAll(FeatureLevel.LEVEL_2.gate(reader, deletion.endpoints()));
+            all.addAll(deletion.endpoints());
             all.add(OpenApiEndpoint.create());
             return all.stream().map(deletion::guard).toList();
         }
@@ -296,10 +295,7 @@ public final class MasterApi implements AutoCloseable {
                     dependencies.trust().seals(),
                     dependencies.machine().ids(),
                     dependencies.machine().clock(),
-                    () -> {
-                        FeatureLevel.LEVEL_2.require(reader.local().view());
-                        deletion.requireWritable();
-                    });
+                    deletion::requireWritable);
         }
 
         private WebhookEndpoints webhook() {

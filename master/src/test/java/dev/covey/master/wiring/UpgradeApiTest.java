@@ -1,16 +1,24 @@
 package dev.covey.master.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.master.membership.ObservedNode;
 import dev.covey.master.membership.VersionSkewPolicy;
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.version.FeatureLevel;
+import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.master.upgrade.UpgradeEndpoints;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeRole;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.ResourceSeeder;
@@ -81,7 +89,7 @@ final class UpgradeApiTest {
         assertRefused("{}", "--from");
         assertRefused("{'source':'1.2.0','skip':['nobody']}", "nobody");
         assertRefused("{'source':'1.3.0'}", "one minor version");
-        assertRefused("{'source':'1.0.0','back':true}", "feature level 2");
+        assertRefused("{'source':'1.0.0','back':true}", "feature level 1");
         assertRefused("{'back':true}", "no_previous_version");
         report.setArchitecture("arm64");
         assertRefused("{'source':'1.2.0'}", "package for arm64");
@@ -89,8 +97,6 @@ final class UpgradeApiTest {
         assertRefused("{'source':'1.1.1'}", "add --back");
         fixture.worker.says = _ -> List.of(NodeReply.newBuilder().setFailure("busy"));
         assertRefused("{'source':'1.2.0'}", "--skip");
-        runs("standby", "1.0.0");
-        assertRefused("{'source':'1.1.0'}", "covey upgrade local");
     }
 
     @Test
@@ -101,27 +107,41 @@ final class UpgradeApiTest {
     }
 
     @Test
-    void newFeaturesWaitUntilEveryNodeHasThemAndOldNodesStayOutAfterwards() {
-        seed.commit(new TransactionBuilder(fixture.store.view()).delete(FeatureLevel.ROW));
+    void theLevelRisesOnceEveryNodeSupportsItAndOlderNodesStayOutAfterwards() {
+        FeatureLevel lower = new FeatureLevel(0, new ReleaseVersion(0, 0, 0), "");
+        seed.commit(new TransactionBuilder(fixture.store.view()).put(lower.row()));
         StoreReader reader = new StoreReader(fixture.store, new ResourceCache(), Clock.system());
         runs("a-worker", "1.0.0");
         assertThat(post(":finalize", "{}").text()).contains("nodes_outdated", "a-worker");
         assertThat(VersionSkewPolicy.fault("1.0.0", reader.local())).isEmpty();
-        String self = "/v1/clusters/self";
-        String rule = "{\"path\": \"motd\", \"writers\": \"masters\"}";
-        assertThat(root.get(self + "/firewall").status()).isEqualTo(200);
-        assertThat(List.of(
-                        root.put(self + "/firewall", "{}"),
-                        root.post(self + "/config-files:write", "{}"),
-                        root.post(self + "/config-rules", rule),
-                        root.delete(self)))
-                .extracting(TestApiClient.Answer::code)
-                .containsOnly("feature_level");
 
         runs("a-worker", "1.1.0");
         assertThat(post(":finalize", "{}").status()).isEqualTo(204);
-        assertThat(root.post(self + "/config-rules", rule).status()).isBetween(200, 204);
+        assertThat(FeatureLevel.of(fixture.store.view())).isEqualTo(FeatureLevel.latest());
         assertThat(VersionSkewPolicy.fault("1.0.0", reader.local()).map(Problem::code))
                 .contains("version_too_old");
+    }
+
+    @Test
+    @SuppressWarnings("NullAway") // neither the gate nor this handler reads the call
+    void aGatedWriteIsRefusedUntilTheClusterReachesItsLevel() {
+        FeatureLevel next = new FeatureLevel(FeatureLevel.latest().number() + 1, new ReleaseVersion(1, 2, 0), "things");
+        StoreReader reader = new StoreReader(fixture.store, new ResourceCache(), Clock.system());
+        ApiResponse done = ApiResponse.json(List.of());
+        EndpointDoc doc = EndpointDoc.reads("things", "Things.", String.class);
+        List<ApiEndpoint> gated = next.gate(
+                reader,
+                List.of(
+                        ApiEndpoint.reads("/v1/things", AccessLevel.ADMIN, doc, _ -> done),
+                        ApiEndpoint.writes(RequestMethod.POST, "/v1/things", AccessLevel.ADMIN, doc, _ -> done)));
+
+        assertThat(gated.getFirst().handler().handle(null)).isSameAs(done);
+        assertThatThrownBy(() -> gated.getLast().handler().handle(null))
+                .isInstanceOfSatisfying(
+                        ProblemException.class,
+                        e -> assertThat(e.problem().code()).isEqualTo("feature_level"));
+
+        seed.commit(new TransactionBuilder(fixture.store.view()).put(next.row()));
+        assertThat(gated.getLast().handler().handle(null)).isSameAs(done);
     }
 }

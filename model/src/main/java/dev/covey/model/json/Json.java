@@ -53,7 +53,7 @@ public final class Json {
                     .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                     .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
                     .addModule(new SimpleModule().addSerializer(new OrderedSetSerializer()))
-                    .addModule(StoredFormats.module())
+                    .addModule(SpecVariants.module())
                     .annotationIntrospector(new EnumNameIntrospector());
         }
     }

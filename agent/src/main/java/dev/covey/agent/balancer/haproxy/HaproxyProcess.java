@@ -75,7 +75,6 @@ final class HaproxyProcess {
      */
     void start(BalancerItem balancer, List<HaproxyRuntimeApi.Server> healthy)
             throws IOException, LoadBalancerException {
-        stopLegacyProcess();
         List<String> arguments =
                 new ArrayList<>(List.of("-db", "-f", write(balancer, healthy).toString()));
         Optional<ProcessHandle> previous = serving();
@@ -106,7 +105,6 @@ final class HaproxyProcess {
 
     /** Stops all processes at once and deletes their files. */
     void remove() throws IOException {
-        stopLegacyProcess();
         daemon.remove();
     }
 
@@ -123,13 +121,6 @@ final class HaproxyProcess {
             // It opens its socket before it finds that a port is taken.
             return false;
         }
-    }
-
-    /** Stops an unconfined process that a killed agent of an earlier version left behind. */
-    private void stopLegacyProcess() throws IOException {
-        Path socket = directory.resolve("socket");
-        new HaproxyRuntimeApi(socket).process().ifPresent(ProcessHandle::destroy);
-        Files.deleteIfExists(socket);
     }
 
     private Path write(BalancerItem balancer, List<HaproxyRuntimeApi.Server> healthy) throws IOException {

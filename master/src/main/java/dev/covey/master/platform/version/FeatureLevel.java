@@ -22,23 +22,19 @@ public record FeatureLevel(int number, ReleaseVersion minVersion, String feature
     /** The key of the cluster's level. A cluster without this row is at level 1. */
     public static final String ROW = "upgrade/feature-level";
 
-    /** The features of Covey 1.0. */
-    public static final FeatureLevel LEVEL_1 = new FeatureLevel(1, new ReleaseVersion(0, 0, 0), "");
-
-    /** The features of Covey 1.1. */
-    public static final FeatureLevel LEVEL_2 =
-            new FeatureLevel(2, new ReleaseVersion(1, 1, 0), "configuration files, firewall, cluster deletion, guests");
+    /** The features of the first release. */
+    private static final FeatureLevel INITIAL = new FeatureLevel(1, new ReleaseVersion(1, 1, 0), "");
 
     /** Returns the highest level of this release, at which new clusters start. */
     public static FeatureLevel latest() {
-        return LEVEL_2;
+        return INITIAL;
     }
 
     /** Returns the cluster's level. */
     public static FeatureLevel of(StoreView view) {
         return view.get(ROW)
                 .map(row -> Json.read(row.value(), FeatureLevel.class))
-                .orElse(LEVEL_1);
+                .orElse(INITIAL);
     }
 
     /** Returns the change that makes this the cluster's level. */

@@ -1,0 +1,51 @@
+package dev.covey.model.json;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.covey.model.CloudServerSpec;
+import dev.covey.model.ClusterSpec;
+import dev.covey.model.ElasticClusterSpec;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.LinkedClusterSpec;
+import dev.covey.model.OwnClusterSpec;
+import dev.covey.model.WorkerInstanceSpec;
+import tools.jackson.databind.module.SimpleModule;
+
+/** Names the variants of sealed specs. A row holds the name in its field {@code type}. */
+final class SpecVariants {
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+    @JsonSubTypes({
+        @JsonSubTypes.Type(name = "own", value = OwnClusterSpec.class),
+        @JsonSubTypes.Type(name = "linked", value = LinkedClusterSpec.class),
+        @JsonSubTypes.Type(name = "elastic", value = ElasticClusterSpec.class)
+    })
+    interface ClusterMixIn {}
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+    @JsonSubTypes({
+        @JsonSubTypes.Type(name = "worker", value = WorkerInstanceSpec.class),
+        @JsonSubTypes.Type(name = "cloud", value = CloudServerSpec.class)
+    })
+    interface InstanceMixIn {}
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+    @JsonSubTypes({
+        @JsonSubTypes.Type(name = "member", value = InstanceSpec.MemberOwner.class),
+        @JsonSubTypes.Type(name = "bastion", value = InstanceSpec.BastionOwner.class)
+    })
+    interface OwnerMixIn {
+        @JsonIgnore
+        boolean isBastion();
+    }
+
+    private SpecVariants() {}
+
+    static SimpleModule module() {
+        return new SimpleModule("spec-variants")
+                .setMixInAnnotation(ClusterSpec.class, ClusterMixIn.class)
+                .setMixInAnnotation(InstanceSpec.class, InstanceMixIn.class)
+                .setMixInAnnotation(InstanceSpec.Owner.class, OwnerMixIn.class);
+    }
+}
