@@ -134,7 +134,7 @@ export interface Backups {
   region?: string;
   lastGoodAt?: string;
   nextAt?: string;
-  trouble: string;
+  error: string;
   items: {
     name: string;
     savedAt: string;
@@ -143,7 +143,7 @@ export interface Backups {
 }
 
 export interface Certificate {
-  use: "node" | "console" | "bought" | "authority";
+  use: "node" | "console" | "provided" | "authority";
   node: string;
   name: string;
   subject: string;
@@ -675,7 +675,7 @@ export interface Elastic {
   };
   rebalance: boolean;
   size: number;
-  answering: number;
+  healthy: number;
   decisions: {
     at: string;
     from: number;
@@ -691,7 +691,7 @@ export interface Elastic {
     nodeName: string;
     state: "Pending" | "Running" | "Stopped" | "Failed" | "Moving" | "Unreachable";
     why: string;
-    answers: boolean;
+    healthy: boolean;
     leaving: boolean;
     cpu: number | null;
     address: string;
@@ -878,7 +878,7 @@ export interface Image {
   digest: string;
   bytes: number;
   layout: "archive" | "root" | "qcow2" | "raw" | "iso";
-  whole: boolean;
+  complete: boolean;
 }
 
 export interface ImageList {
@@ -1231,8 +1231,8 @@ export interface Metrics {
   links: {
     master: string;
     address: string;
-    answers: boolean;
-    carries: boolean;
+    reachable: boolean;
+    inUse: boolean;
     roundTripMicros: number;
     late: number;
   }[];
@@ -1506,8 +1506,8 @@ export interface Repository {
     keepMonthly: number;
   };
   nextAt?: string;
-  trouble: string;
-  verifyTrouble: string;
+  error: string;
+  verifyError: string;
 }
 
 export interface RepositoryList {
@@ -1704,7 +1704,7 @@ export interface StartRotationRequest {
 export interface Status {
   node: string;
   active: boolean;
-  believedLeader: string;
+  knownLeader: string;
   cluster: Cluster;
   masters: Masters;
   nodes: {

@@ -153,7 +153,7 @@ class OpenTlsTest {
 
     @Test
     void theJdksHttpClientReachesAMasterByAddress() throws Exception {
-        var context = TlsContexts.context(new ReloadingKeyManager(served), evaluate());
+        var context = TlsContexts.context(new ReloadingKeyManager(served), trustManager());
         HttpsServer http = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         http.setHttpsConfigurator(new HttpsConfigurator(context) {
             @Override
@@ -185,10 +185,10 @@ class OpenTlsTest {
 
     private LoopbackTlsServer serving(@Nullable ReloadableCredentials open) throws IOException {
         return new LoopbackTlsServer(
-                TlsContexts.context(new ReloadingKeyManager(served, open), evaluate()), TlsContexts.openServer());
+                TlsContexts.context(new ReloadingKeyManager(served, open), trustManager()), TlsContexts.openServer());
     }
 
-    private HttpsTrustManager evaluate() {
+    private HttpsTrustManager trustManager() {
         return new HttpsTrustManager(
                 trust::authorities,
                 EnumSet.of(PeerName.Kind.NODE),
@@ -201,8 +201,8 @@ class OpenTlsTest {
     }
 
     private SSLContext client(@Nullable TlsCredentials as, Instant clock) {
-        var evaluate = HttpsTrustManager.ofServers(trust::authorities, InstantSource.fixed(clock));
-        return TlsContexts.context(as == null ? null : new ReloadingKeyManager(new ReloadableCredentials(as)), evaluate);
+        var trustManager = HttpsTrustManager.ofServers(trust::authorities, InstantSource.fixed(clock));
+        return TlsContexts.context(as == null ? null : new ReloadingKeyManager(new ReloadableCredentials(as)), trustManager);
     }
 
     private void join(String expected, Instant clock) throws IOException {
