@@ -19,7 +19,13 @@ export function addGuests(world: World): void {
     world.observe("nodes", node, { machines });
   }
   const digest = "c4".repeat(32);
-  world.create("images", { name: "debian-12", digest, bytes: 4e8, layout: "qcow2", complete: true });
+  world.create("images", {
+    name: "debian-12",
+    digest,
+    bytes: 4e8,
+    layout: "qcow2",
+    complete: true,
+  });
   const nodes = ["ams-2", "fra-2"];
   world.create("pools", { name: "fast", driver: "zfs", source: "tank/covey", nodes });
   addVolume(world, { name: "uploads", bytes: 50 * GIB, node: "ams-2" });

@@ -20,7 +20,7 @@ import { UploadImage } from "./UploadImage";
 const COLUMNS: readonly Column<Image>[] = [
   { name: "Type", of: ({ layout }) => IMAGE_TYPES[layout] },
   { name: "Size", of: ({ bytes }) => binary(bytes) },
-  { name: "State", of: ({ whole }) => (whole ? "Ready" : "Upload incomplete") },
+  { name: "State", of: ({ complete }) => (complete ? "Ready" : "Upload incomplete") },
 ];
 
 /** What instances are made from. */
