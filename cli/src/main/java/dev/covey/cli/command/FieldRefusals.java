@@ -2,6 +2,7 @@ package dev.covey.cli.command;
 
 import dev.covey.cli.client.CliException;
 import dev.covey.model.Problem;
+import dev.covey.model.json.KindDescription;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.util.List;
@@ -45,7 +46,9 @@ public final class FieldRefusals {
     private static boolean declares(ArgSpec argument, String field) {
         ApiField declared =
                 argument.userObject() instanceof AnnotatedElement source ? source.getAnnotation(ApiField.class) : null;
-        return declared != null && List.of(declared.value()).contains(field);
+        return declared != null
+                ? List.of(declared.value()).contains(field)
+                : argument.userObject() instanceof KindDescription.Option derived && derived.field().equals(field);
     }
 
     /** Finds the option with the field's name, or else such a parameter. */

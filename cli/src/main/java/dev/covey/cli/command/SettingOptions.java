@@ -46,6 +46,7 @@ final class SettingOptions {
 
     private OptionSpec spec(Option option) {
         OptionSpec.Builder spec = OptionSpec.builder(option.name())
+                .userObject(option)
                 .paramLabel(option.label())
                 .description(option.description())
                 .required(creates && option.required());

@@ -12,7 +12,6 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.RequestBinder;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.volumes.state.PlacedVolume;
 import dev.covey.model.CloudServerSpec;
 import dev.covey.model.DisplayNames;
@@ -109,8 +108,6 @@ public record ChangeInstance(String instance, UpdateInstanceRequest request, Sto
         if (next.owner().isPresent()) {
             throw owned(old);
         }
-        // An older worker would ignore the change.
-        FeatureLevel.LEVEL_2.require(resources.view());
         if (next.kind() != old.spec().kind()
                 && old.status()
                         .filter(status -> status.state() == InstanceStatus.State.STOPPED
@@ -130,11 +127,11 @@ public record ChangeInstance(String instance, UpdateInstanceRequest request, Sto
         if (request.node().isEmpty()) {
             return next;
         }
-        InstanceSpec.Placement wish = next.wish();
+        InstanceSpec.Placement before = next.placement();
         var placement = AffinityValidator.feasible(
                 resources,
                 new InstanceSpec.Placement(
-                        request.node().get(), wish.zone(), wish.apart(), wish.together(), wish.prefer()));
+                        request.node().get(), before.zone(), before.apart(), before.together(), before.prefer()));
         String current = old.status().map(InstanceStatus::node).orElse("");
         FieldChecks.require(
                 placement.node().isEmpty()

@@ -3,7 +3,6 @@ package dev.covey.master.instances;
 import dev.covey.master.instances.scheduler.InstanceShape;
 import dev.covey.master.membership.ObservedNode;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.ContainerPrivileges;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.FlavorSpec;
@@ -102,7 +101,7 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
                                 .map(port -> new PublishedPort(port.outside(), port.inside()))
                                 .toList())
                         .orElse(old.ports()),
-                old.wish(),
+                old.placement(),
                 changes.instanceClass().orElse(old.kind()),
                 old.owner(),
                 setting(old.setting(), builder),
@@ -117,9 +116,7 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
                 next.kind() != InstanceClass.REPLICA || next.options().volumes().isEmpty(),
                 "class",
                 "must be keep or singleton, because only one instance may open a volume.");
-        if (!next.options().equals(old.options()) && !next.options().equals(InstanceOptions.DEFAULT)) {
-            FeatureLevel.LEVEL_2.require(resources.view());
-        }
+        
         return next;
     }
 

@@ -70,8 +70,7 @@ public final class NetworkKind {
                 .ifPresent(other -> {
                     throw CommandPreconditions.conflict(
                             "range_taken",
-                            "The range %s overlaps %s of network '%s'. Choose another range."
-                                    .formatted(network.range(), other.spec().range(), other.name()));
+                            "The range %s overlaps network '%s', which has %s. Choose another range.".formatted(network.range(), other.name(), other.spec().range()));
                 });
         change.builder().expectUnchanged(Key.specPrefix(Kind.NETWORK));
     }

@@ -120,14 +120,14 @@ ApiEndpoint.writes(
                 body.standInSeconds(),
                 new LabelPatch(body.labels()));
         Optional<String> role = body.role();
-        role.ifPresent(words -> keepsRole(write.target(), words));
+        role.ifPresent(roleNames -> keepsRole(write.target(), roleNames));
         return new ChangeNode(write.target(), input);
     }
 
     /** Rejects role changes, which go through {@link MasterRoleEndpoints}. */
-    private void keepsRole(String target, String words) {
+    private void keepsRole(String target, String roleNames) {
         Resource<NodeSpec, NodeStatus> node = executor.reader().local().find(Type.NODE, target);
-        Set<NodeRole> roles = NodeInputParser.roles(Optional.of(words));
+        Set<NodeRole> roles = NodeInputParser.roles(Optional.of(roleNames));
         if (!roles.equals(node.spec().roles())) {
             String name = node.name();
             throw CommandPreconditions.conflict(
@@ -135,8 +135,8 @@ ApiEndpoint.writes(
                     "Cannot change the role of node '%s' from %s to %s with an update."
                                     .formatted(
                                             name,
-                                            NodeInputParser.words(node.spec().roles()),
-                                            NodeInputParser.words(roles))
+                                            NodeInputParser.roleNames(node.spec().roles()),
+                                            NodeInputParser.roleNames(roles))
                             + way(name, node.spec().roles(), roles));
         }
     }
@@ -150,7 +150,7 @@ ApiEndpoint.writes(
             return " Use 'covey master remove %s'.".formatted(name);
         }
         return " Remove it with 'covey node remove %s', then let its machine join".formatted(name)
-                + " again with a join string from 'covey join-info --role %s'.".formatted(NodeInputParser.words(to));
+                + " again with a join string from 'covey join-info --role %s'.".formatted(NodeInputParser.roleNames(to));
     }
 
     private ApiResponse delete(ApiCall call) {

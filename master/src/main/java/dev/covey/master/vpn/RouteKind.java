@@ -76,7 +76,7 @@ public final class RouteKind {
             if (cluster.spec().elastic().flatMap(ElasticSpec::vpn).filter(vpn -> vpn.route().equals(route.id())).isPresent()) {
                 throw CommandPreconditions.conflict(
                         "in_use",
-                        "Cluster '%s' serves route '%s'. Delete that cluster first.".formatted(cluster.name(), route.name()));
+                        "Route '%s' is served by cluster '%s'. Delete that first.".formatted(route.name(), cluster.name()));
             }
         }
         var members = members(change.resources(), route);

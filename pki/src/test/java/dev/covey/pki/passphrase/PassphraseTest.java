@@ -23,11 +23,11 @@ class PassphraseTest {
     private static final String PHRASE = "öfters ein Bügeleisen";
     private static final int SEGMENT = PassphraseCipher.SEGMENT;
 
-    private static byte[] written(byte[] plain, boolean whole) throws IOException {
+    private static byte[] written(byte[] plain, boolean complete) throws IOException {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         OutputStream out = PassphraseCipher.encrypt(file, PHRASE, RANDOM);
         out.write(plain);
-        if (whole) {
+        if (complete) {
             out.close();
         }
         return file.toByteArray();

@@ -7,6 +7,7 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.RequestBinder;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
@@ -89,8 +90,8 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
     CommandPlan create(Kind kind, ObjectNode body, CommandContext context) {
         Metadata given = RequestBinder.readPart(body, Metadata.class);
         V settings = merge(Json.object(), body, context.resources());
-        // An empty name is refused like any other invalid one.
-        ResourceMeta meta = new LabelPatch(given.labels()).of(context.newMeta(given.name().orElse("")));
+        FieldChecks.require(given.name().isPresent(), "name", "is required.");
+        ResourceMeta meta = new LabelPatch(given.labels()).of(context.newMeta(given.name().orElseThrow()));
         ResourceChange change = ResourceChange.of(new Key(kind, meta.id()), context);
         check.accept(settings, change);
         change.builder().create(meta, create.apply(settings, change));

@@ -162,7 +162,7 @@ public final class VolumeStatusPlanner {
     }
 
     private void warnOfNewProblem(PlacedVolume volume, VolumeStatus now, Optional<ObservedVolume> report) {
-        boolean troubled = report.filter(each -> each.state() != ReportedState.PREPARING
+        boolean failing = report.filter(each -> each.state() != ReportedState.PREPARING
                         && !each.why().isEmpty()
                         && each.why().equals(now.why()))
                 .isPresent();
@@ -170,7 +170,7 @@ public final class VolumeStatusPlanner {
                 .status()
                 .filter(old -> old.state() == now.state() && !old.why().isEmpty())
                 .isPresent();
-        if (troubled && !known) {
+        if (failing && !known) {
             context.event(
                     builder,
                     new EventSpec(

@@ -30,7 +30,7 @@ final class KindDescriptionsGoldenTest {
     void theCommandLineHasTheCurrentDescriptions() throws IOException {
         StringBuilder index = new StringBuilder();
         try (ApiFixture fixture = new ApiFixture()) {
-            for (ResourceKind<?, ?> kind : MasterApi.kinds(fixture.ports())) {
+            for (ResourceKind<?, ?> kind : MasterApi.kinds(fixture.dependencies())) {
                 if (kind.settings().isPresent()) {
                     index.append(kind.kind().word()).append('\n');
                     check(kind.kind().word() + ".json", Json.tree(describe(kind)).toPrettyString() + "\n");
