@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { paths } from "../src/api/paths.ts";
-import { checkEvent, documented } from "./contract.ts";
+import { checkEvent } from "./contract.ts";
 import { misfits } from "./schema.ts";
 import { seed } from "./seed/index.ts";
 import { shownOf } from "./shown.ts";
@@ -21,112 +20,6 @@ describe("the mock", () => {
       }
     },
   );
-});
-
-describe("the console's paths", () => {
-  const gets = [
-    paths.session,
-    paths.admins,
-    paths.tokens,
-    paths.audit,
-    paths.clusters,
-    paths.cluster,
-    paths.nodes,
-    paths.masters,
-    paths.joinStrings,
-    paths.inbounds,
-    paths.routes,
-    paths.users,
-    paths.backups,
-    paths.certificates,
-    paths.firewall,
-    paths.clouds,
-    paths.keypairs,
-    paths.networks,
-    paths.domains("x"),
-    paths.operation("x"),
-    paths.userLink("x"),
-    "/v1/clusters/self/watch",
-  ];
-  const posts = [
-    paths.session,
-    paths.password,
-    paths.admins,
-    paths.adminReset("x"),
-    paths.tokens,
-    paths.nodes,
-    paths.nodeVerb("x", "drain"),
-    paths.nodeVerb("x", "resume"),
-    paths.nodeVerb("x", "makeMaster"),
-    paths.joinStrings,
-    paths.joinStringVerb("x", "approve"),
-    paths.joinStringVerb("x", "reject"),
-    paths.inbounds,
-    paths.routes,
-    paths.users,
-    paths.userVerb("x", "reset"),
-    paths.userVerb("x", "revoke"),
-    paths.operationVerb("x", "retry"),
-    paths.operationVerb("x", "cancel"),
-    paths.operationVerb("x", "confirm"),
-    paths.masters,
-    paths.backups,
-    paths.certificatesRotate,
-    paths.mailTest,
-    paths.webhookTest,
-    paths.upgrade,
-    paths.upgradePlan,
-    paths.upgradeFinalize,
-    paths.keypairs,
-    paths.networks,
-    paths.domains("x"),
-    paths.simulateCluster("x"),
-    paths.migrateInstance("x"),
-    paths.instanceConsole("x"),
-    paths.instanceInput("x", "y"),
-    paths.volumes,
-    paths.volumeVerb("x", "attach"),
-    paths.volumeVerb("x", "detach"),
-    paths.volumeVerb("x", "replicate"),
-    paths.volumeSnapshots("x"),
-    paths.volumeRollback("x", "y"),
-    paths.pools,
-    paths.extendPool("x"),
-  ];
-  const patches = [
-    paths.cluster,
-    paths.linkedCluster("x"),
-    paths.admin("x"),
-    paths.node("x"),
-    paths.inbound("x"),
-    paths.route("x"),
-    paths.user("x"),
-  ];
-  const deletes = [
-    paths.session,
-    paths.admin("x"),
-    paths.token("x"),
-    paths.node("x"),
-    paths.master("x"),
-    paths.joinString("x"),
-    paths.inbound("x"),
-    paths.route("x"),
-    paths.user("x"),
-    paths.keypair("x"),
-    paths.network("x"),
-    paths.domain("x", "y"),
-  ];
-
-  it.each([
-    ...gets.map((path) => ["GET", path]),
-    ...posts.map((path) => ["POST", path]),
-    ...patches.map((path) => ["PATCH", path]),
-    ["PUT", paths.mail],
-    ["PUT", paths.webhook],
-    ...deletes.map((path) => ["DELETE", path]),
-  ])("are in the API's document: %s %s", (method, path) => {
-    expect(documented(method ?? "", path ?? "")).toBe(true);
-  });
 });
 
 describe("the check of shapes", () => {

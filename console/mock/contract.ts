@@ -66,11 +66,6 @@ export function checkEvent(name: string, value: unknown): string[] {
   return wrong.map((each) => `${name}: ${each}`);
 }
 
-/** What the document says of the console's paths; for its test. */
-export function documented(method: string, path: string): boolean {
-  return operationAt(method, path) !== undefined;
-}
-
 function operationAt(method: string, path: string): OperationDoc | undefined {
   // What lies below a cluster's own path is documented once, below its alias.
   const alias = path.replace(/^\/v1\/clusters\/(?!self\/)[^/]+\/[^/]+\//, "/v1/clusters/self/");

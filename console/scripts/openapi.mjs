@@ -5,7 +5,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 const source = new URL("../../docs/openapi.json", import.meta.url);
 const target = new URL("../src/api/schema.ts", import.meta.url);
 const document = JSON.parse(readFileSync(source, "utf8"));
-const written = header() + Object.keys(document.components.schemas).map(declare).join("\n");
+const schemas = Object.keys(document.components.schemas).map(declare);
+const written = header() + [...schemas, declarePaths()].join("\n");
 
 if (process.argv.includes("--check")) {
   if (readFileSync(target, "utf8") !== written) {
@@ -26,6 +27,39 @@ function declare(name) {
   return type.startsWith("{")
     ? `export interface ${name} ${type}\n`
     : `export type ${name} = ${type};\n`;
+}
+
+// Paths below the cluster's own are written relative to it: see apiPath in src/api/paths.ts.
+function declarePaths() {
+  const paths = Object.entries(document.paths).map(([path, methods]) => {
+    const lines = Object.entries(methods).map(
+      ([method, each]) => `    ${method.toUpperCase()}: { ${operation(each)} };\n`,
+    );
+    return `  "${path.replace("/v1/clusters/self/", "")}": {\n${lines.join("")}  };\n`;
+  });
+  return `export interface Paths {\n${paths.join("")}}\n`;
+}
+
+function operation({ parameters = [], requestBody, responses }) {
+  const query = parameters
+    .filter((each) => each.in === "query")
+    .map(({ name, required, schema }) => `${name}${required ? "" : "?"}: ${typeOf(schema, "")}`);
+  const answers = Object.entries(responses)
+    .filter(([status]) => status.startsWith("2"))
+    .map(([, response]) => contentOf(response));
+  return [
+    ...(query.length === 0 ? [] : [`query: { ${query.join("; ")} }`]),
+    ...(requestBody === undefined ? [] : [`body: ${contentOf(requestBody)}`]),
+    `answer: ${answers.join(" | ")}`,
+  ].join("; ");
+}
+
+function contentOf({ content }) {
+  if (content === undefined) {
+    return "undefined";
+  }
+  const json = content["application/json"];
+  return json ? typeOf(json.schema, "") : content["text/event-stream"] ? "ReadableStream" : "Blob";
 }
 
 function typeOf(schema, indent) {

@@ -1,7 +1,9 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { call, newRequestId, observe, setCsrf, staleOf } from "./client";
-import { paths } from "./paths";
+import { call, newRequestId, observe, sender, setCsrf, staleOf } from "./client";
+import { apiPath, clusterPath, urlOf } from "./paths";
 import { ApiProblem, problemOf } from "./problem";
+
+const user = apiPath("users/{user}", "u");
 
 afterEach(() => {
   vi.unstubAllGlobals();
@@ -21,8 +23,8 @@ describe("a call", () => {
   it("sends the session's counterpart and a request id with writes only", async () => {
     const asked = answering(() => Response.json({}));
     setCsrf("token");
-    await call("/v1/x");
-    await call("/v1/x", { method: "PATCH", body: { a: 1 }, ifMatch: 42, requestId: "r" });
+    await call(user);
+    await call(user, { method: "PATCH", body: { note: "a" }, ifMatch: 42, requestId: "r" });
     expect(asked[0]?.init.headers.get("Covey-Csrf")).toBeNull();
     const write = asked[1]?.init.headers;
     expect([write?.get("Covey-Csrf"), write?.get("Request-Id"), write?.get("If-Match")]).toEqual([
@@ -36,16 +38,14 @@ describe("a call", () => {
     answering(() =>
       Response.json({ code: "invalid", detail: "No.", field: "name" }, { status: 400 }),
     );
-    const problem = await call("/v1/x").catch((e: unknown) => e);
+    const problem = await call(user).catch((e: unknown) => e);
     expect(problem).toBeInstanceOf(ApiProblem);
     expect(problem).toMatchObject({ code: "invalid", field: "name", detail: "No.", status: 400 });
   });
 
   it("knows that the outcome is unknown when no answer comes", async () => {
     answering(() => Promise.reject(new TypeError("network")));
-    const problem = (await call("/v1/x", { method: "POST" }).catch(
-      (e: unknown) => e,
-    )) as ApiProblem;
+    const problem = (await call(user, { method: "DELETE" }).catch((e: unknown) => e)) as ApiProblem;
     expect(problem.outcomeUnknown).toBe(true);
   });
 
@@ -53,9 +53,9 @@ describe("a call", () => {
     const seen: (number | undefined)[] = [];
     observe({ stale: (s) => seen.push(s), unauthenticated: () => {} });
     answering(() => Response.json({}, { headers: { "Covey-Stale-Seconds": "12" } }));
-    await call("/v1/x");
+    await call(user);
     answering(() => Response.json({}));
-    await call("/v1/x");
+    await call(user);
     expect(seen).toEqual([12, undefined]);
     expect(staleOf(new Headers({ "Covey-Stale-Seconds": "soon" }))).toBe(0);
   });
@@ -70,11 +70,44 @@ it("request ids do not repeat", () => {
   expect(new Set(Array.from({ length: 500 }, newRequestId)).size).toBe(500);
 });
 
-it("the paths of the API stay what they are", () => {
-  const all = Object.entries(paths).map(([name, path]) => {
-    const make = path as (...parts: unknown[]) => string;
-    const first = name === "watch" ? ["a", "b"] : "a b/c";
-    return `${name} ${typeof path === "string" ? path : make(first, "verb")}`;
+describe("a path", () => {
+  it("is below the page's cluster unless it is absolute, and escapes its parameters", () => {
+    expect(apiPath("volumes/{volume}/snapshots/{snapshot}:rollback", "a b/c", "$&")).toBe(
+      "/v1/clusters/self/volumes/a%20b%2Fc/snapshots/%24%26:rollback",
+    );
+    expect(apiPath("/v1/clusters/self")).toBe("/v1/clusters/self");
+    expect(clusterPath("c1")).toBe("/v1/clusters/linked/c1");
   });
-  expect(all).toMatchSnapshot();
+
+  it("takes the query parameters that are defined", () => {
+    expect(urlOf(apiPath("/v1/audit"), { q: "a&b,c", limit: 0, continue: undefined })).toBe(
+      "/v1/audit?q=a%26b,c&limit=0",
+    );
+    expect(urlOf(apiPath("/v1/audit"), {})).toBe("/v1/audit");
+  });
 });
+
+/** Never called: `npm run typecheck` fails if one of these mistakes compiles. */
+export async function mistakes() {
+  const extra = { note: "a", colour: "red" };
+  // @ts-expect-error: unknown path
+  apiPath("user");
+  // @ts-expect-error: missing path parameter
+  apiPath("users/{user}");
+  // @ts-expect-error: unknown method
+  sender("PUT", user);
+  // @ts-expect-error: unknown method, here the default
+  await call(apiPath("mail"));
+  // @ts-expect-error: unknown query parameter
+  await call(user, { method: "DELETE", query: { force: true } });
+  // @ts-expect-error: missing body
+  await call(user, { method: "PATCH" });
+  // @ts-expect-error: body where the operation takes none
+  await call(user, { method: "DELETE", body: {} });
+  // @ts-expect-error: wrong type of a field
+  await call(user, { method: "PATCH", body: { note: 1 } });
+  // @ts-expect-error: unknown field, also outside an object literal
+  await call(user, { method: "PATCH", body: extra });
+  // @ts-expect-error: unknown field of the answer
+  return (await call(user)).colour;
+}

@@ -1,22 +1,19 @@
 import { followReferral } from "./moved";
-import { paths } from "./paths";
+import type { AnswerOf, BodyOf, Exact, Method, Path, PathFor, QueryOf } from "./operations";
+import { type ApiPath, apiPath, withQuery } from "./paths";
 import { ApiProblem, problemOf, unreachable } from "./problem";
+import type { Plan } from "./types/shared";
 
-export interface CallOptions {
-  method?: "GET" | "POST" | "PUT" | "PATCH" | "DELETE";
+interface CallOptions<M = Method, Q = unknown, B = unknown> {
+  method?: M;
+  query?: Q;
   /** Sent as JSON, unless it is a Blob. */
-  body?: unknown;
+  body?: B;
   /** Refuse with `moved` when the resource is no longer at this revision. */
   ifMatch?: number;
   /** Makes a write repeatable: the same id is applied at most once. */
   requestId?: string;
   signal?: AbortSignal;
-}
-
-export interface Answer<T> {
-  data: T;
-  /** Seconds by which a read without quorum may be old; undefined when it is fresh. */
-  staleSeconds?: number;
 }
 
 interface Observer {
@@ -38,32 +35,65 @@ export function observe(next: Observer | null): void {
   observer = next ?? nobody;
 }
 
+/** Requires the method unless it is GET, and the body if the operation takes one. */
+type Options<P extends Path, M extends Method, B> = CallOptions<M, QueryOf<P, M>, B> &
+  (M extends "GET" ? unknown : { method: M }) &
+  (undefined extends BodyOf<P, M> ? unknown : { body: unknown });
+
 /** One request. Throws {@link ApiProblem} for everything that is not a good answer. */
-export async function call<T>(path: string, options: CallOptions = {}): Promise<T> {
-  return (await ask<T>(path, options)).data;
+export function call<
+  P extends PathFor<M>,
+  M extends Method = "GET",
+  B extends BodyOf<P, M> = BodyOf<P, M>,
+>(path: ApiPath<P>, options?: Options<P, M, Exact<B, BodyOf<P, M>>>): Promise<AnswerOf<P, M>> {
+  return callUnchecked(path, options);
 }
 
-export async function ask<T>(path: string, options: CallOptions = {}): Promise<Answer<T>> {
+/** A write for `useAction`, whose input is the request's body. */
+export function sender<M extends Method, P extends PathFor<M>>(
+  method: M,
+  path: ApiPath<P>,
+): (body: BodyOf<P, M>, requestId: string) => Promise<AnswerOf<P, M>> {
+  return (body, requestId) => callUnchecked(path, { method, body, requestId });
+}
+
+/** Asks what a removal would do. Changes nothing. */
+export function planRemoval<P extends PathFor<"DELETE">>(
+  path: ApiPath<P>,
+  query: QueryOf<P, "DELETE"> | undefined,
+  signal: AbortSignal,
+): Promise<Plan> {
+  return callUnchecked(path, {
+    method: "DELETE",
+    query: Object.assign({}, query, { plan: true }),
+    signal,
+  });
+}
+
+/**
+ * `call` for a function that is generic in its path, where the compiler cannot look the operation
+ * up. That function's own signature must tie the query, the body and the answer to the path.
+ */
+export async function callUnchecked<T>(path: ApiPath<Path>, options: CallOptions = {}): Promise<T> {
   const response = await send(path, options);
-  const staleSeconds = staleOf(response.headers);
   const body = await bodyOf(response);
   if (!response.ok) {
     const problem = problemOf(response.status, body);
     followReferral(problem.status, problem.extra);
     // There it means a wrong password, not an ended session.
-    if (problem.code === "unauthenticated" && !path.startsWith(paths.session)) {
+    if (problem.code === "unauthenticated" && !path.startsWith(apiPath("/v1/session"))) {
       observer.unauthenticated();
     }
     throw problem;
   }
-  observer.stale(staleSeconds);
-  return staleSeconds === undefined ? { data: body as T } : { data: body as T, staleSeconds };
+  observer.stale(staleOf(response.headers));
+  return body as T;
 }
 
 /** A write that answers with an event stream, which the caller reads. */
-export async function openStream(
-  path: string,
-  body: unknown,
+export async function openStream<P extends PathFor<"POST", ReadableStream>>(
+  path: ApiPath<P>,
+  body: BodyOf<P, "POST">,
   signal: AbortSignal,
 ): Promise<ReadableStream<Uint8Array>> {
   const response = await send(path, { method: "POST", body, signal }, "text/event-stream");
@@ -109,7 +139,7 @@ async function send(
     );
   }
   try {
-    return await fetch(path, {
+    return await fetch(withQuery(path, options.query), {
       method,
       headers,
       body: body === undefined ? null : body instanceof Blob ? body : JSON.stringify(body),

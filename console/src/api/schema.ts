@@ -2069,3 +2069,474 @@ export interface Webhook {
 export interface WebhookAnswer {
   answer: string;
 }
+
+export interface Paths {
+  "/v1/clusters": {
+    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: ClusterList };
+    POST: { query: { plan?: boolean }; body: CreateClusterRequest; answer: Operation };
+  };
+  "/v1/clusters/self": {
+    GET: { answer: Cluster };
+    PATCH: { query: { plan?: boolean }; body: UpdateOwnClusterRequest; answer: Cluster };
+    DELETE: { query: { force?: boolean; plan?: boolean }; answer: Operation };
+  };
+  "watch": {
+    GET: { query: { kinds?: string }; answer: ReadableStream };
+  };
+  "/v1/clusters/{name}/{id}": {
+    GET: { answer: Cluster };
+    PATCH: { query: { plan?: boolean }; body: UpdateClusterRequest; answer: Cluster };
+    DELETE: { query: { unlink?: boolean; forget?: boolean; force?: boolean; plan?: boolean }; answer: undefined };
+  };
+  "/v1/clusters/{name}/{id}:simulate": {
+    POST: { body: SimulateScalingRequest; answer: Simulation };
+  };
+  "discovery": {
+    GET: { answer: ClusterAddresses };
+  };
+  "/v1/masters:locate": {
+    POST: { body: LocateMastersRequest; answer: MasterLocations };
+  };
+  "mail": {
+    PUT: { query: { plan?: boolean }; body: SetMailServerRequest; answer: Cluster };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "mail:test": {
+    POST: { query: { plan?: boolean }; answer: MailAnswer };
+  };
+  "time": {
+    GET: { answer: Time };
+  };
+  "time:set": {
+    POST: { query: { plan?: boolean }; body: SetTimeRequest; answer: Time };
+  };
+  "webhook": {
+    PUT: { query: { plan?: boolean }; body: SetWebhookRequest; answer: Cluster };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "webhook:test": {
+    POST: { query: { plan?: boolean }; answer: WebhookAnswer };
+  };
+  "address/virtual-ip": {
+    PUT: { query: { plan?: boolean }; body: SetVirtualIpRequest; answer: Cluster };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "address/dns-name": {
+    PUT: { query: { plan?: boolean }; body: SetDnsNameRequest; answer: Cluster };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "address/balancer": {
+    PUT: { query: { plan?: boolean }; body: SetBalancerAddressRequest; answer: Cluster };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "address/dns-zone": {
+    PUT: { query: { plan?: boolean }; body: SetDnsZoneRequest; answer: Cluster };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "firewall": {
+    GET: { answer: Firewall };
+    PUT: { query: { plan?: boolean }; body: ApplyFirewallRequest; answer: Firewall };
+  };
+  "firewall:plan": {
+    POST: { body: ApplyFirewallRequest; answer: FirewallPlan };
+  };
+  "firewall:confirm": {
+    POST: { query: { plan?: boolean }; body: ConfirmFirewallRequest; answer: Firewall };
+  };
+  "firewall:rollback": {
+    POST: { query: { plan?: boolean }; answer: Firewall };
+  };
+  "firewall/nodes": {
+    GET: { answer: FirewallNodes };
+  };
+  "firewall/nodes/{node}": {
+    GET: { answer: FirewallActivity };
+  };
+  "firewall/verdict": {
+    GET: { query: { from?: string; to?: string; protocol?: string; interface?: string }; answer: FirewallVerdict };
+  };
+  "firewall/macros": {
+    GET: { answer: FirewallMacros };
+  };
+  "nodes": {
+    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: NodeList };
+    POST: { query: { plan?: boolean }; body: ConnectNodeRequest; answer: Operation };
+  };
+  "nodes/{node}": {
+    GET: { answer: Node };
+    PATCH: { query: { plan?: boolean }; body: UpdateNodeRequest; answer: Node };
+    DELETE: { query: { force?: boolean; plan?: boolean }; answer: undefined };
+  };
+  "nodes/{node}:drain": {
+    POST: { query: { plan?: boolean }; answer: Node };
+  };
+  "nodes/{node}:maintenance": {
+    POST: { query: { plan?: boolean }; answer: Node };
+  };
+  "nodes/{node}:resume": {
+    POST: { query: { plan?: boolean }; answer: Node };
+  };
+  "nodes/{node}:makeMaster": {
+    POST: { query: { plan?: boolean }; answer: Node };
+  };
+  "masters": {
+    GET: { answer: Masters };
+    POST: { query: { plan?: boolean }; body: AddMasterRequest; answer: Node };
+  };
+  "/v1/status": {
+    GET: { query: { probe?: boolean; waitMillis?: number }; answer: Status };
+  };
+  "masters/{node}": {
+    DELETE: { query: { force?: boolean; plan?: boolean }; answer: undefined };
+  };
+  "join-strings": {
+    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: JoinStringList };
+    POST: { query: { plan?: boolean }; body: CreateJoinStringRequest; answer: JoinStringWithSecret };
+  };
+  "join-strings/{joinString}": {
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "join-strings/{joinString}:approve": {
+    POST: { query: { plan?: boolean }; body: DecideJoinRequest; answer: JoinString };
+  };
+  "join-strings/{joinString}:reject": {
+    POST: { query: { plan?: boolean }; body: DecideJoinRequest; answer: JoinString };
+  };
+  "operations": {
+    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: OperationList };
+  };
+  "operations/{operation}": {
+    GET: { answer: Operation };
+  };
+  "operations/{operation}:retry": {
+    POST: { query: { plan?: boolean }; body: RetryOperationRequest; answer: Operation };
+  };
+  "operations/{operation}:cancel": {
+    POST: { query: { plan?: boolean }; answer: Operation };
+  };
+  "events": {
+    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: EventList };
+  };
+  "operations/{operation}:confirm": {
+    POST: { body: ConfirmOperationRequest; answer: Operation };
+  };
+  "operations/{operation}/code": {
+    GET: { answer: OperationCode };
+  };
+  "backups": {
+    GET: { answer: Backups };
+    PATCH: { query: { plan?: boolean }; body: UpdateBackupScheduleRequest; answer: Cluster };
+    POST: { query: { plan?: boolean }; body: StartBackupRequest; answer: Operation };
+  };
+  "certificates": {
+    GET: { answer: Certificates };
+  };
+  "certificates:rotate": {
+    POST: { query: { plan?: boolean }; body: StartRotationRequest; answer: Operation };
+  };
+  "certificates/acme": {
+    PUT: { query: { plan?: boolean }; body: SetAcmeServerRequest; answer: Cluster };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "topology": {
+    GET: { answer: Topology };
+  };
+  "metrics": {
+    GET: { answer: MetricsList };
+  };
+  "upgrade": {
+    GET: { answer: Upgrade };
+    POST: { query: { plan?: boolean }; body: UpgradeRequest; answer: Operation };
+  };
+  "upgrade:plan": {
+    POST: { body: UpgradeRequest; answer: UpgradePlan };
+  };
+  "upgrade:finalize": {
+    POST: { query: { plan?: boolean }; answer: undefined };
+  };
+  "inbounds": {
+    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: InboundList };
+    POST: { query: { force?: boolean; plan?: boolean }; body: CreateInboundRequest; answer: Inbound };
+  };
+  "inbounds/{inbound}": {
+    GET: { answer: Inbound };
+    PATCH: { query: { force?: boolean; plan?: boolean }; body: UpdateInboundRequest; answer: Inbound };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "routes": {
+    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: RouteList };
+    POST: { query: { plan?: boolean }; body: CreateRouteRequest; answer: Route };
+  };
+  "routes/{route}": {
+    GET: { answer: Route };
+    PATCH: { query: { plan?: boolean }; body: UpdateRouteRequest; answer: Route };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "users": {
+    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: UserList };
+    POST: { query: { plan?: boolean }; body: UserSettingsRequest; answer: User };
+  };
+  "users/{user}": {
+    GET: { answer: User };
+    PATCH: { query: { plan?: boolean }; body: UserSettingsRequest; answer: User };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "users/{user}:reset": {
+    POST: { query: { plan?: boolean }; answer: User };
+  };
+  "users/{user}:revoke": {
+    POST: { query: { plan?: boolean }; answer: User };
+  };
+  "users/{user}/link": {
+    GET: { answer: UserLinks };
+  };
+  "users/{user}/qr": {
+    GET: { query: { of?: string; revision?: number }; answer: Blob };
+  };
+  "/sub/{token}": {
+    GET: { query: { format?: string }; answer: Blob };
+  };
+  "config-files": {
+    GET: { query: { path?: string }; answer: ConfigFiles };
+  };
+  "config-files/content": {
+    GET: { query: { path?: string; version?: string }; answer: ConfigContent };
+  };
+  "config-files/history": {
+    GET: { query: { path?: string }; answer: ConfigHistory };
+  };
+  "config-files:write": {
+    POST: { query: { plan?: boolean }; body: ConfigWriteRequest; answer: undefined };
+  };
+  "config-rules": {
+    GET: { answer: ConfigRules };
+    POST: { query: { plan?: boolean }; body: ConfigRuleRequest; answer: undefined };
+    DELETE: { query: { path?: string; plan?: boolean }; answer: undefined };
+  };
+  "images": {
+    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: ImageList };
+    POST: { query: { plan?: boolean }; body: CreateImageRequest; answer: Image };
+  };
+  "images:pull": {
+    POST: { query: { plan?: boolean }; body: PullImageRequest; answer: Operation };
+  };
+  "images:download": {
+    POST: { query: { plan?: boolean }; body: DownloadImageRequest; answer: Operation };
+  };
+  "images/{image}": {
+    GET: { answer: Image };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "images/{image}/content": {
+    PUT: { query: { offset?: number }; body: Blob; answer: ImageProgress };
+  };
+  "flavors": {
+    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: FlavorList };
+    POST: { query: { plan?: boolean }; body: CreateFlavorRequest; answer: Flavor };
+  };
+  "flavors/{flavor}": {
+    GET: { answer: Flavor };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "keypairs": {
+    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: KeypairList };
+    POST: { query: { plan?: boolean }; body: CreateKeypairRequest; answer: Keypair };
+  };
+  "keypairs/{keypair}": {
+    GET: { answer: Keypair };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "networks": {
+    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: NetworkList };
+    POST: { query: { plan?: boolean }; body: CreateNetworkRequest; answer: Network };
+  };
+  "networks/{network}": {
+    GET: { answer: Network };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "flavors/{flavor}/room": {
+    GET: { answer: Room };
+  };
+  "/v1/clusters/{name}/{id}/domains": {
+    GET: { answer: DomainList };
+    POST: { query: { plan?: boolean }; body: AddDomainRequest; answer: Domain };
+  };
+  "/v1/clusters/{name}/{id}/domains/{domain}": {
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "clouds": {
+    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: CloudList };
+    POST: { query: { plan?: boolean }; body: CreateCloudRequest; answer: Cloud };
+  };
+  "clouds/{cloud}": {
+    GET: { answer: Cloud };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "clouds/{cloud}/offer": {
+    GET: { answer: ProjectInventory };
+  };
+  "loadbalancers": {
+    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: LoadBalancerList };
+  };
+  "loadbalancers/{balancer}": {
+    GET: { answer: LoadBalancer };
+  };
+  "instances": {
+    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: InstanceList };
+    POST: { query: { plan?: boolean }; body: CreateInstanceRequest; answer: Instance };
+  };
+  "instance-failures": {
+    GET: { answer: InstanceFailureList };
+  };
+  "instances/{instance}": {
+    GET: { answer: Instance };
+    PATCH: { query: { plan?: boolean }; body: UpdateInstanceRequest; answer: Instance };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "instances/{instance}/log": {
+    GET: { query: { lines?: number; follow?: boolean; failed?: boolean }; answer: ReadableStream };
+  };
+  "instances/{instance}/commands": {
+    POST: { query: { plan?: boolean }; body: RunCommandRequest; answer: ReadableStream };
+  };
+  "instances/{instance}/commands/{command}": {
+    POST: { body: TerminalInputRequest; answer: undefined };
+  };
+  "instances/{instance}/console": {
+    POST: { query: { plan?: boolean }; body: OpenConsoleRequest; answer: ReadableStream };
+  };
+  "instances/{instance}:restart": {
+    POST: { query: { plan?: boolean }; answer: undefined };
+  };
+  "instances/{instance}/snapshots": {
+    POST: { query: { plan?: boolean }; body: CreateSnapshotRequest; answer: Operation };
+  };
+  "volumes": {
+    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: VolumeList };
+    POST: { query: { plan?: boolean }; body: CreateVolumeRequest; answer: Volume };
+  };
+  "volumes/{volume}": {
+    GET: { answer: Volume };
+    PATCH: { query: { plan?: boolean }; body: UpdateVolumeRequest; answer: Volume };
+    DELETE: { query: { force?: boolean; plan?: boolean }; answer: undefined };
+  };
+  "volumes/{volume}:attach": {
+    POST: { query: { plan?: boolean }; body: AttachVolumeRequest; answer: Volume };
+  };
+  "volumes/{volume}:detach": {
+    POST: { query: { plan?: boolean }; answer: Volume };
+  };
+  "volumes/{volume}:replicate": {
+    POST: { query: { plan?: boolean }; answer: Operation };
+  };
+  "volumes/{volume}/snapshots": {
+    POST: { query: { plan?: boolean }; body: VolumeSnapshotRequest; answer: Operation };
+  };
+  "volumes/{volume}/snapshots/{snapshot}:rollback": {
+    POST: { query: { plan?: boolean }; answer: Operation };
+  };
+  "volumes/{volume}/snapshots/{snapshot}": {
+    DELETE: { query: { plan?: boolean }; answer: Operation };
+  };
+  "pools": {
+    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: PoolList };
+    POST: { query: { plan?: boolean }; body: CreatePoolRequest; answer: Operation };
+  };
+  "pools/{pool}": {
+    GET: { answer: Pool };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "pools/{pool}:extend": {
+    POST: { query: { plan?: boolean }; body: ExtendPoolRequest; answer: Operation };
+  };
+  "instances/{instance}:migrate": {
+    POST: { query: { plan?: boolean }; body: MigrateInstanceRequest; answer: Operation };
+  };
+  "instances/{instance}:clone": {
+    POST: { query: { plan?: boolean }; body: CopyInstanceRequest; answer: Operation };
+  };
+  "instances/{instance}:export": {
+    POST: { query: { plan?: boolean }; answer: ReadableStream };
+  };
+  "instance-imports": {
+    POST: { query: { plan?: boolean }; body: ImportInstanceRequest; answer: Operation };
+  };
+  "instance-imports/{operation}/content": {
+    PUT: { query: { offset?: number }; body: Blob; answer: ImportProgress };
+  };
+  "backup-repositories": {
+    GET: { answer: RepositoryList };
+    POST: { query: { plan?: boolean }; body: AddRepositoryRequest; answer: Repository };
+  };
+  "backup-repositories/{repository}": {
+    PATCH: { query: { plan?: boolean }; body: ScheduleRepositoryRequest; answer: Repository };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "backup-repositories/{repository}/backups": {
+    GET: { answer: InstanceBackupList };
+    POST: { query: { plan?: boolean }; body: SaveInstancesRequest; answer: Operation };
+  };
+  "backup-repositories/{repository}:verify": {
+    POST: { query: { plan?: boolean }; answer: Operation };
+  };
+  "backup-repositories/{repository}/backups/{backup}": {
+    DELETE: { query: { plan?: boolean }; answer: Operation };
+  };
+  "backup-repositories/{repository}/backups/{backup}:restore": {
+    POST: { query: { plan?: boolean }; body: CopyInstanceRequest; answer: Operation };
+  };
+  "backup-repositories/{repository}/backups/{backup}:read": {
+    POST: { query: { plan?: boolean }; body: BackupFileRequest; answer: ReadableStream };
+  };
+  "/v1/session": {
+    POST: { body: CreateSessionRequest; answer: Session };
+    GET: { answer: Session };
+    DELETE: { answer: undefined };
+  };
+  "/v1/session:password": {
+    POST: { body: ChangePasswordRequest; answer: Session };
+  };
+  "/v1/admins": {
+    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: AdminList };
+    POST: { query: { plan?: boolean }; body: CreateAdminRequest; answer: AdminWithSecret };
+  };
+  "/v1/admins/{admin}": {
+    GET: { answer: Admin };
+    PATCH: { query: { plan?: boolean }; body: UpdateAdminRequest; answer: Admin };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "/v1/admins/{admin}:reset": {
+    POST: { query: { plan?: boolean }; answer: AdminWithSecret };
+  };
+  "/v1/tokens": {
+    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: TokenList };
+    POST: { query: { plan?: boolean }; body: CreateTokenRequest; answer: TokenWithSecret };
+  };
+  "/v1/tokens/{token}": {
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "/v1/audit": {
+    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: AuditList };
+  };
+  "/healthz": {
+    GET: { answer: Health };
+  };
+  "/readyz": {
+    GET: { query: { active?: boolean }; answer: Readiness };
+  };
+  "/metrics": {
+    GET: { answer: Blob };
+  };
+  "/install.sh": {
+    GET: { answer: Blob };
+  };
+  "/package/covey-linux-amd64.tar.gz": {
+    GET: { answer: Blob };
+  };
+  "/package/covey-linux-arm64.tar.gz": {
+    GET: { answer: Blob };
+  };
+  "/v1/openapi.json": {
+    GET: { answer: string };
+  };
+}

@@ -1,7 +1,7 @@
 import { ChevronsUpDown, LogOut, Monitor, Moon, Sun } from "lucide-react";
 import { useCallback } from "react";
 import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import { useAction } from "~/forms/useAction";
 import { Menu, MenuGroup, MenuItem, MenuLine } from "~/ui/Menu";
 import { sentence } from "~/util/words";
@@ -19,7 +19,7 @@ const THEMES: readonly { theme: Theme; label: string; icon: typeof Sun }[] = [
 export function AccountMenu() {
   const { session, ended } = useSession();
   const [theme, setTheme] = useTheme();
-  const send = useCallback(() => call<void>(paths.session, { method: "DELETE" }), []);
+  const send = useCallback(() => call(apiPath("/v1/session"), { method: "DELETE" }), []);
   const logOut = useAction(send, ended);
   return (
     <Menu

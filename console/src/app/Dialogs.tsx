@@ -1,5 +1,5 @@
 import { type ComponentType, type LazyExoticComponent, Suspense, lazy } from "react";
-import { paths } from "~/api/paths";
+import { apiPath, clusterPath } from "~/api/paths";
 import { RemoveDialog } from "~/forms/RemoveDialog";
 import { useItem } from "~/live/hooks";
 import type { KindName, Kinds } from "~/live/store";
@@ -131,8 +131,8 @@ function About(props: { open: OpenDialog; onClose(): void }) {
           item={item}
           title={`Make ${item.name} a worker`}
           submit="Make it a worker"
-          path={paths.master(item.id)}
-          planPath={paths.masterPlan(item.id)}
+          path={apiPath("masters/{node}", item.id)}
+          planned
           stays={`${item.name} becomes a worker`}
           onClose={onClose}
         />
@@ -163,8 +163,8 @@ function About(props: { open: OpenDialog; onClose(): void }) {
           item={item}
           title={`Delete cluster ${item.name}`}
           submit="Delete cluster"
-          path={paths.linkedCluster(item.id)}
-          planPath={`${paths.linkedCluster(item.id)}?plan=true`}
+          path={clusterPath(item.id)}
+          planned
           onClose={onClose}
         />
       );
@@ -184,8 +184,8 @@ function Removal<K extends KindName>(props: { kind: K; item: Kinds[K]; onClose()
         {...common}
         title={`Remove ${item.name} from the cluster`}
         submit="Remove server"
-        path={paths.node(item.id)}
-        planPath={paths.nodePlan(item.id)}
+        path={apiPath("nodes/{node}", item.id)}
+        planned
       />
     );
   }
@@ -195,8 +195,8 @@ function Removal<K extends KindName>(props: { kind: K; item: Kinds[K]; onClose()
         {...common}
         title={`Delete inbound ${item.name}`}
         submit="Delete inbound"
-        path={paths.inbound(item.id)}
-        planPath={paths.inboundPlan(item.id)}
+        path={apiPath("inbounds/{inbound}", item.id)}
+        planned
       />
     );
   }
@@ -206,8 +206,8 @@ function Removal<K extends KindName>(props: { kind: K; item: Kinds[K]; onClose()
         {...common}
         title={`Delete route ${item.name}`}
         submit="Delete route"
-        path={paths.route(item.id)}
-        planPath={`${paths.route(item.id)}?plan=true`}
+        path={apiPath("routes/{route}", item.id)}
+        planned
       />
     );
   }
@@ -216,7 +216,7 @@ function Removal<K extends KindName>(props: { kind: K; item: Kinds[K]; onClose()
       {...common}
       title={`Delete user ${item.name}`}
       submit="Delete user"
-      path={paths.user(item.id)}
+      path={apiPath("users/{user}", item.id)}
     >
       <p>
         The user is disconnected immediately and the subscription link stops working. Their usage

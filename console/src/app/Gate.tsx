@@ -1,7 +1,7 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useCallback, useMemo } from "react";
 import { call, setCsrf } from "~/api/client";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import { ApiProblem } from "~/api/problem";
 import type { Session } from "~/api/types/work";
 import { LiveProvider } from "~/live/LiveProvider";
@@ -54,7 +54,7 @@ export function Gate() {
 
 async function currentSession(): Promise<Session | null> {
   try {
-    const session = await call<Session>(paths.session);
+    const session = await call(apiPath("/v1/session"));
     setCsrf(session.csrf);
     return session;
   } catch (error) {

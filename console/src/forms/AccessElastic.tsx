@@ -1,7 +1,6 @@
 import { useState } from "react";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import type { Cluster, Elastic } from "~/api/types/cluster";
-import type { Cloud } from "~/api/types/instance";
 import { useList } from "~/live/useList";
 import { AccessFields } from "./AccessFields";
 import { BastionFields, noBastion } from "./BastionFields";
@@ -19,7 +18,7 @@ function Form(props: { item: Cluster; elastic: Elastic; onClose(): void }) {
   const [before] = useState(() => accessOf(props.elastic));
   const { cloud } = props.elastic;
   const [fields, set] = useFields(before);
-  const clouds = useList<Cloud>(paths.clouds).items ?? [];
+  const clouds = useList(apiPath("clouds")).items ?? [];
   const action = useRollout(item.id, onClose);
   const reason = noBastion(
     fields,

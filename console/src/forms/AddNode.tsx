@@ -1,6 +1,6 @@
 import { useCallback, useState } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { NewJoinString } from "~/api/types/cluster";
 import { useLive } from "~/live/hooks";
 import { FieldRow, TextField } from "~/ui/Field";
@@ -36,11 +36,6 @@ export default function AddNode(props: { onClose(): void }) {
   }>({ role: "worker", ttl: "3600", uses: "1", cidr: "", approval: false });
   const { store } = useLive();
   const [made, setMade] = useState<NewJoinString | null>(null);
-  const send = useCallback(
-    (body: object, requestId: string) =>
-      call<NewJoinString>(paths.joinStrings, { method: "POST", body, requestId }),
-    [],
-  );
   const done = useCallback(
     (made: NewJoinString) => {
       // The line itself stays with this dialog.
@@ -50,7 +45,7 @@ export default function AddNode(props: { onClose(): void }) {
     },
     [store],
   );
-  const action = useAction(send, done);
+  const action = useAction(sender("POST", apiPath("join-strings")), done);
   if (made !== null) {
     return <JoinCommand made={made} onClose={props.onClose} />;
   }

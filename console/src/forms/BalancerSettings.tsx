@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { paths } from "~/api/paths";
+import { clusterPath } from "~/api/paths";
 import type { Cluster, Elastic } from "~/api/types/cluster";
 import { TextArea, TextField } from "~/ui/Field";
 import { FormDialog } from "./FormDialog";
@@ -39,7 +39,7 @@ function Form(props: { item: Cluster; elastic: Elastic; onClose(): void }) {
     trustedProxies: props.elastic.trustedProxies.join("\n"),
   });
   const [fields, set] = useFields(initial);
-  const edit = useEdit("clusters", item, paths.linkedCluster(item.id), onClose);
+  const edit = useEdit("clusters", item, clusterPath(item.id), onClose);
   const { problem } = edit.action;
   const invalid = NUMBERS.find(({ name }) => !/^\d+$/u.test(fields[name].trim()));
   return (

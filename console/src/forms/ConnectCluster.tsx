@@ -1,11 +1,11 @@
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import { Connect, type Purpose } from "./ConnectServer";
 
 const CLUSTER: Purpose = {
   title: "New cluster on a server",
   description: "Covey installs itself over SSH, creates a separate cluster and links it here.",
   submit: "Create cluster",
-  path: paths.clusters,
+  path: apiPath("/v1/clusters"),
   cluster: true,
 };
 

@@ -1,30 +1,22 @@
 import { useCallback, useState } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath, type ApiPath } from "~/api/paths";
 import type { Operation } from "~/api/types/work";
 import { useDialog } from "~/app/useDialog";
 import { useLive } from "~/live/hooks";
 import { ConnectFields, type ConnectValues } from "./ConnectFields";
 import { HostKey } from "./HostKey";
-import type { ServerLogin } from "./login";
 import { FormDialog } from "./FormDialog";
 import { parsePort, PORT_ERROR } from "./inbound";
 import { useAction } from "./useAction";
 import { useFields } from "./useFields";
-
-interface Request {
-  name: string | undefined;
-  role?: string;
-  zone: string;
-  server: ServerLogin;
-}
 
 /** What becomes of the server. */
 export interface Purpose {
   title: string;
   description: string;
   submit: string;
-  path: string;
+  path: ApiPath<"nodes" | "/v1/clusters">;
   /** A cluster of its own has a name and no role. */
   cluster: boolean;
 }
@@ -33,7 +25,7 @@ const NODE: Purpose = {
   title: "Connect a server",
   description: "Covey installs itself there over SSH and joins it to this cluster.",
   submit: "Connect",
-  path: paths.nodes,
+  path: apiPath("nodes"),
   cluster: false,
 };
 
@@ -71,11 +63,6 @@ export function Connect(props: { purpose: Purpose; onClose(): void }) {
     privateKey: "",
   });
   const [portError, setPortError] = useState<string>();
-  const send = useCallback(
-    (body: Request, requestId: string) =>
-      call<Operation>(path, { method: "POST", body, requestId }),
-    [path],
-  );
   const done = useCallback(
     (operation: Operation) => {
       store.put("operations", operation);
@@ -83,7 +70,7 @@ export function Connect(props: { purpose: Purpose; onClose(): void }) {
     },
     [store, show],
   );
-  const action = useAction(send, done);
+  const action = useAction(sender("POST", path), done);
   const hostKey =
     action.problem?.code === "host_key_unconfirmed" ? action.problem.text("hostKey") : undefined;
 
@@ -134,7 +121,7 @@ function requestOf(
   port: number,
   hostKey: string | undefined,
   cluster: boolean,
-): Request {
+) {
   const { name, role, zone, host, user, way, password, privateKey } = fields;
   return {
     name: name.trim() || undefined,

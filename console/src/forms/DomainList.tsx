@@ -1,5 +1,5 @@
 import { Trash2 } from "lucide-react";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
 import type { Domain } from "~/api/types/cluster";
 import { useWriteReason } from "~/app/useWriteReason";
@@ -37,7 +37,16 @@ export function DomainList(props: {
                 icon={<Trash2 size={15} />}
                 reason={reason}
                 onClick={() =>
-                  void removeNow(domain.name, paths.domain(cluster, domain.id), onRemoved)
+                  void removeNow(
+                    domain.name,
+                    apiPath(
+                      "/v1/clusters/{name}/{id}/domains/{domain}",
+                      "linked",
+                      cluster,
+                      domain.id,
+                    ),
+                    onRemoved,
+                  )
                 }
               />
             </td>

@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import type { Inbound } from "~/api/types/vpn";
 import { useItems } from "~/live/hooks";
 import { FieldRow, TextField } from "~/ui/Field";
@@ -7,7 +7,7 @@ import { SelectField } from "~/ui/SelectField";
 import { Notice } from "~/ui/Notice";
 import { Switch } from "~/ui/Switch";
 import { FormDialog } from "./FormDialog";
-import { FORCE, PORT_ERROR, parsePort } from "./inbound";
+import { PORT_ERROR, parsePort } from "./inbound";
 import { SiteProblem, isSiteProblem } from "./SiteProblem";
 import { fieldError } from "./useAction";
 import { useEdit } from "./useEdit";
@@ -28,12 +28,12 @@ export default function EditInbound(props: { item: Inbound; onClose(): void }) {
   const routes = useItems("routes").items;
   const [fields, set] = useFields(before);
   const [portError, setPortError] = useState<string>();
-  const edit = useEdit("inbounds", item, paths.inbound(item.id), props.onClose);
+  const edit = useEdit("inbounds", item, apiPath("inbounds/{inbound}", item.id), props.onClose);
   const { problem } = edit.action;
   const networks = fields.allowedNetworks.split(/[\s,]+/).filter(Boolean);
   const reconnects = fields.port !== before.port || fields.masquerade !== before.masquerade;
 
-  function submit(query = "") {
+  function submit(query?: { force: true }) {
     const port = parsePort(fields.port);
     setPortError(port === undefined ? PORT_ERROR : undefined);
     if (port !== undefined) {
@@ -84,7 +84,7 @@ export default function EditInbound(props: { item: Inbound; onClose(): void }) {
         onChange={set("masquerade")}
         error={fieldError(problem, "masquerade")}
       />
-      <SiteProblem problem={problem} onForce={() => submit(FORCE)} />
+      <SiteProblem problem={problem} onForce={() => submit({ force: true })} />
       <SelectField
         label="Route"
         value={fields.route}

@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import type { Node } from "~/api/types/cluster";
 import { FieldRow, TextField } from "~/ui/Field";
 import { duration } from "~/util/time";
@@ -24,7 +24,7 @@ export default function EditNode(props: { item: Node; onClose(): void }) {
   const [fields, set] = useFields(before);
   const [coefficientError, setCoefficientError] = useState<string>();
   const [spanError, setSpanError] = useState<string>();
-  const edit = useEdit("nodes", item, paths.node(item.id), props.onClose);
+  const edit = useEdit("nodes", item, apiPath("nodes/{node}", item.id), props.onClose);
   const { problem } = edit.action;
 
   function submit() {

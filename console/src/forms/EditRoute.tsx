@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import type { Route } from "~/api/types/vpn";
 import { FormDialog } from "./FormDialog";
 import { RouteFields } from "./RouteFields";
@@ -10,7 +10,7 @@ export default function EditRoute(props: { item: Route; onClose(): void }) {
   const { item } = props;
   const [before] = useState(() => ({ name: item.name, algorithm: item.algorithm }));
   const [fields, set] = useFields(before);
-  const edit = useEdit("routes", item, paths.route(item.id), props.onClose);
+  const edit = useEdit("routes", item, apiPath("routes/{route}", item.id), props.onClose);
   return (
     <FormDialog
       scope="topology"

@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import type { User } from "~/api/types/vpn";
 import { useItems } from "~/live/hooks";
 import { FormDialog } from "./FormDialog";
@@ -14,7 +14,7 @@ export default function EditUser(props: { item: User; onClose(): void }) {
   const [before] = useState(() => valuesOf(item));
   const [fields, set] = useFields(before);
   const [limitError, setLimitError] = useState<string>();
-  const edit = useEdit("users", item, paths.user(item.id), props.onClose);
+  const edit = useEdit("users", item, apiPath("users/{user}", item.id), props.onClose);
 
   function submit() {
     const limit = limitOf(fields.limit);

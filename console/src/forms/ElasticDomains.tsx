@@ -1,6 +1,6 @@
 import { useCallback } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { Cluster, Domain } from "~/api/types/cluster";
 import { useList } from "~/live/useList";
 import { TextField } from "~/ui/Field";
@@ -17,15 +17,12 @@ const FIRST = { name: "", email: "", agree: false, certificate: "", key: "" };
 /** Names under which an elastic cluster is reached by TLS. */
 export default function ElasticDomains(props: { item: Cluster; onClose(): void }) {
   const { id, name, elastic } = props.item;
-  const { items, error, again } = useList<Domain>(paths.domains(id));
+  const { items, error, again } = useList(
+    apiPath("/v1/clusters/{name}/{id}/domains", "linked", id),
+  );
   // The service that issues certificates asks there whose the name is.
   const asks = elastic?.port === 80 && elastic.protocol === "http";
   const [fields, set] = useFields({ ...FIRST, from: asks ? "service" : "own" });
-  const send = useCallback(
-    (body: object, requestId: string) =>
-      call<Domain>(paths.domains(id), { method: "POST", body, requestId }),
-    [id],
-  );
   const done = useCallback(
     (made: Domain) => {
       tell(`${made.name} is added`);
@@ -36,7 +33,10 @@ export default function ElasticDomains(props: { item: Cluster; onClose(): void }
     },
     [again, set],
   );
-  const action = useAction(send, done);
+  const action = useAction(
+    sender("POST", apiPath("/v1/clusters/{name}/{id}/domains", "linked", id)),
+    done,
+  );
   const { problem } = action;
   const ordered = fields.from === "service";
 

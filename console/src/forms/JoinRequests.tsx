@@ -1,7 +1,7 @@
 import { Check, Monitor, X } from "lucide-react";
 import { useCallback } from "react";
 import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import { useWriteReason } from "~/app/useWriteReason";
 import { Button } from "~/ui/Button";
 import { State } from "~/ui/State";
@@ -37,7 +37,7 @@ function Request({ string, request }: Asked) {
   const reason = useWriteReason();
   const send = useCallback(
     (verb: Verb, requestId: string) =>
-      call(paths.joinStringVerb(string.id, verb), {
+      call(apiPath(`join-strings/{joinString}:${verb}`, string.id), {
         method: "POST",
         body: { request: request.id },
         requestId,

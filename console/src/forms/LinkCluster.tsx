@@ -1,6 +1,6 @@
 import { useCallback } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { Operation } from "~/api/types/work";
 import { useLive } from "~/live/hooks";
 import { TextField } from "~/ui/Field";
@@ -16,11 +16,6 @@ export default function LinkCluster(props: { onClose(): void }) {
   const { onClose } = props;
   const { store } = useLive();
   const [fields, set] = useFields({ address: "", caDigest: "", token: "", name: "" });
-  const send = useCallback(
-    (body: object, requestId: string) =>
-      call<Operation>(paths.clusters, { method: "POST", body, requestId }),
-    [],
-  );
   const done = useCallback(
     (operation: Operation) => {
       store.put("operations", operation);
@@ -29,7 +24,7 @@ export default function LinkCluster(props: { onClose(): void }) {
     },
     [store, onClose],
   );
-  const action = useAction(send, done);
+  const action = useAction(sender("POST", apiPath("/v1/clusters")), done);
   const { problem } = action;
 
   function submit() {

@@ -1,6 +1,6 @@
 import { useCallback } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { Node } from "~/api/types/cluster";
 import type { Meta } from "~/api/types/shared";
 import { useDialog } from "~/app/useDialog";
@@ -23,11 +23,6 @@ export default function MakeMaster(props: { item: Node; onClose(): void }) {
   const active = masters?.items.find((m) => m.state === "active");
   const present = active?.name ?? "the active master";
   const lag = masters?.items.find((m) => m.node === item.id)?.lagEntries;
-  const send = useCallback(
-    (_: undefined, requestId: string) =>
-      call<Meta>(paths.nodeVerb(item.id, "makeMaster"), { method: "POST", requestId }),
-    [item.id],
-  );
   const swap = !item.roles.includes("master");
   const done = useCallback(
     (answer: Meta) => {
@@ -40,7 +35,7 @@ export default function MakeMaster(props: { item: Node; onClose(): void }) {
     },
     [item.name, swap, show, onClose],
   );
-  const action = useAction(send, done);
+  const action = useAction(sender("POST", apiPath("nodes/{node}:makeMaster", item.id)), done);
   return (
     <Dialog title={`Make ${item.name} the active master`} onClose={onClose}>
       <DialogBody>

@@ -1,7 +1,6 @@
 import { useCallback } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
-import type { Cloud } from "~/api/types/instance";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { Operation } from "~/api/types/work";
 import { useDialog } from "~/app/useDialog";
 import { useItems, useLive } from "~/live/hooks";
@@ -64,7 +63,7 @@ export default function NewElastic(props: { onClose(): void }) {
   const images = useItems("images").items;
   const flavors = useItems("flavors").items;
   const ready = images.find((image) => image.whole);
-  const clouds = useList<Cloud>(paths.clouds).items ?? [];
+  const clouds = useList(apiPath("clouds")).items ?? [];
   const { store } = useLive();
   const { show } = useDialog();
   const [fields, set] = useFields({
@@ -80,7 +79,7 @@ export default function NewElastic(props: { onClose(): void }) {
     },
     [store, show],
   );
-  const action = useAction(create, done);
+  const action = useAction(sender("POST", apiPath("/v1/clusters")), done);
   const { problem } = action;
   const bastionReason = noBastion(
     fields,
@@ -168,10 +167,6 @@ export default function NewElastic(props: { onClose(): void }) {
   );
 }
 
-function create(body: object, requestId: string) {
-  return call<Operation>(paths.clusters, { method: "POST", body, requestId });
-}
-
 function describe(cloud: string): string {
   if (cloud === "") {
     return "Instances on your workers, behind a load balancer, that scale with load.";
@@ -179,7 +174,7 @@ function describe(cloud: string): string {
   return "Servers behind the cloud's load balancer that scale with load.";
 }
 
-function bodyOf(fields: typeof FIRST & { image: string; flavor: string }): object {
+function bodyOf(fields: typeof FIRST & { image: string; flavor: string }) {
   const { name, cloud, image, flavor, backendNetwork, keypair, healthPath } = fields;
   return {
     name: name.trim(),

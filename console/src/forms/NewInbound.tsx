@@ -1,5 +1,7 @@
 import { useMemo, useState } from "react";
-import { paths } from "~/api/paths";
+import { call } from "~/api/client";
+import type { BodyOf } from "~/api/operations";
+import { apiPath } from "~/api/paths";
 import { useItems } from "~/live/hooks";
 import { FieldRow, TextField } from "~/ui/Field";
 import { SelectField } from "~/ui/SelectField";
@@ -8,9 +10,8 @@ import { Switch } from "~/ui/Switch";
 import { FormDialog } from "./FormDialog";
 import { PORT_ERROR, freePort, nodeReason, parsePort } from "./inbound";
 import { fieldError } from "./useAction";
-import { FORCE } from "./inbound";
 import { SiteProblem, isSiteProblem } from "./SiteProblem";
-import { useCreateAt } from "./useCreate";
+import { useCreate } from "./useCreate";
 import { useFields } from "./useFields";
 import { hostPort } from "~/ui/hostPort";
 
@@ -32,7 +33,7 @@ export default function NewInbound(props: { id: string; onClose(): void }) {
     blockTorrents: true,
   });
   const [portError, setPortError] = useState<string>();
-  const action = useCreateAt("inbounds", requestOf, props.onClose);
+  const action = useCreate("inbounds", create, props.onClose);
   const suggested = useMemo(() => freePort(inbounds, fields.node), [inbounds, fields.node]);
 
   function submit(force = false) {
@@ -123,8 +124,10 @@ export default function NewInbound(props: { id: string; onClose(): void }) {
   );
 }
 
-function requestOf(input: { body: object; force: boolean }): { path: string; body: object } {
-  return { path: `${paths.inbounds}${input.force ? FORCE : ""}`, body: input.body };
+/** `force` takes the masquerade site although it does not look good from the master. */
+function create(input: { body: BodyOf<"inbounds", "POST">; force: boolean }, requestId: string) {
+  const query = { force: input.force || undefined };
+  return call(apiPath("inbounds"), { method: "POST", query, body: input.body, requestId });
 }
 
 /** What creating it will mean for users. */

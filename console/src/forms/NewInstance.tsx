@@ -1,5 +1,6 @@
 import { useState } from "react";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import { useItems } from "~/live/hooks";
 import { Emulation } from "~/pages/instances/Emulation";
 import {
@@ -48,7 +49,7 @@ export default function NewInstance(props: { onClose(): void }) {
   });
   const [flavor, setFlavor] = useState<string>();
   const [errors, setErrors] = useState<Errors>({});
-  const action = useCreate("instances", paths.instances, props.onClose);
+  const action = useCreate("instances", sender("POST", apiPath("instances")), props.onClose);
   const image = images.find(({ id }) => id === typed.image) ?? images.find(({ whole }) => whole);
   const vm = image !== undefined && isMachineImage(image);
   const fields = {

@@ -1,4 +1,5 @@
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import { FormDialog } from "./FormDialog";
 import { RouteFields, type RouteValues } from "./RouteFields";
 import { useCreate } from "./useCreate";
@@ -6,7 +7,7 @@ import { useFields } from "./useFields";
 
 export default function NewRoute(props: { onClose(): void }) {
   const [fields, set] = useFields<RouteValues>({ name: "", algorithm: "leastLoaded" });
-  const action = useCreate("routes", paths.routes, props.onClose);
+  const action = useCreate("routes", sender("POST", apiPath("routes")), props.onClose);
   return (
     <FormDialog
       scope="topology"

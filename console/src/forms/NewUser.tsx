@@ -1,5 +1,6 @@
 import { useCallback, useState } from "react";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { User } from "~/api/types/vpn";
 import { useDialog } from "~/app/useDialog";
 import { useItems } from "~/live/hooks";
@@ -21,7 +22,7 @@ export default function NewUser(props: { onClose(): void }) {
   });
   const [limitError, setLimitError] = useState<string>();
   const done = useCallback((user: User) => show("user-link", user.id), [show]);
-  const action = useCreate("users", paths.users, done);
+  const action = useCreate("users", sender("POST", apiPath("users")), done);
 
   function submit() {
     const limit = limitOf(fields.limit);

@@ -1,6 +1,6 @@
 import { type FormEvent, type ReactNode, useCallback, useState } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { Session } from "~/api/types/work";
 import { Button } from "~/ui/Button";
 import { TextField } from "~/ui/Field";
@@ -30,7 +30,7 @@ export function PasswordForm(props: {
     },
     [onDone],
   );
-  const action = useAction(send, done);
+  const action = useAction(sender("POST", apiPath("/v1/session:password")), done);
 
   function submit(event: FormEvent) {
     event.preventDefault();
@@ -81,8 +81,4 @@ export function PasswordForm(props: {
       {props.children}
     </form>
   );
-}
-
-function send(body: { old: string; new: string }, requestId: string): Promise<Session | undefined> {
-  return call(paths.password, { method: "POST", body, requestId });
 }

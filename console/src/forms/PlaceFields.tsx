@@ -61,6 +61,6 @@ export function PlaceFields(props: {
 }
 
 /** As the API takes it. */
-export function placeOf({ node, only, apart, together }: Place): object {
+export function placeOf({ node, only, apart, together }: Place) {
   return { apart, together, ...(only ? { node } : { prefer: node }) };
 }

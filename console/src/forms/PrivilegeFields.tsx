@@ -40,7 +40,7 @@ export function PrivilegeFields(props: {
 }
 
 /** The fields as the API takes them. */
-export function privilegesOf({ capabilities, maxProcesses }: Privileges): object {
+export function privilegesOf({ capabilities, maxProcesses }: Privileges) {
   return {
     capabilities: capabilities === "" ? [] : capabilities.split(","),
     maxProcesses: Number(maxProcesses) || 0,

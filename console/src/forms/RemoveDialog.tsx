@@ -1,8 +1,10 @@
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useCallback, useRef, useState } from "react";
-import { call } from "~/api/client";
+import { callUnchecked, planRemoval } from "~/api/client";
+import type { PathFor, QueryOf } from "~/api/operations";
+import type { ApiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
-import type { Meta, Plan } from "~/api/types/shared";
+import type { Meta } from "~/api/types/shared";
 import { useWriteReason } from "~/app/useWriteReason";
 import { useLive } from "~/live/hooks";
 import type { KindName } from "~/live/store";
@@ -21,14 +23,15 @@ import { useAction } from "./useAction";
 const TOPOLOGY = new Set<KindName>(["nodes", "inbounds", "routes"]);
 
 /** Removes a resource after showing what goes with it. The focus starts on the harmless button. */
-export function RemoveDialog(props: {
+export function RemoveDialog<P extends PathFor<"DELETE">>(props: {
   kind: KindName;
   item: Meta;
   title: string;
   submit: string;
-  path: string;
-  /** The removal with `?plan=true`, which changes nothing; else `children` say what goes. */
-  planPath?: string;
+  path: ApiPath<P>;
+  query?: QueryOf<P, "DELETE">;
+  /** Shows the API's plan of the removal; else `children` say what goes. */
+  planned?: boolean;
   /** What is said when the resource itself stays; else it is gone. */
   stays?: string;
   /** Why it cannot be removed yet. */
@@ -36,23 +39,21 @@ export function RemoveDialog(props: {
   children?: ReactNode;
   onClose(): void;
 }) {
-  const { kind, item, path, planPath, stays, onClose } = props;
+  const { kind, item, path, query, planned = false, stays, onClose } = props;
   const [forced, setForced] = useState(false);
   const { store } = useLive();
   const locked = useWriteReason(TOPOLOGY.has(kind) ? "topology" : "other");
   const cancel = useRef<HTMLButtonElement>(null);
   const plan = useQuery({
-    queryKey: ["plan", planPath],
-    queryFn: ({ signal }) => call<Plan>(planPath ?? "", { method: "DELETE", signal }),
-    enabled: planPath !== undefined,
+    queryKey: ["plan", path, query],
+    queryFn: ({ signal }) => planRemoval(path, query, signal),
+    enabled: planned,
     gcTime: 0,
     retry: false,
   });
-  const send = useCallback(
-    (force: boolean, requestId: string) =>
-      call<unknown>(force ? `${path}?force=true` : path, { method: "DELETE", requestId }),
-    [path],
-  );
+  // Only a plan's refusal offers force, and only where the API takes it.
+  const send = (force: boolean, requestId: string) =>
+    callUnchecked(path, { method: "DELETE", query: force ? { force } : query, requestId });
   const done = useCallback(() => {
     if (stays === undefined) {
       const known = store.list(kind).items.get(item.id)?.revision ?? item.revision;
@@ -62,7 +63,7 @@ export function RemoveDialog(props: {
     onClose();
   }, [store, kind, item, stays, onClose]);
   const action = useAction(send, done);
-  const waiting = planPath !== undefined && plan.isPending;
+  const waiting = planned && plan.isPending;
   const refusal = plan.data?.refusal;
   const may = maySetAside(plan.data);
 

@@ -1,6 +1,6 @@
 import { useCallback } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { User } from "~/api/types/vpn";
 import { useDialog } from "~/app/useDialog";
 import { useLive } from "~/live/hooks";
@@ -13,11 +13,6 @@ export default function RevokeUser(props: { item: User; onClose(): void }) {
   const { item, onClose } = props;
   const { store } = useLive();
   const { show } = useDialog();
-  const send = useCallback(
-    (_: undefined, requestId: string) =>
-      call<User>(paths.userVerb(item.id, "revoke"), { method: "POST", requestId }),
-    [item.id],
-  );
   const done = useCallback(
     (next: User) => {
       store.put("users", next);
@@ -26,7 +21,7 @@ export default function RevokeUser(props: { item: User; onClose(): void }) {
     },
     [store, show],
   );
-  const action = useAction(send, done);
+  const action = useAction(sender("POST", apiPath("users/{user}:revoke", item.id)), done);
   return (
     <FormDialog
       title={`Revoke the links of ${item.name}`}

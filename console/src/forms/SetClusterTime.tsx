@@ -1,6 +1,6 @@
 import { useState } from "react";
 import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import type { Time } from "~/api/types/cluster";
 import { Notice } from "~/ui/Notice";
 import { tell } from "~/ui/toasts";
@@ -11,7 +11,7 @@ import { useAction } from "./useAction";
 const DISAGREEMENT_MILLIS = 5 * 60_000;
 
 function send(_: undefined, requestId: string) {
-  return call<Time>(paths.timeSet, { method: "POST", body: {}, requestId });
+  return call(apiPath("time:set"), { method: "POST", body: {}, requestId });
 }
 
 /** Sets cluster time to the active master's clock, after saying what that does to users. */

@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { paths } from "~/api/paths";
+import { clusterPath } from "~/api/paths";
 import type { Cluster, Elastic } from "~/api/types/cluster";
 import { FieldRow, TextArea, TextField } from "~/ui/Field";
 import { SelectField } from "~/ui/SelectField";
@@ -33,7 +33,7 @@ function Form(props: { item: Cluster; elastic: Elastic; onClose(): void }) {
     schedules: elastic.schedules.join("\n"),
     rebalance: elastic.rebalance,
   });
-  const edit = useEdit("clusters", item, paths.linkedCluster(item.id), onClose);
+  const edit = useEdit("clusters", item, clusterPath(item.id), onClose);
   const { problem } = edit.action;
 
   const next = {

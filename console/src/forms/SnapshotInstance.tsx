@@ -1,4 +1,5 @@
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { Instance } from "~/api/types/instance";
 import { TextField } from "~/ui/Field";
 import { FormDialog } from "./FormDialog";
@@ -10,7 +11,7 @@ import { useOperation } from "./useOperation";
 export default function SnapshotInstance(props: { item: Instance; onClose(): void }) {
   const { item, onClose } = props;
   const [fields, set] = useFields({ name: `${item.name}-image` });
-  const action = useOperation(paths.instanceSnapshots(item.id));
+  const action = useOperation(sender("POST", apiPath("instances/{instance}/snapshots", item.id)));
   return (
     <FormDialog
       title={`Make an image of ${item.name}`}

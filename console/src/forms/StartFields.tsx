@@ -49,7 +49,7 @@ export function StartFields(props: {
 }
 
 /** As the API takes it. */
-export function startOf({ environment, userData }: Start, cloud = ""): object {
+export function startOf({ environment, userData }: Start, cloud = "") {
   return { userData, ...(cloud === "" ? { environment: variablesOf(environment) } : {}) };
 }
 

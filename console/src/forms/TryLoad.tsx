@@ -1,18 +1,16 @@
-import { useCallback, useState } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { useState } from "react";
+import { sender } from "~/api/client";
+import type { AnswerOf, BodyOf } from "~/api/operations";
+import { apiPath } from "~/api/paths";
 import { Button } from "~/ui/Button";
 import { Fact, Facts } from "~/ui/Facts";
 import { FieldRow, TextField } from "~/ui/Field";
 import { More } from "~/ui/More";
 import { Notice } from "~/ui/Notice";
 import { useAction } from "./useAction";
-import { useFields } from "./useFields";
+import { notANumber, useFields } from "./useFields";
 
-interface Played {
-  size: number;
-  changes: { seconds: number; size: number; why: string }[];
-}
+type Played = AnswerOf<"/v1/clusters/{name}/{id}:simulate", "POST">;
 
 const UNITS: Record<string, string> = {
   cpu: "busy instances",
@@ -26,17 +24,15 @@ export function TryLoad(props: {
   /** What makes the instances busy. */
   measure: string;
   /** The settings to try, as the API takes them. */
-  settings: object;
+  settings: Omit<BodyOf<"/v1/clusters/{name}/{id}:simulate", "POST">, "load">;
 }) {
   const { cluster, measure, settings } = props;
   const [load, set] = useFields({ first: "", later: "" });
   const [played, show] = useState<Played>();
-  const send = useCallback(
-    (body: object, requestId: string) =>
-      call<Played>(paths.simulateCluster(cluster), { method: "POST", body, requestId }),
-    [cluster],
+  const action = useAction(
+    sender("POST", apiPath("/v1/clusters/{name}/{id}:simulate", "linked", cluster)),
+    show,
   );
-  const action = useAction(send, show);
   const unit = UNITS[measure] ?? "";
   const body = {
     ...settings,
@@ -90,8 +86,8 @@ function Course({ size, changes }: Played) {
 }
 
 /** What is no number is for the API to refuse. */
-function numberOf(text: string): number | string {
-  return text.trim() === "" || Number.isNaN(Number(text)) ? text : Number(text);
+function numberOf(text: string): number {
+  return text.trim() === "" || Number.isNaN(Number(text)) ? notANumber(text) : Number(text);
 }
 
 function clock(seconds: number): string {

@@ -1,7 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { apiPath, urlOf } from "~/api/paths";
 import { asProblem } from "~/api/problem";
 import type { User, UserLink as Link } from "~/api/types/vpn";
 import { CopyLine } from "~/ui/Copy";
@@ -19,7 +19,7 @@ export default function UserLink(props: { item: User; onClose(): void }) {
   // The revision is part of the key: a revoked link must never be shown again.
   const asked = useQuery({
     queryKey: ["link", item.id, item.revision],
-    queryFn: ({ signal }) => call<Link>(paths.userLink(item.id), { signal }),
+    queryFn: ({ signal }) => call(apiPath("users/{user}/link", item.id), { signal }),
   });
   const data = asked.data;
   const single = data?.links[0];
@@ -52,7 +52,7 @@ export default function UserLink(props: { item: User; onClose(): void }) {
           {text === undefined ? null : (
             <img
               className={styles["qr"]}
-              src={`${paths.userQr(item.id, of)}&revision=${item.revision}`}
+              src={urlOf(apiPath("users/{user}/qr", item.id), { of, revision: item.revision })}
               alt={`QR code of the ${of} of ${item.name}`}
               width={240}
               height={240}

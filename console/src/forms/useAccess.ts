@@ -1,12 +1,11 @@
-import { paths } from "~/api/paths";
-import type { Keypair, Network } from "~/api/types/instance";
+import { apiPath } from "~/api/paths";
 import { useList } from "~/live/useList";
 import { named, useCloudOffer } from "./useOffer";
 
 /** Networks that instances can be in, and whose keys can log in to them: here, or in a cloud. */
 export function useAccess(cloud: string) {
-  const networks = useList<Network>(paths.networks).items;
-  const keypairs = useList<Keypair>(paths.keypairs).items;
+  const networks = useList(apiPath("networks")).items;
+  const keypairs = useList(apiPath("keypairs")).items;
   const offer = useCloudOffer(cloud).data;
   const there = cloud === "" ? { networks, keypairs } : offer;
   return {

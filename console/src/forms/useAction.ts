@@ -1,9 +1,10 @@
 import { useCallback, useRef, useState } from "react";
 import { newRequestId } from "~/api/client";
+import type { Exact } from "~/api/operations";
 import { type ApiProblem, asProblem } from "~/api/problem";
 
 export interface Action<I> {
-  run(input: I): Promise<boolean>;
+  run<T extends I>(input: Exact<T, I>): Promise<boolean>;
   /** Asks again under the same request id: safe when the outcome of the first try is unknown. */
   again(): Promise<boolean>;
   busy: boolean;

@@ -1,15 +1,16 @@
 import { useCallback, useRef } from "react";
-import { call } from "~/api/client";
+import { callUnchecked } from "~/api/client";
+import type { BodyOf, Exact, PathFor, QueryOf } from "~/api/operations";
+import type { ApiPath } from "~/api/paths";
 import type { Meta } from "~/api/types/shared";
 import { useLive } from "~/live/hooks";
 import type { KindName, Kinds } from "~/live/store";
 import { tell } from "~/ui/toasts";
 import { type Action, useAction } from "./useAction";
 
-export interface Edit {
-  action: Action<object>;
-  /** `query` is added to the path, for example `?force=true`. */
-  save(patch: object, query?: string): void;
+export interface Edit<B = unknown, Q = unknown> {
+  action: Action<B>;
+  save<T extends B>(patch: Exact<T, B>, query?: Q): void;
   /** Writes the same fields onto the newest revision. */
   overwrite(): void;
 }
@@ -18,20 +19,21 @@ export interface Edit {
  * Writes changed fields of a resource with `If-Match`: the revision that the form was opened at. A
  * form of which nothing was changed just closes.
  */
-export function useEdit<K extends KindName>(
+export function useEdit<K extends KindName, P extends PathFor<"PATCH", Kinds[K]>>(
   kind: K,
   resource: Kinds[K] & Meta,
-  path: string,
+  path: ApiPath<P>,
   onClose: () => void,
-): Edit {
+): Edit<BodyOf<P, "PATCH">, QueryOf<P, "PATCH">> {
   const { store } = useLive();
   const base = useRef(resource.revision);
-  const last = useRef<object>({});
-  const query = useRef("");
+  const last = useRef<unknown>({});
+  const query = useRef<unknown>(undefined);
   const send = useCallback(
-    (body: object, requestId: string) =>
-      call<Kinds[K]>(`${path}${query.current}`, {
+    (body: unknown, requestId: string) =>
+      callUnchecked<Kinds[K]>(path, {
         method: "PATCH",
+        query: query.current,
         body,
         requestId,
         ifMatch: base.current,
@@ -51,10 +53,10 @@ export function useEdit<K extends KindName>(
   return {
     action,
     save: useCallback(
-      (patch, more = "") => {
+      (patch: unknown, more?: unknown) => {
         last.current = patch;
         query.current = more;
-        if (Object.keys(patch).length === 0) {
+        if (Object.keys(patch ?? {}).length === 0) {
           onClose();
         } else {
           void run(patch);

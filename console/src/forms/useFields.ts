@@ -24,3 +24,8 @@ export function changed<F extends object>(before: F, next: F): Partial<F> {
   }
   return patch;
 }
+
+/** Puts text where the API takes a number, so that the API refuses it and names the field. */
+export function notANumber(text: string): number {
+  return text as unknown as number;
+}

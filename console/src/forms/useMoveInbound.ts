@@ -1,6 +1,6 @@
 import { useCallback, useState } from "react";
 import { call, newRequestId } from "~/api/client";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
 import type { Inbound } from "~/api/types/vpn";
 import { useLive } from "~/live/hooks";
@@ -45,7 +45,11 @@ export function useMoveInbound(): {
 
 function send(id: string, route: string): Promise<Inbound> {
   const body = { route };
-  return call(paths.inbound(id), { method: "PATCH", body, requestId: newRequestId() });
+  return call(apiPath("inbounds/{inbound}", id), {
+    method: "PATCH",
+    body,
+    requestId: newRequestId(),
+  });
 }
 
 function without(moves: ReadonlyMap<string, string>, id: string): ReadonlyMap<string, string> {

@@ -1,7 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { call } from "~/api/client";
-import { paths } from "~/api/paths";
-import type { CloudOffer, Flavor } from "~/api/types/instance";
+import { apiPath } from "~/api/paths";
+import type { Flavor } from "~/api/types/instance";
 import { useItems } from "~/live/hooks";
 import type { Choice } from "~/ui/Select";
 import { binary } from "~/util/bytes";
@@ -43,7 +43,7 @@ export function useOffer(cloud: string): Offer {
 export function useCloudOffer(cloud: string) {
   return useQuery({
     queryKey: ["offer", cloud],
-    queryFn: ({ signal }) => call<CloudOffer>(paths.cloudOffer(cloud), { signal }),
+    queryFn: ({ signal }) => call(apiPath("clouds/{cloud}/offer", cloud), { signal }),
     enabled: cloud !== "",
     staleTime: 60_000,
   });

@@ -1,21 +1,16 @@
 import { useCallback } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { clusterPath } from "~/api/paths";
 import type { Cluster } from "~/api/types/cluster";
 import type { Operation } from "~/api/types/work";
 import { useDialog } from "~/app/useDialog";
 import { useLive } from "~/live/hooks";
-import { type Action, useAction } from "./useAction";
+import { useAction } from "./useAction";
 
 /** Changes what instances are made of, and then shows how they are replaced, if they are. */
-export function useRollout(cluster: string, onClose: () => void): Action<object> {
+export function useRollout(cluster: string, onClose: () => void) {
   const { store } = useLive();
   const { show } = useDialog();
-  const send = useCallback(
-    (body: object, requestId: string) =>
-      call<Operation | Cluster>(paths.linkedCluster(cluster), { method: "PATCH", body, requestId }),
-    [cluster],
-  );
   const done = useCallback(
     (answer: Operation | Cluster) => {
       if ("attempt" in answer) {
@@ -27,5 +22,5 @@ export function useRollout(cluster: string, onClose: () => void): Action<object>
     },
     [store, show, onClose],
   );
-  return useAction(send, done);
+  return useAction(sender("PATCH", clusterPath(cluster)), done);
 }

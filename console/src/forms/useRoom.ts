@@ -1,12 +1,12 @@
 import { useQuery } from "@tanstack/react-query";
 import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 
 /** How many more instances with a flavor the workers could take now, in words. */
 export function useRoom(flavor: string): string | undefined {
   const { data } = useQuery({
     queryKey: ["room", flavor],
-    queryFn: ({ signal }) => call<{ instances: number }>(paths.flavorRoom(flavor), { signal }),
+    queryFn: ({ signal }) => call(apiPath("flavors/{flavor}/room", flavor), { signal }),
     enabled: flavor !== "",
     staleTime: 0,
   });

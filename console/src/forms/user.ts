@@ -32,7 +32,7 @@ export function limitOf(text: string): number | undefined {
 }
 
 /** The body that creates a user. */
-export function newUser(values: UserValues, dataLimitBytes: number): Record<string, unknown> {
+export function newUser(values: UserValues, dataLimitBytes: number) {
   const expiresAt = fromDateField(values.lastDay);
   return {
     name: values.name.trim(),
@@ -44,11 +44,7 @@ export function newUser(values: UserValues, dataLimitBytes: number): Record<stri
 }
 
 /** The merge patch between two states of the form: only what was changed. */
-export function userPatch(
-  before: UserValues,
-  next: UserValues,
-  dataLimitBytes: number,
-): Record<string, unknown> {
+export function userPatch(before: UserValues, next: UserValues, dataLimitBytes: number) {
   const { limit, lastDay, ...rest } = changed(before, next);
   return {
     ...rest,

@@ -1,6 +1,6 @@
 import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from "react";
 import { observe } from "~/api/client";
-import { paths } from "~/api/paths";
+import { apiPath, urlOf } from "~/api/paths";
 import { type Live, LiveContext } from "./hooks";
 import { type KindName, LiveStore } from "./store";
 import { type Stream, type StreamState, openStream } from "./stream";
@@ -73,7 +73,7 @@ export function follow(
   onOpened: () => void = () => {},
 ): Stream {
   const stream: Stream = openStream({
-    url: paths.watch([...kinds, ...besides]),
+    url: urlOf(apiPath("watch"), { kinds: [...kinds, ...besides].join(",") }),
     onOpen: (resumed) => {
       if (!resumed) {
         store.begin(kinds);

@@ -1,7 +1,8 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useCallback } from "react";
-import { call } from "~/api/client";
-import type { Page } from "~/api/types/shared";
+import { callUnchecked } from "~/api/client";
+import type { ItemOf, PathFor, QueryOf } from "~/api/operations";
+import type { ApiPath } from "~/api/paths";
 import { useItems } from "./hooks";
 import type { KindName, Kinds } from "./store";
 
@@ -14,11 +15,14 @@ export interface Listed<T> {
 }
 
 /** A list that no stream carries: asked for when shown, and again after a write. */
-export function useList<T>(path: string): Listed<T> {
+export function useList<P extends PathFor<"GET", { items: unknown[] }>>(
+  path: ApiPath<P>,
+  query?: QueryOf<P, "GET">,
+): Listed<ItemOf<P>> {
   const queries = useQueryClient();
   const asked = useQuery({
-    queryKey: ["list", path],
-    queryFn: ({ signal }) => call<Page<T>>(path, { signal }),
+    queryKey: ["list", path, query],
+    queryFn: ({ signal }) => callUnchecked<{ items: ItemOf<P>[] }>(path, { query, signal }),
     staleTime: 0,
   });
   const again = useCallback(

@@ -1,7 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import type { Masters, Node } from "~/api/types/cluster";
 import { useItems, useLive } from "./hooks";
 
@@ -22,7 +22,7 @@ export function useMasters(): Masters | undefined {
   );
   const asked = useQuery({
     queryKey: ["masters", opened, nodes, newest],
-    queryFn: ({ signal }) => call<Masters>(paths.masters, { signal }),
+    queryFn: ({ signal }) => call(apiPath("masters"), { signal }),
     enabled: opened > 0,
     placeholderData: (before) => before,
     gcTime: 0,

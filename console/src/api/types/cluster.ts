@@ -13,7 +13,6 @@ export type {
   Metrics,
   Upgrade,
   UpgradePlan,
-  UpgradeRequest,
 } from "../schema";
 
 export type ClusterState = api.Cluster["status"]["state"];

@@ -6,5 +6,3 @@ export type { Repository } from "../schema";
 
 export type InstanceBackup = api.InstanceBackupList["items"][number];
 export type Guest = NonNullable<api.Instance["guest"]>;
-export type CloudOffer = api.ProjectInventory;
-export type InstanceFailure = api.InstanceFailureList["items"][number];

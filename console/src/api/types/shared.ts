@@ -9,11 +9,9 @@ export type Meta = Pick<
   "id" | "name" | "generation" | "createdAt" | "labels" | "revision"
 >;
 
-export type Page<T> = Omit<api.UserList, "items"> & { items: T[] };
-
 export type Permission = api.Admin["role"];
 
-/** What a removal would do; asked for with `?plan=true`, changes nothing. */
+/** What a removal would do (`?plan=true`). The OpenAPI document has no schema with `refusal`. */
 export interface Plan {
   removes: PlanLine[];
   /** Sentences about what happens besides: routes that become empty, who is connected. */

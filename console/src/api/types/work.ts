@@ -5,4 +5,3 @@ export type { Operation, Backups, Certificate, Event, Session, Admin, Token } fr
 export type OperationState = api.Operation["status"]["state"];
 export type Stage = api.Operation["status"]["stages"][number];
 export type Severity = api.Event["severity"];
-export type AuditEntry = api.Audit;

@@ -1,5 +1,5 @@
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import { FormDialog } from "~/forms/FormDialog";
 import { fieldError, useAction } from "~/forms/useAction";
 import { useFields } from "~/forms/useFields";
@@ -22,14 +22,10 @@ export function AddRepository(props: { onClose(): void; onDone(): void }) {
     accessKey: "",
     secretKey: "",
   });
-  const action = useAction(
-    (body: object, requestId: string) =>
-      call(paths.repositories, { method: "POST", body, requestId }),
-    () => {
-      props.onDone();
-      props.onClose();
-    },
-  );
+  const action = useAction(sender("POST", apiPath("backup-repositories")), () => {
+    props.onDone();
+    props.onClose();
+  });
   const { node, accessKey, secretKey, passphrase } = fields;
   const to = fields.to.trim();
   const bucket = to.startsWith("s3://");

@@ -1,9 +1,8 @@
 import { Archive, Plus } from "lucide-react";
 import { useState } from "react";
 import { Link } from "react-router";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
-import type { Repository } from "~/api/types/instance";
 import { useWriteReason } from "~/app/useWriteReason";
 import { Button } from "~/ui/Button";
 import { Empty } from "~/ui/Empty";
@@ -15,7 +14,7 @@ import { RepositoryCard } from "./RepositoryCard";
 import { useBackupList } from "./useBackupList";
 
 export default function BackupsPage() {
-  const { items, error, again } = useBackupList<Repository>(paths.repositories);
+  const { items, error, again } = useBackupList(apiPath("backup-repositories"));
   const [adding, setAdding] = useState(false);
   const reason = useWriteReason();
   const add = (

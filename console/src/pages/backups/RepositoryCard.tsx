@@ -1,8 +1,9 @@
 import { ArchiveRestore, Trash2 } from "lucide-react";
-import { useCallback, useEffect, useState } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { useEffect, useState } from "react";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { InstanceBackup, Repository } from "~/api/types/instance";
+import type { Operation } from "~/api/types/work";
 import { useWriteReason } from "~/app/useWriteReason";
 import { FormDialog } from "~/forms/FormDialog";
 import { useAction } from "~/forms/useAction";
@@ -54,8 +55,16 @@ export function RepositoryCard(props: Props) {
       />
       <div className={styles["inside"]}>
         <div className={styles["todo"]}>
-          <Start label="Back up now" path={paths.instanceBackups(name)} />
-          <Start label="Verify" path={paths.verifyRepository(name)} />
+          <Start
+            label="Back up now"
+            send={sender("POST", apiPath("backup-repositories/{repository}/backups", name))}
+            body={{}}
+          />
+          <Start
+            label="Verify"
+            send={sender("POST", apiPath("backup-repositories/{repository}:verify", name))}
+            body={undefined}
+          />
           <Button reason={reason} onClick={() => setDialog("schedule")}>
             Schedule…
           </Button>
@@ -93,19 +102,27 @@ function scheduleText({ schedule, nextAt }: Repository): string {
   return `Backs up ${who} ${when}${nextAt ? `, next at ${exact(nextAt)}` : ""}.${checks}`;
 }
 
-function Start(props: { label: string; path: string }) {
+function Start<B>(props: {
+  label: string;
+  send(body: B, requestId: string): Promise<Operation>;
+  body: NoInfer<B>;
+}) {
   const reason = useWriteReason();
-  const { run, busy, problem } = useOperation(props.path);
+  const { run, busy, problem } = useOperation((_: undefined, requestId) =>
+    props.send(props.body, requestId),
+  );
   useEffect(() => problem && warn("It did not start", problem.detail), [problem]);
   return (
-    <Button busy={busy} reason={reason} onClick={() => void run({})}>
+    <Button busy={busy} reason={reason} onClick={() => void run(undefined)}>
       {props.label}
     </Button>
   );
 }
 
 function Backups({ repository }: { repository: string }) {
-  const { items, error } = useBackupList<InstanceBackup>(paths.instanceBackups(repository));
+  const { items, error } = useBackupList(
+    apiPath("backup-repositories/{repository}/backups", repository),
+  );
   const [restoring, restore] = useState<InstanceBackup>();
   const [deleting, remove] = useState<InstanceBackup>();
   const reason = useWriteReason();
@@ -151,7 +168,11 @@ function Backups({ repository }: { repository: string }) {
           description={`Creates a new instance from the backup of ${exact(restoring.savedAt)}.`}
           submit="Restore"
           name={restoring.instanceName}
-          path={paths.restoreBackup(repository, restoring.id)}
+          path={apiPath(
+            "backup-repositories/{repository}/backups/{backup}:restore",
+            repository,
+            restoring.id,
+          )}
           onStarted={() => restore(undefined)}
           onClose={() => restore(undefined)}
         />
@@ -165,10 +186,13 @@ function Backups({ repository }: { repository: string }) {
 
 function Delete(props: { repository: string; backup: InstanceBackup; onClose(): void }) {
   const { backup, onClose } = props;
-  const action = useOperation(paths.instanceBackup(props.repository, backup.id), {
-    method: "DELETE",
-    onStarted: onClose,
-  });
+  const action = useOperation(
+    sender(
+      "DELETE",
+      apiPath("backup-repositories/{repository}/backups/{backup}", props.repository, backup.id),
+    ),
+    onClose,
+  );
   return (
     <FormDialog
       title={`Delete backup ${backup.id}`}
@@ -187,12 +211,10 @@ function Delete(props: { repository: string; backup: InstanceBackup; onClose(): 
 
 function Remove(props: Props & { onClose(): void }) {
   const { name } = props.repository;
-  const send = useCallback(
-    (_: undefined, requestId: string) =>
-      call(paths.repository(name), { method: "DELETE", requestId }),
-    [name],
+  const action = useAction(
+    sender("DELETE", apiPath("backup-repositories/{repository}", name)),
+    props.onChange,
   );
-  const action = useAction(send, props.onChange);
   return (
     <FormDialog
       title={`Remove ${name}`}

@@ -1,5 +1,5 @@
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { Repository } from "~/api/types/instance";
 import { FormDialog } from "~/forms/FormDialog";
 import { fieldError, useAction } from "~/forms/useAction";
@@ -22,6 +22,10 @@ type Name = keyof typeof NUMBERS;
 
 const NAMES = Object.keys(NUMBERS) as Name[];
 
+function byName<T>(valueOf: (key: Name) => T): Record<Name, T> {
+  return Object.fromEntries(NAMES.map((key) => [key, valueOf(key)])) as Record<Name, T>;
+}
+
 export function ScheduleRepository(props: {
   repository: Repository;
   onChange(): void;
@@ -29,17 +33,13 @@ export function ScheduleRepository(props: {
 }) {
   const { name, schedule } = props.repository;
   const [fields, set] = useFields({
-    ...(Object.fromEntries(NAMES.map((key) => [key, String(schedule[key])])) as Record<
-      Name,
-      string
-    >),
+    ...byName((key) => String(schedule[key])),
     instances: schedule.instances as readonly string[],
   });
   const standalone = useItems("instances").items.filter(({ cluster }) => cluster === "");
   const names = new Set([...standalone.map((each) => each.name), ...schedule.instances]);
   const action = useAction(
-    (body: object, requestId: string) =>
-      call(paths.repository(name), { method: "PATCH", body, requestId }),
+    sender("PATCH", apiPath("backup-repositories/{repository}", name)),
     () => {
       props.onChange();
       props.onClose();
@@ -64,7 +64,7 @@ export function ScheduleRepository(props: {
       reason={NAMES.every((key) => /^\d+$/.test(fields[key])) ? undefined : "Enter whole numbers."}
       onSubmit={() =>
         void action.run({
-          ...Object.fromEntries(NAMES.map((key) => [key, Number(fields[key])])),
+          ...byName((key) => Number(fields[key])),
           instances: fields.instances,
         })
       }

@@ -1,10 +1,14 @@
 import { useEffect, useRef } from "react";
+import type { ItemOf, PathFor } from "~/api/operations";
+import type { ApiPath } from "~/api/paths";
 import { useItems } from "~/live/hooks";
 import { type Listed, useList } from "~/live/useList";
 
 /** No stream carries repositories and backups, so they are read again when a change has ended. */
-export function useBackupList<T>(path: string): Listed<T> {
-  const list = useList<T>(path);
+export function useBackupList<P extends PathFor<"GET", { items: unknown[] }>>(
+  path: ApiPath<P>,
+): Listed<ItemOf<P>> {
+  const list = useList(path);
   const { again } = list;
   const ended = useItems("operations").items.filter(
     ({ type, status }) =>

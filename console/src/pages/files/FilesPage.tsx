@@ -1,9 +1,8 @@
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Link } from "react-router";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
-import type { ConfigFiles, ConfigHistory } from "~/api/schema";
 import { Card, CardHead } from "~/ui/Card";
 import { Empty } from "~/ui/Empty";
 import { TextField } from "~/ui/Field";
@@ -29,7 +28,7 @@ const TABS = [
 
 /** The configuration files that all nodes share. */
 export default function FilesPage() {
-  const { data, error } = useQuery(configQuery<ConfigFiles>(paths.configFiles));
+  const { data, error } = useQuery(configQuery(apiPath("config-files")));
   const [path] = useParam("path");
   const usage = data ? ` ${binary(data.usedBytes)} of ${binary(data.capacityBytes)} used.` : "";
   return (
@@ -82,7 +81,7 @@ function FileList({ entries, selected }: { entries: readonly Entry[]; selected: 
 
 function FileCard({ path }: { path: string }) {
   const { data, error, isFetched } = useQuery({
-    ...configQuery<ConfigHistory>(paths.configHistory(path)),
+    ...configQuery(apiPath("config-files/history"), { path }),
     retry: false,
   });
   const [tab, setTab] = useParam("tab");

@@ -1,5 +1,5 @@
 import { useQuery } from "@tanstack/react-query";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import type { ConfigRules } from "~/api/schema";
 import { Card, CardHead } from "~/ui/Card";
 import { State } from "~/ui/State";
@@ -16,7 +16,7 @@ export function Rules({ path }: { path: string }) {
   const covers = (rule: { path: string }) =>
     rule.path === "" || `${path}/`.startsWith(`${rule.path}/`);
   const { data } = useQuery({
-    ...configQuery<ConfigRules>(paths.configRules),
+    ...configQuery(apiPath("config-rules")),
     refetchInterval: ({ state }) =>
       state.data?.results.some((result) => covers(result) && result.state === "pending")
         ? PENDING_REFRESH_MILLIS

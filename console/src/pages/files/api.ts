@@ -1,16 +1,17 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
-import type { ConfigContent, ConfigWriteRequest } from "~/api/schema";
+import { call, callUnchecked } from "~/api/client";
+import type { AnswerOf, BodyOf, PathFor, QueryOf } from "~/api/operations";
+import { apiPath, type ApiPath } from "~/api/paths";
+import type { ConfigContent } from "~/api/schema";
 import { useAction } from "~/forms/useAction";
 
 export type Entry = ConfigContent["entry"];
 
 /** Query options for the configuration API, which has no event stream. */
-export function configQuery<T>(url: string) {
+export function configQuery<P extends PathFor<"GET">>(path: ApiPath<P>, query?: QueryOf<P, "GET">) {
   return {
-    queryKey: ["config", url],
-    queryFn: () => call<T>(url),
+    queryKey: ["config", path, query],
+    queryFn: () => callUnchecked<AnswerOf<P, "GET">>(path, { query }),
     staleTime: 0,
     refetchOnWindowFocus: true,
   };
@@ -19,10 +20,10 @@ export function configQuery<T>(url: string) {
 /** Fetches one version in base64. A missing or deleted file is empty. */
 export function useContent(entry: Entry | undefined) {
   const enabled = entry?.type === "file";
-  const url = paths.configContent(entry?.path ?? "", entry?.version ?? 0);
+  const query = { path: entry?.path ?? "", version: String(entry?.version ?? 0) };
   const { data, error } = useQuery({
-    queryKey: ["config-content", url, entry?.digest],
-    queryFn: () => call<ConfigContent>(url),
+    queryKey: ["config-content", query, entry?.digest],
+    queryFn: () => call(apiPath("config-files/content"), { query }),
     staleTime: Infinity,
     enabled,
   });
@@ -33,8 +34,8 @@ export function useContent(entry: Entry | undefined) {
 export function useWrite(onDone: () => void) {
   const queries = useQueryClient();
   return useAction(
-    (body: ConfigWriteRequest, requestId: string) =>
-      call(paths.configWrite, { method: "POST", body, requestId }).finally(() =>
+    (body: BodyOf<"config-files:write", "POST">, requestId: string) =>
+      call(apiPath("config-files:write"), { method: "POST", body, requestId }).finally(() =>
         queries.invalidateQueries({ queryKey: ["config"] }),
       ),
     onDone,

@@ -1,6 +1,7 @@
 import { useState } from "react";
 import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import type { QueryOf } from "~/api/operations";
+import { apiPath } from "~/api/paths";
 import type { FirewallVerdict } from "~/api/schema";
 import { FormProblem } from "~/forms/FormProblem";
 import { useAction } from "~/forms/useAction";
@@ -61,6 +62,6 @@ export function ConnectionTest() {
   );
 }
 
-function requestVerdict(query: Record<string, string>) {
-  return call<FirewallVerdict>(`${paths.firewall}/verdict?${new URLSearchParams(query)}`);
+function requestVerdict(query: QueryOf<"firewall/verdict", "GET">) {
+  return call(apiPath("firewall/verdict"), { query });
 }

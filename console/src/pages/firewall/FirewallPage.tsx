@@ -1,7 +1,7 @@
 import { RefreshCw } from "lucide-react";
 import { useEffect } from "react";
+import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
-import type { Firewall } from "~/api/schema";
 import { useEvents } from "~/pages/notifications/useEvents";
 import { Button } from "~/ui/Button";
 import { Notice } from "~/ui/Notice";
@@ -19,7 +19,7 @@ import { useFirewall, useRefresh } from "./useFirewall";
 
 /** The firewall's configuration, and each node's state, counters and log. */
 export default function FirewallPage() {
-  const { data, error, dataUpdatedAt } = useFirewall<Firewall>();
+  const { data, error, dataUpdatedAt } = useFirewall(apiPath("firewall"));
   const [node, setNode] = useParam("node");
   const refresh = useRefresh();
   const lastChange = useEvents().events.find((event) => event.reason.startsWith("firewall_"))?.id;

@@ -1,9 +1,8 @@
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
-import type { FirewallMacros } from "~/api/schema";
 import { Button } from "~/ui/Button";
 import { Dialog, DialogBody } from "~/ui/Dialog";
 import { Fact, Facts } from "~/ui/Facts";
@@ -14,7 +13,7 @@ export function Macros() {
   const [open, setOpen] = useState(false);
   const { data, error } = useQuery({
     queryKey: ["firewall-macros"],
-    queryFn: ({ signal }) => call<FirewallMacros>(paths.firewallMacros, { signal }),
+    queryFn: ({ signal }) => call(apiPath("firewall/macros"), { signal }),
     enabled: open,
   });
   return (

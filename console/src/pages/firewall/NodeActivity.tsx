@@ -1,4 +1,4 @@
-import type { FirewallActivity } from "~/api/schema";
+import { apiPath } from "~/api/paths";
 import { Card, CardHead } from "~/ui/Card";
 import { State } from "~/ui/State";
 import { exact } from "~/util/time";
@@ -14,7 +14,7 @@ const action = (name: string) => (
 
 /** One node's rules with their counters, and the packets that it has logged. */
 export function NodeActivity({ node }: { node: string }) {
-  const { data, error } = useFirewall<FirewallActivity>(`/nodes/${encodeURIComponent(node)}`);
+  const { data, error } = useFirewall(apiPath("firewall/nodes/{node}", node));
   return (
     <>
       <Card>

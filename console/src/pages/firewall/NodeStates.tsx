@@ -1,4 +1,5 @@
-import type { FirewallNode, FirewallNodes } from "~/api/schema";
+import { apiPath } from "~/api/paths";
+import type { FirewallNode } from "~/api/schema";
 import { Card, CardHead } from "~/ui/Card";
 import { State } from "~/ui/State";
 import { tableStyles } from "~/ui/Table";
@@ -19,7 +20,7 @@ const TONES: Record<FirewallNode["state"], Tone> = {
 
 /** Shows whether each node enforces its rules. */
 export function NodeStates({ onSelect }: { onSelect(node: string): void }) {
-  const { data, error } = useFirewall<FirewallNodes>("/nodes");
+  const { data, error } = useFirewall(apiPath("firewall/nodes"));
   return (
     <Card>
       <CardHead title="Nodes" text="Select a node to see its counters and dropped packets." />

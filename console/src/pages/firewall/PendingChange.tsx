@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { call, sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
 import type { ConfirmFirewallRequest, PendingFirewall } from "~/api/schema";
 import { useWriteReason } from "~/app/useWriteReason";
@@ -31,7 +31,7 @@ export function PendingChange({ change, readAt }: { change: PendingFirewall; rea
   const reason = useWriteReason();
   const refresh = useRefresh();
   const keep = useAction(confirm, refresh);
-  const discard = useAction(rollBack, refresh);
+  const discard = useAction(sender("POST", apiPath("firewall:rollback")), refresh);
   const unproven =
     keep.problem?.code === "unfiltered_connection" || keep.problem?.code === "trial_not_running";
   const { version } = change;
@@ -73,15 +73,11 @@ async function confirm(
   attempt = 1,
 ): Promise<unknown> {
   try {
-    return await call(`${paths.firewall}:confirm`, { method: "POST", body, requestId });
+    return await call(apiPath("firewall:confirm"), { method: "POST", body, requestId });
   } catch (error) {
     if (asProblem(error).code !== "old_connection" || attempt === MAX_ATTEMPTS) {
       throw error;
     }
     return confirm(body, requestId, attempt + 1);
   }
-}
-
-function rollBack(_: undefined, requestId: string) {
-  return call(`${paths.firewall}:rollback`, { method: "POST", requestId });
 }

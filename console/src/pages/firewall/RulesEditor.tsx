@@ -1,7 +1,7 @@
 import { useState } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
-import type { ApplyFirewallRequest, Firewall, FirewallPlan } from "~/api/schema";
+import { call, sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
+import type { Firewall, FirewallPlan } from "~/api/schema";
 import { useWriteReason } from "~/app/useWriteReason";
 import { FormProblem } from "~/forms/FormProblem";
 import { useAction } from "~/forms/useAction";
@@ -30,7 +30,7 @@ export function RulesEditor({ firewall }: { firewall: Firewall }) {
   const review = useAction(requestPlan, (result, input) =>
     setReviewed({ text: input, plan: result }),
   );
-  const apply = useAction(requestApply, () => {
+  const apply = useAction(sender("PUT", apiPath("firewall")), () => {
     setReviewed(undefined);
     refresh();
   });
@@ -117,9 +117,5 @@ function PlanResult({ plan }: { plan: FirewallPlan }) {
 }
 
 function requestPlan(text: string) {
-  return call<FirewallPlan>(`${paths.firewall}:plan`, { method: "POST", body: { text } });
-}
-
-function requestApply(body: ApplyFirewallRequest, requestId: string) {
-  return call<Firewall>(paths.firewall, { method: "PUT", body, requestId });
+  return call(apiPath("firewall:plan"), { method: "POST", body: { text } });
 }

@@ -1,13 +1,14 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useCallback } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { callUnchecked } from "~/api/client";
+import type { AnswerOf, PathFor } from "~/api/operations";
+import type { ApiPath } from "~/api/paths";
 
 /** Reads the firewall, or a path below it. */
-export function useFirewall<T>(below = "") {
+export function useFirewall<P extends PathFor<"GET">>(path: ApiPath<P>) {
   return useQuery({
-    queryKey: ["firewall", below],
-    queryFn: ({ signal }) => call<T>(paths.firewall + below, { signal }),
+    queryKey: ["firewall", path],
+    queryFn: ({ signal }) => callUnchecked<AnswerOf<P, "GET">>(path, { signal }),
     staleTime: 0,
   });
 }

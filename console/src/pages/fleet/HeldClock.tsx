@@ -1,8 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { lazy, Suspense, useState } from "react";
 import { call } from "~/api/client";
-import { paths } from "~/api/paths";
-import type { Time } from "~/api/types/cluster";
+import { apiPath } from "~/api/paths";
 import { useWriteReason } from "~/app/useWriteReason";
 import { Button } from "~/ui/Button";
 import styles from "./ClusterCard.module.css";
@@ -16,7 +15,7 @@ export function HeldClock(props: { warnings: readonly string[] }) {
   // A held clock always comes with a warning, so the warnings say when to ask again.
   const { data: time, refetch } = useQuery({
     queryKey: ["time", props.warnings],
-    queryFn: ({ signal }) => call<Time>(paths.time, { signal }),
+    queryFn: ({ signal }) => call(apiPath("time"), { signal }),
     enabled: props.warnings.length > 0,
     gcTime: 0,
   });

@@ -1,4 +1,4 @@
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import type { Instance } from "~/api/types/instance";
 import { CopyDialog } from "./CopyDialog";
 
@@ -10,7 +10,7 @@ export default function CloneInstance(props: { item: Instance; onClose(): void }
       description="Copies it with its volumes, also while it runs. The copy gets its own address."
       submit="Clone"
       name={`${name}-copy`}
-      path={paths.cloneInstance(id)}
+      path={apiPath("instances/{instance}:clone", id)}
       onClose={props.onClose}
     />
   );

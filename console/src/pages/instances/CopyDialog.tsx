@@ -1,3 +1,5 @@
+import { sender } from "~/api/client";
+import type { ApiPath } from "~/api/paths";
 import { FormDialog } from "~/forms/FormDialog";
 import { fieldError } from "~/forms/useAction";
 import { useFields } from "~/forms/useFields";
@@ -16,14 +18,15 @@ export function CopyDialog(props: {
   description: string;
   submit: string;
   name: string;
-  path: string;
+  path: ApiPath<
+    "instances/{instance}:clone" | "backup-repositories/{repository}/backups/{backup}:restore"
+  >;
   onStarted?: () => void;
   onClose(): void;
 }) {
-  const { onStarted } = props;
   const [fields, set] = useFields({ name: props.name, node: ANY, stopped: false });
   const workers = useWorkers("");
-  const action = useOperation(props.path, onStarted ? { onStarted } : {});
+  const action = useOperation(sender("POST", props.path), props.onStarted);
   return (
     <FormDialog
       title={props.title}

@@ -1,4 +1,4 @@
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import type { Instance } from "~/api/types/instance";
 import { RemoveDialog } from "~/forms/RemoveDialog";
 import { Notice } from "~/ui/Notice";
@@ -17,7 +17,7 @@ export default function DeleteInstance(props: { item: Instance; onClose(): void 
       item={item}
       title={`Delete instance ${item.name}`}
       submit="Delete instance"
-      path={paths.instance(item.id)}
+      path={apiPath("instances/{instance}", item.id)}
       onClose={onClose}
     >
       <p>The instance stops immediately and its disk is deleted.</p>

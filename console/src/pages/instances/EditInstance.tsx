@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import type { Instance } from "~/api/types/instance";
 import { AccessFields } from "~/forms/AccessFields";
 import { FormDialog } from "~/forms/FormDialog";
@@ -41,7 +41,7 @@ export default function EditInstance(props: { item: Instance; onClose(): void })
   const [variables] = useState(item.environment);
   const [fields, set] = useFields(before);
   const [errors, setErrors] = useState<Errors>({});
-  const edit = useEdit("instances", item, paths.instance(item.id), onClose);
+  const edit = useEdit("instances", item, apiPath("instances/{instance}", item.id), onClose);
   const { problem } = edit.action;
   const form = { fields, set, problem, errors };
 

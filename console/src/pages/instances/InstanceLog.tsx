@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import { Link } from "react-router";
-import { paths } from "~/api/paths";
+import { apiPath, urlOf } from "~/api/paths";
 import { asProblem } from "~/api/problem";
 import type { Instance } from "~/api/types/instance";
 import { LogLines } from "~/pages/operations/LogLines";
@@ -17,7 +17,10 @@ export default function InstanceLog(props: {
   onClose(): void;
 }) {
   const { id, name, guest } = props.item;
-  const path = props.failed ? paths.instanceFailureLog(id) : paths.instanceLog(id);
+  const path = urlOf(
+    apiPath("instances/{instance}/log", id),
+    props.failed ? { failed: true } : { follow: true },
+  );
   const [text, setText] = useState("");
   const [end, setEnd] = useState<string>();
 

@@ -1,5 +1,6 @@
 import { useState } from "react";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { Node } from "~/api/types/cluster";
 import type { Instance } from "~/api/types/instance";
 import { FormDialog } from "~/forms/FormDialog";
@@ -12,7 +13,7 @@ import { isEmulating } from "./guest";
 export default function MigrateInstance(props: { item: Instance; onClose(): void }) {
   const { item, onClose } = props;
   const [node, setNode] = useState("");
-  const action = useOperation(paths.migrateInstance(item.id));
+  const action = useOperation(sender("POST", apiPath("instances/{instance}:migrate", item.id)));
   const vm = item.guest?.vm ?? false;
   const targets = useItems("nodes")
     .items.filter(({ id, roles }) => roles.includes("worker") && id !== item.status.node)

@@ -1,7 +1,6 @@
 import { ScrollText } from "lucide-react";
 import { useEffect } from "react";
-import { paths } from "~/api/paths";
-import type { InstanceFailure } from "~/api/types/instance";
+import { apiPath } from "~/api/paths";
 import { useItems } from "~/live/hooks";
 import { useList } from "~/live/useList";
 import { IconButton } from "~/ui/IconButton";
@@ -22,7 +21,7 @@ const COLUMNS = [
 
 /** Instances that failed within a day, including deleted ones. */
 export function RecentFailures() {
-  const { items = [], again } = useList<InstanceFailure>(paths.instanceFailures);
+  const { items = [], again } = useList(apiPath("instance-failures"));
   const [shown, show] = useParam("failure");
   // No stream carries failures, so they are reloaded when an instance changes state.
   const states = useItems("instances")

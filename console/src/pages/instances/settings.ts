@@ -1,3 +1,4 @@
+import type { BodyOf } from "~/api/operations";
 import type { Instance } from "~/api/types/instance";
 import { parsePort } from "~/forms/inbound";
 import { SIZE_ERROR, binary, parseSize } from "~/util/bytes";
@@ -54,18 +55,30 @@ export function settingsOf(instance: Instance): Settings {
 }
 
 /** Returns the API's value, or undefined for text that `error` describes. */
-interface Parser {
-  parse(text: string): unknown;
+interface Parser<T = unknown> {
+  parse(text: string): T | undefined;
   error: string;
 }
 
-const SIZE: Parser = { parse: parseSize, error: SIZE_ERROR };
-const COUNT: Parser = {
+const SIZE: Parser<number> = { parse: parseSize, error: SIZE_ERROR };
+const COUNT: Parser<number> = {
   parse: (text) => (/^\d*$/.test(text) ? Number(text) : undefined),
   error: "A whole number.",
 };
 
-const PARSERS: Partial<Record<keyof Settings, Parser>> = {
+/** The settings that the API does not take as text. */
+type Parsed = Record<
+  "cpuMillis" | "memoryBytes" | "diskBytes" | "shutdownSeconds" | "bootOrder" | "bootDelaySeconds",
+  number
+> & { ports: Instance["ports"]; bridges: string[]; environment: Record<string, string | null> };
+
+/** The settings that the form offers as a list of the API's values. */
+type Chosen = Pick<BodyOf<"instances", "POST">, "class" | "firmware" | "restartPolicy">;
+
+type Values = Parsed & Chosen;
+type Request<S> = { [K in keyof S]: K extends keyof Values ? Values[K] : S[K] };
+
+const PARSERS: { [K in keyof Settings]?: K extends keyof Parsed ? Parser<Parsed[K]> : never } = {
   cpuMillis: {
     parse: (text) => (Number(text) > 0 ? Math.round(Number(text) * 1000) : undefined),
     error: "A number such as 0.5 or 2.",
@@ -83,10 +96,10 @@ const PARSERS: Partial<Record<keyof Settings, Parser>> = {
 const OPTIONAL = new Set(["flavor", "cpuMillis", "memoryBytes", "diskBytes", "cpuModel"]);
 
 /** Turns the given settings into a request; `variables` are the names that the instance has. */
-export function requestOf(
-  settings: Partial<Settings>,
+export function requestOf<S extends Partial<Settings>>(
+  settings: S,
   variables: readonly string[] = [],
-): { body: Record<string, unknown>; errors: Errors } {
+): { body: Request<S>; errors: Errors } {
   const body: Record<string, unknown> = {};
   const errors: Errors = {};
   for (const [name, typed] of Object.entries(settings) as [keyof Settings, string][]) {
@@ -101,7 +114,7 @@ export function requestOf(
       }
     }
   }
-  return { body, errors };
+  return { body: body as Request<S>, errors };
 }
 
 /** Values are never shown: a known name alone keeps its value, and a missing one is removed. */
@@ -118,10 +131,10 @@ function environmentPatch(text: string, known: readonly string[]): Record<string
   return Object.fromEntries(patch);
 }
 
-function parsePorts(text: string): object[] | undefined {
+function parsePorts(text: string): Parsed["ports"] | undefined {
   const ports = words(text.replace(/\s*:\s*/g, ":")).map((pair) => {
     const [outside = "", ...inside] = pair.split(":");
-    return { outside: parsePort(outside), inside: parsePort(inside.join(":")) };
+    return { outside: parsePort(outside) ?? 0, inside: parsePort(inside.join(":")) ?? 0 };
   });
   return ports.every((port) => port.outside && port.inside) ? ports : undefined;
 }

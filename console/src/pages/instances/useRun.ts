@@ -1,6 +1,6 @@
 import { useCallback } from "react";
 import { call, newRequestId } from "~/api/client";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
 import type { Instance } from "~/api/types/instance";
 import { useLive } from "~/live/hooks";
@@ -12,7 +12,7 @@ export function useRun(): (instance: Instance, running: boolean) => void {
   return useCallback(
     (instance, running) => {
       const body = { running };
-      call<Instance>(paths.instance(instance.id), {
+      call(apiPath("instances/{instance}", instance.id), {
         method: "PATCH",
         body,
         requestId: newRequestId(),
@@ -32,7 +32,10 @@ export function useRun(): (instance: Instance, running: boolean) => void {
 export function useRestart(): (instance: Instance) => void {
   return useCallback((instance) => {
     const verb = instance.status.state === "Stopped" ? "start" : "restart";
-    call(paths.restartInstance(instance.id), { method: "POST", requestId: newRequestId() }).then(
+    call(apiPath("instances/{instance}:restart", instance.id), {
+      method: "POST",
+      requestId: newRequestId(),
+    }).then(
       () => tell(`${instance.name} is ${verb}ing`),
       (refusal: unknown) => warn(`${instance.name} was not ${verb}ed`, asProblem(refusal).detail),
     );

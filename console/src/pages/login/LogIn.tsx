@@ -1,7 +1,7 @@
 import { type FormEvent, useState } from "react";
-import { call } from "~/api/client";
 import { MOVED } from "~/api/moved";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { Session } from "~/api/types/work";
 import { FormProblem } from "~/forms/FormProblem";
 import { fieldError, useAction } from "~/forms/useAction";
@@ -14,7 +14,7 @@ import styles from "./Frame.module.css";
 export function LogIn(props: { onDone(session: Session): void }) {
   const [name, setName] = useState("admin");
   const [password, setPassword] = useState("");
-  const action = useAction(logIn, props.onDone);
+  const action = useAction(sender("POST", apiPath("/v1/session")), props.onDone);
 
   function submit(event: FormEvent) {
     event.preventDefault();
@@ -62,8 +62,4 @@ export function LogIn(props: { onDone(session: Session): void }) {
       </form>
     </Frame>
   );
-}
-
-function logIn(body: { name: string; password: string }, requestId: string): Promise<Session> {
-  return call(paths.session, { method: "POST", body, requestId });
 }

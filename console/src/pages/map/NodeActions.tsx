@@ -1,7 +1,7 @@
 import { CirclePause, CirclePlay, Crown, Minus, Pencil, Plus, Trash2 } from "lucide-react";
 import { useCallback } from "react";
 import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import type { Node } from "~/api/types/cluster";
 import { useDialog } from "~/app/useDialog";
 import { useWriteReason } from "~/app/useWriteReason";
@@ -20,7 +20,7 @@ function RoleButton(props: { node: Node; reason: string | undefined }) {
   const { show } = useDialog();
   const send = useCallback(
     (id: string, requestId: string) =>
-      call<Node>(paths.masters, { method: "POST", body: { node: id }, requestId }),
+      call(apiPath("masters"), { method: "POST", body: { node: id }, requestId }),
     [],
   );
   const done = useCallback(
@@ -56,7 +56,7 @@ export function NodeActions(props: { node: Node }) {
   const active = node.availability === "active";
   const send = useCallback(
     (verb: "drain" | "resume", requestId: string) =>
-      call<Node>(paths.nodeVerb(node.id, verb), { method: "POST", requestId }),
+      call(apiPath(`nodes/{node}:${verb}`, node.id), { method: "POST", requestId }),
     [node.id],
   );
   const done = useCallback(

@@ -1,6 +1,6 @@
 import { type FormEvent, useCallback, useState } from "react";
 import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import type { Operation } from "~/api/types/work";
 import { useWriteReason } from "~/app/useWriteReason";
 import { FormProblem } from "~/forms/FormProblem";
@@ -18,7 +18,7 @@ export function CodeField(props: { item: Operation }) {
   const [code, setCode] = useState("");
   const send = useCallback(
     (given: string, requestId: string) =>
-      call<Operation>(paths.operationVerb(item.id, "confirm"), {
+      call(apiPath("operations/{operation}:confirm", item.id), {
         method: "POST",
         body: { code: given },
         requestId,

@@ -1,7 +1,8 @@
 import { RotateCcw } from "lucide-react";
 import { useCallback, useState } from "react";
 import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import type { BodyOf } from "~/api/operations";
+import { apiPath } from "~/api/paths";
 import type { Operation } from "~/api/types/work";
 import { useWriteReason } from "~/app/useWriteReason";
 import { LoginFields } from "~/forms/ConnectFields";
@@ -27,15 +28,17 @@ export function OperationFooter(props: { item: Operation; onClose(): void }) {
     privateKey: "",
   });
   const [asking, setAsking] = useState(false);
-  const send = useCallback(
-    (call_: { verb: "retry" | "cancel"; body: object }, requestId: string) =>
-      call<Operation>(paths.operationVerb(item.id, call_.verb), {
-        method: "POST",
-        body: call_.body,
-        requestId,
-      }),
-    [item.id],
-  );
+  const send = (
+    input: BodyOf<"operations/{operation}:retry", "POST"> | "cancel",
+    requestId: string,
+  ) =>
+    input === "cancel"
+      ? call(apiPath("operations/{operation}:cancel", item.id), { method: "POST", requestId })
+      : call(apiPath("operations/{operation}:retry", item.id), {
+          method: "POST",
+          body: input,
+          requestId,
+        });
   const done = useCallback(
     (next: Operation) => {
       store.put("operations", next);
@@ -47,12 +50,12 @@ export function OperationFooter(props: { item: Operation; onClose(): void }) {
 
   function retry() {
     if (item.type !== NODE_CONNECT && item.type !== CLUSTER_CONNECT) {
-      void action.run({ verb: "retry", body: {} });
+      void action.run({});
     } else if (asking) {
       const { way, password, privateKey } = login;
       const secret = way === "password" ? { password } : { privateKey };
       const server = loginAgain(item.parameters ?? {}, secret);
-      void action.run({ verb: "retry", body: { server } });
+      void action.run({ server });
     } else {
       // Nobody keeps the login. Ask for it: the old one may be what was wrong.
       setAsking(true);
@@ -79,7 +82,7 @@ export function OperationFooter(props: { item: Operation; onClose(): void }) {
             look="danger"
             busy={action.busy}
             reason={reason}
-            onClick={() => void action.run({ verb: "cancel", body: {} })}
+            onClick={() => void action.run("cancel")}
           >
             Cancel the operation
           </Button>

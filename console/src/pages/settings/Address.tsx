@@ -1,6 +1,6 @@
 import { useState } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { callUnchecked } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import { useWriteReason } from "~/app/useWriteReason";
 import { FormDialog } from "~/forms/FormDialog";
 import { fieldError, useAction } from "~/forms/useAction";
@@ -81,8 +81,13 @@ function AddressForm(props: {
   );
   const reason = useWriteReason();
   const action = useAction(
-    (body: object | undefined, requestId: string) =>
-      call(paths.address(kind.path), { method: body ? "PUT" : "DELETE", body, requestId }),
+    // AddressKind ties the names of the fields to the path.
+    (body: Record<string, unknown> | undefined, requestId: string) =>
+      callUnchecked(apiPath(`address/${kind.path}`), {
+        method: body ? "PUT" : "DELETE",
+        body,
+        requestId,
+      }),
     (_, body) => {
       tell(`${kind.name} is ${body ? "set" : "removed"}`);
       onClose();

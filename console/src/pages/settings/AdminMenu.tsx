@@ -1,6 +1,6 @@
 import { EllipsisVertical, KeyRound, ShieldCheck, Trash2 } from "lucide-react";
 import { call, newRequestId } from "~/api/client";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
 import type { Admin } from "~/api/types/work";
 import { IconButton } from "~/ui/IconButton";
@@ -40,7 +40,7 @@ export function AdminMenu(props: {
         reason={reason}
         onSelect={() =>
           void attempt(`${admin.name} is ${other} now`, () =>
-            call(paths.admin(admin.name), {
+            call(apiPath("/v1/admins/{admin}", admin.name), {
               method: "PATCH",
               body: { role: other },
               requestId: newRequestId(),
@@ -55,7 +55,7 @@ export function AdminMenu(props: {
         reason={reason}
         onSelect={() =>
           void attempt(`${admin.name} has a new password`, async () => {
-            const { password } = await call<{ password: string }>(paths.adminReset(admin.name), {
+            const { password = "" } = await call(apiPath("/v1/admins/{admin}:reset", admin.name), {
               method: "POST",
               requestId: newRequestId(),
             });
@@ -72,7 +72,10 @@ export function AdminMenu(props: {
         reason={reason}
         onSelect={() =>
           void attempt(`${admin.name} may no longer log in`, () =>
-            call(paths.admin(admin.name), { method: "DELETE", requestId: newRequestId() }),
+            call(apiPath("/v1/admins/{admin}", admin.name), {
+              method: "DELETE",
+              requestId: newRequestId(),
+            }),
           )
         }
       >

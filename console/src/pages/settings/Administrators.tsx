@@ -1,7 +1,6 @@
 import { Plus } from "lucide-react";
 import { useState } from "react";
-import { paths } from "~/api/paths";
-import type { Admin } from "~/api/types/work";
+import { apiPath } from "~/api/paths";
 import { useWriteReason } from "~/app/useWriteReason";
 import { Button } from "~/ui/Button";
 import { Card, CardHead } from "~/ui/Card";
@@ -16,7 +15,7 @@ import styles from "./SettingsPage.module.css";
 import { useList } from "~/live/useList";
 
 export function Administrators(props: { me: string }) {
-  const { items, error, again } = useList<Admin>(paths.admins);
+  const { items, error, again } = useList(apiPath("/v1/admins"));
   const [adding, setAdding] = useState(false);
   const [secret, setSecret] = useState<{ name: string; password: string } | null>(null);
   const reason = useWriteReason();

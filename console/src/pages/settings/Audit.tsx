@@ -1,5 +1,4 @@
-import { paths } from "~/api/paths";
-import type { AuditEntry } from "~/api/types/work";
+import { apiPath } from "~/api/paths";
 import { Card, CardHead } from "~/ui/Card";
 import { Head, TableFrame, tableStyles as t } from "~/ui/Table";
 import { exact, relative } from "~/util/time";
@@ -9,7 +8,7 @@ import { ListState } from "./ListState";
 import { useList } from "~/live/useList";
 
 export function Audit() {
-  const { items, error } = useList<AuditEntry>(`${paths.audit}?limit=500`);
+  const { items, error } = useList(apiPath("/v1/audit"), { limit: 500 });
   const sorted = items?.toSorted((a, b) => (a.createdAt < b.createdAt ? 1 : -1));
   const now = useNow();
   return (

@@ -1,9 +1,9 @@
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { Backups } from "~/api/types/work";
 import { FormDialog } from "~/forms/FormDialog";
 import { fieldError, useAction } from "~/forms/useAction";
-import { useFields } from "~/forms/useFields";
+import { notANumber, useFields } from "~/forms/useFields";
 import { FieldRow, TextField } from "~/ui/Field";
 import { tell } from "~/ui/toasts";
 
@@ -25,7 +25,7 @@ export function BackupSchedule(props: {
     accessKey: "",
     secretKey: "",
   });
-  const action = useAction(save, () => {
+  const action = useAction(sender("PATCH", apiPath("backups")), () => {
     tell("The backup schedule is saved");
     props.onSaved();
     props.onClose();
@@ -39,13 +39,14 @@ export function BackupSchedule(props: {
   const kept = saved?.to === undefined ? "" : " Leave it empty to keep the saved one.";
 
   function submit() {
-    const { to, everyHours, keep, passphrase, endpoint, region, accessKey, secretKey } = fields;
-    const texts = Object.entries({
-      to,
-      ...(bucket ? { endpoint, region, accessKey, secretKey } : {}),
-    });
+    const { to, everyHours, keep, passphrase } = fields;
+    const ofBucket = (text: string) => (bucket && text.trim()) || undefined;
     void action.run({
-      ...Object.fromEntries(texts.map(([name, text]) => [name, text.trim() || undefined])),
+      to: to.trim() || undefined,
+      endpoint: ofBucket(fields.endpoint),
+      region: ofBucket(fields.region),
+      accessKey: ofBucket(fields.accessKey),
+      secretKey: ofBucket(fields.secretKey),
       everyHours: count(everyHours),
       keep: count(keep),
       passphrase: passphrase || undefined,
@@ -122,10 +123,6 @@ export function BackupSchedule(props: {
 const BUCKET_FIELDS = ["endpoint", "region", "accessKey", "secretKey"];
 
 /** Passes on what is not a number, so that the API refuses it for its field. */
-function count(text: string): number | string {
-  return /^\d+$/.test(text.trim()) ? Number(text) : text;
-}
-
-function save(body: object, requestId: string): Promise<unknown> {
-  return call(paths.backups, { method: "PATCH", body, requestId });
+function count(text: string): number {
+  return /^\d+$/.test(text.trim()) ? Number(text) : notANumber(text);
 }

@@ -2,9 +2,9 @@ import { useQuery } from "@tanstack/react-query";
 import { Archive } from "lucide-react";
 import { useState } from "react";
 import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
-import type { Backups as Shown, Operation } from "~/api/types/work";
+import type { Backups as Shown } from "~/api/types/work";
 import { useWriteReason } from "~/app/useWriteReason";
 import { FormProblem } from "~/forms/FormProblem";
 import { useAction } from "~/forms/useAction";
@@ -30,7 +30,7 @@ export function Backups() {
   const asked = useQuery({
     // What a backup changes is asked for again when one has begun or ended.
     queryKey: ["backups", states],
-    queryFn: ({ signal }) => call<Shown>(paths.backups, { signal }),
+    queryFn: ({ signal }) => call(apiPath("backups"), { signal }),
     placeholderData: (before) => before,
     staleTime: 0,
   });
@@ -85,7 +85,7 @@ export function Backups() {
 }
 
 function start(_: undefined, requestId: string) {
-  return call<Operation>(paths.backups, { method: "POST", body: {}, requestId });
+  return call(apiPath("backups"), { method: "POST", body: {}, requestId });
 }
 
 function Saved(props: { shown: Shown }) {

@@ -1,8 +1,7 @@
 import { KeyRound } from "lucide-react";
 import { useState } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
-import type { Certificate, Operation } from "~/api/types/work";
+import { call, sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import { useWriteReason } from "~/app/useWriteReason";
 import { FormDialog } from "~/forms/FormDialog";
 import { FormProblem } from "~/forms/FormProblem";
@@ -33,7 +32,7 @@ const STATES = {
 
 /** Until when certificates are good, and new keys for all nodes. */
 export function Certificates() {
-  const { items, error } = useList<Certificate>(paths.certificates);
+  const { items, error } = useList(apiPath("certificates"));
   const rotate = useAction(start, () => tell("The nodes replace their keys"));
   const [rotating, setRotating] = useState(false);
   const reason = useWriteReason();
@@ -87,7 +86,7 @@ export function Certificates() {
 }
 
 function RotateAuthority({ onClose }: { onClose(): void }) {
-  const action = useOperation(paths.certificatesRotate, { onStarted: onClose });
+  const action = useOperation(sender("POST", apiPath("certificates:rotate")), onClose);
   return (
     <FormDialog
       title="Rotate the CA"
@@ -104,7 +103,7 @@ function RotateAuthority({ onClose }: { onClose(): void }) {
 }
 
 function start(_: undefined, requestId: string) {
-  return call<Operation>(paths.certificatesRotate, {
+  return call(apiPath("certificates:rotate"), {
     method: "POST",
     body: { what: "nodes" },
     requestId,

@@ -1,4 +1,4 @@
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import type { Cloud } from "~/api/types/instance";
 import { useList } from "~/live/useList";
 import { NewCloud } from "./NewCloud";
@@ -18,8 +18,8 @@ export function Clouds() {
       text="OpenStack projects in which elastic clusters can run."
       add="Add a cloud"
       empty="No cloud yet. Clusters run on your workers."
-      list={useList<Cloud>(paths.clouds)}
-      one={paths.cloud}
+      list={useList(apiPath("clouds"))}
+      one={(id) => apiPath("clouds/{cloud}", id)}
       columns={COLUMNS}
       form={NewCloud}
     />

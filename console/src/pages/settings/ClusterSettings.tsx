@@ -1,7 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import type { Cluster } from "~/api/types/cluster";
 import { useWriteReason } from "~/app/useWriteReason";
 import { FormProblem } from "~/forms/FormProblem";
@@ -36,7 +36,7 @@ function Form(props: { self: Cluster }) {
     nodeTimeout: String(self.nodeTimeoutMillis ?? ""),
   }));
   const [fields, set] = useFields(before);
-  const edit = useEdit("clusters", self, paths.cluster, nothing);
+  const edit = useEdit("clusters", self, apiPath("/v1/clusters/self"), nothing);
   const reason = useWriteReason();
   const { problem, busy } = edit.action;
   const patch = changed(before, fields);
@@ -125,7 +125,7 @@ function Form(props: { self: Cluster }) {
 function CaDigest() {
   const { data } = useQuery({
     queryKey: ["ca-digest"],
-    queryFn: ({ signal }) => call<Cluster>(paths.cluster, { signal }),
+    queryFn: ({ signal }) => call(apiPath("/v1/clusters/self"), { signal }),
     gcTime: 0,
   });
   return data === undefined ? null : (

@@ -1,9 +1,8 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { call, planRemoval } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
-import type { Meta, Plan } from "~/api/types/shared";
 import { useDialog } from "~/app/useDialog";
 import { useWriteReason } from "~/app/useWriteReason";
 import { FormDialog } from "~/forms/FormDialog";
@@ -52,15 +51,16 @@ function PlanDialog(props: { name: string; onClose(): void }) {
   const [force, setForce] = useState(false);
   const [scheduling, setScheduling] = useState(false);
   const queries = useQueryClient();
-  const path = `${paths.cluster}?force=${force}`;
+  const path = apiPath("/v1/clusters/self");
   const plan = useQuery({
-    queryKey: ["plan", path],
-    queryFn: ({ signal }) => call<Plan>(`${path}&plan=true`, { method: "DELETE", signal }),
+    queryKey: ["plan", path, force],
+    queryFn: ({ signal }) => planRemoval(path, { force }, signal),
     gcTime: 0,
     retry: false,
   });
   const action = useAction(
-    (_: undefined, requestId: string) => call<Meta>(path, { method: "DELETE", requestId }),
+    (_: undefined, requestId: string) =>
+      call(path, { method: "DELETE", query: { force }, requestId }),
     (operation) => {
       props.onClose();
       show("operation", operation.id);

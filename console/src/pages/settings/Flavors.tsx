@@ -1,5 +1,6 @@
 import { useState } from "react";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { Flavor } from "~/api/types/instance";
 import { FormDialog } from "~/forms/FormDialog";
 import { fieldError } from "~/forms/useAction";
@@ -25,7 +26,7 @@ export function Flavors() {
       add="New flavor"
       empty="No flavors yet. Every instance needs one."
       list={useStreamed("flavors")}
-      one={paths.flavor}
+      one={(id) => apiPath("flavors/{flavor}", id)}
       columns={COLUMNS}
       form={NewFlavor}
     />
@@ -37,7 +38,7 @@ const NOT_A_SIZE = "Such as 512 MiB or 5 GB.";
 function NewFlavor(props: Ends) {
   const [fields, set] = useFields({ name: "", cpu: "1", memory: "", disk: "" });
   const [wrong, setWrong] = useState({ cpu: false, memory: false, disk: false });
-  const action = useCreate("flavors", paths.flavors, props.onDone);
+  const action = useCreate("flavors", sender("POST", apiPath("flavors")), props.onDone);
 
   function submit() {
     const cpuMillis = Math.round(Number(fields.cpu.replace(",", ".")) * 1000);
@@ -49,7 +50,7 @@ function NewFlavor(props: Ends) {
       disk: diskBytes === undefined,
     };
     setWrong(now);
-    if (!now.cpu && !now.memory && !now.disk) {
+    if (!now.cpu && memoryBytes !== undefined && diskBytes !== undefined) {
       void action.run({ name: fields.name.trim(), cpuMillis, memoryBytes, diskBytes });
     }
   }

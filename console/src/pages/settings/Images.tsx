@@ -1,6 +1,7 @@
 import { useCallback, useState } from "react";
 import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import type { BodyOf } from "~/api/operations";
+import { apiPath } from "~/api/paths";
 import type { Image } from "~/api/types/instance";
 import type { Operation } from "~/api/types/work";
 import { useDialog } from "~/app/useDialog";
@@ -32,7 +33,7 @@ export function Images() {
       add="Get an image"
       empty="There is none yet. Get one from a registry, a URL or a file."
       list={useStreamed("images")}
-      one={paths.image}
+      one={(id) => apiPath("images/{image}", id)}
       columns={COLUMNS}
       form={PullImage}
       removal={RemoveImage}
@@ -48,7 +49,7 @@ function RemoveImage(props: { item: Image; onClose(): void }) {
       item={item}
       title={`Delete image ${item.name}`}
       submit="Delete image"
-      path={paths.image(item.id)}
+      path={apiPath("images/{image}", item.id)}
       onClose={onClose}
     >
       <p>This deletes the image from all masters. Make sure that you can import it again.</p>
@@ -60,7 +61,9 @@ const EMPTY = { name: "", reference: "", user: "", password: "", checksum: "" };
 
 const isUrl = (reference: string) => /^\s*https?:\/\//i.test(reference);
 
-function wish(fields: typeof EMPTY) {
+type Wish = BodyOf<"images:pull" | "images:download", "POST">;
+
+function wish(fields: typeof EMPTY): Wish {
   if (isUrl(fields.reference)) {
     const checksum = fields.checksum.trim();
     return { name: fields.name.trim(), url: fields.reference.trim(), checksum };
@@ -70,6 +73,12 @@ function wish(fields: typeof EMPTY) {
   return user === "" ? image : { ...image, user, password: fields.password };
 }
 
+function send(body: Wish, requestId: string) {
+  return "reference" in body
+    ? call(apiPath("images:pull"), { method: "POST", body, requestId })
+    : call(apiPath("images:download"), { method: "POST", body, requestId });
+}
+
 /** Has the cluster get an image; the operation is shown as it goes on. */
 function PullImage(props: Ends) {
   const { onDone } = props;
@@ -77,15 +86,6 @@ function PullImage(props: Ends) {
   const { show } = useDialog();
   const [fields, set] = useFields(EMPTY);
   const download = isUrl(fields.reference);
-  const send = useCallback(
-    (body: object, requestId: string) =>
-      call<Operation>("url" in body ? paths.downloadImage : paths.pullImage, {
-        method: "POST",
-        body,
-        requestId,
-      }),
-    [],
-  );
   const done = useCallback(
     (operation: Operation) => {
       store.put("operations", operation);

@@ -1,6 +1,6 @@
 import { Plus, Trash2 } from "lucide-react";
 import { call, newRequestId } from "~/api/client";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
 import type { JoinString } from "~/api/types/cluster";
 import { useDialog } from "~/app/useDialog";
@@ -30,7 +30,10 @@ export function JoinStrings() {
   const asked = askedWith(strings, now);
 
   function revoke({ id, revision }: JoinString) {
-    call(paths.joinString(id), { method: "DELETE", requestId: newRequestId() }).then(
+    call(apiPath("join-strings/{joinString}", id), {
+      method: "DELETE",
+      requestId: newRequestId(),
+    }).then(
       () => {
         tell("The join string is revoked");
         store.remove("join-strings", id, revision);

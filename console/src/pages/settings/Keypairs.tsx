@@ -1,4 +1,4 @@
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import type { Keypair } from "~/api/types/instance";
 import { useList } from "~/live/useList";
 import { TextArea } from "~/ui/Field";
@@ -25,8 +25,8 @@ export function Keypairs() {
       text="SSH public keys for logging in to instances."
       add="New keypair"
       empty="There is none yet. Nobody can log in to an instance by SSH."
-      list={useList<Keypair>(paths.keypairs)}
-      one={paths.keypair}
+      list={useList(apiPath("keypairs"))}
+      one={(id) => apiPath("keypairs/{keypair}", id)}
       columns={COLUMNS}
       form={NewKeypair}
     />
@@ -46,7 +46,7 @@ function NewKeypair(props: Ends) {
       title="New keypair"
       submit="Create keypair"
       placeholder="anna"
-      path={paths.keypairs}
+      path={apiPath("keypairs")}
       field="publicKey"
     >
       {(value) => (

@@ -1,6 +1,6 @@
 import { Send } from "lucide-react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import { useWriteReason } from "~/app/useWriteReason";
 import { FormProblem } from "~/forms/FormProblem";
 import { useAction } from "~/forms/useAction";
@@ -15,7 +15,7 @@ import styles from "./SettingsPage.module.css";
 /** How codes and alarms are mailed, and a button that tries it. */
 export function Mail() {
   const self = useItems("clusters").items.find((c) => c.self);
-  const { run, busy, problem } = useAction(test, answered);
+  const { run, busy, problem } = useAction(sender("POST", apiPath("mail:test")), answered);
   const reason = useWriteReason();
   if (self === undefined) {
     return <Skeleton rows={3} />;
@@ -46,10 +46,6 @@ export function Mail() {
       <MailForm key={self.revision} self={self} />
     </Card>
   );
-}
-
-function test(_: undefined, requestId: string): Promise<{ answer: string }> {
-  return call(paths.mailTest, { method: "POST", requestId });
 }
 
 function answered({ answer }: { answer: string }) {

@@ -1,6 +1,6 @@
 import { type FormEvent, useCallback, useState } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { Cluster, MailSecurity } from "~/api/types/cluster";
 import { useWriteReason } from "~/app/useWriteReason";
 import { FormProblem } from "~/forms/FormProblem";
@@ -34,8 +34,8 @@ export function MailForm(props: { self: Cluster }) {
     },
     [store],
   );
-  const action = useAction(save, done);
-  const removal = useAction(remove, removed);
+  const action = useAction(sender("PUT", apiPath("mail")), done);
+  const removal = useAction(sender("DELETE", apiPath("mail")), removed);
   const reason = useWriteReason();
   const untouched = fields === before ? "Nothing is changed yet." : undefined;
   const error = (name: (typeof NAMES)[number]) => fieldError(action.problem, name);
@@ -122,14 +122,6 @@ export function MailForm(props: { self: Cluster }) {
       </div>
     </form>
   );
-}
-
-function save(body: object, requestId: string): Promise<Cluster> {
-  return call(paths.mail, { method: "PUT", body, requestId });
-}
-
-function remove(_: undefined, requestId: string): Promise<void> {
-  return call(paths.mail, { method: "DELETE", requestId });
 }
 
 function removed() {

@@ -1,4 +1,4 @@
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import type { Network } from "~/api/types/instance";
 import { useList } from "~/live/useList";
 import { TextField } from "~/ui/Field";
@@ -20,8 +20,8 @@ export function Networks() {
       text="Private networks that connect instances across workers."
       add="New network"
       empty="There is none yet. Instances reach each other by published ports only."
-      list={useList<Network>(paths.networks)}
-      one={paths.network}
+      list={useList(apiPath("networks"))}
+      one={(id) => apiPath("networks/{network}", id)}
       columns={COLUMNS}
       form={NewNetwork}
     />
@@ -35,7 +35,7 @@ function NewNetwork(props: Ends) {
       title="New network"
       submit="Create network"
       placeholder="back"
-      path={paths.networks}
+      path={apiPath("networks")}
       field="range"
     >
       {(value) => (

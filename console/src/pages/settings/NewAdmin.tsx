@@ -1,6 +1,6 @@
 import { useCallback } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { Permission } from "~/api/types/shared";
 import type { Admin } from "~/api/types/work";
 import { FormDialog } from "~/forms/FormDialog";
@@ -20,16 +20,11 @@ export function NewAdmin(props: {
     role: "viewer",
     password: "",
   });
-  const send = useCallback(
-    (body: object, requestId: string) =>
-      call<Admin & { password?: string }>(paths.admins, { method: "POST", body, requestId }),
-    [],
-  );
   const done = useCallback(
     (made: Admin & { password?: string }) => onDone(made.name, made.password),
     [onDone],
   );
-  const action = useAction(send, done);
+  const action = useAction(sender("POST", apiPath("/v1/admins")), done);
 
   function submit() {
     const { name, role, password } = fields;

@@ -1,7 +1,5 @@
-import { useCallback } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
-import type { Cloud } from "~/api/types/instance";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import { FormDialog } from "~/forms/FormDialog";
 import { fieldError, useAction } from "~/forms/useAction";
 import { useFields } from "~/forms/useFields";
@@ -24,12 +22,7 @@ const FIRST = {
 /** Asks for what the cloud's openrc file says; the cloud is tried before it is added. */
 export function NewCloud(props: { onClose(): void; onDone(): void }) {
   const [fields, set] = useFields(FIRST);
-  const send = useCallback(
-    (body: object, requestId: string) =>
-      call<Cloud>(paths.clouds, { method: "POST", body, requestId }),
-    [],
-  );
-  const action = useAction(send, props.onDone);
+  const action = useAction(sender("POST", apiPath("clouds")), props.onDone);
   const text = (
     name: keyof typeof FIRST,
     label: string,
@@ -86,6 +79,6 @@ export function NewCloud(props: { onClose(): void; onDone(): void }) {
 }
 
 /** An application credential has no project: it says itself which one it is for. */
-function bodyOf(fields: typeof FIRST): object {
+function bodyOf(fields: typeof FIRST) {
   return { ...fields, domain: fields.project === "" ? "" : fields.domain };
 }

@@ -1,5 +1,7 @@
 import { type ReactNode, useCallback } from "react";
-import { call } from "~/api/client";
+import { callUnchecked } from "~/api/client";
+import type { BodyOf } from "~/api/operations";
+import type { ApiPath } from "~/api/paths";
 import type { Meta } from "~/api/types/shared";
 import { FormDialog } from "~/forms/FormDialog";
 import { fieldError, useAction } from "~/forms/useAction";
@@ -14,14 +16,14 @@ interface Value {
 }
 
 /** Asks for a name and one thing more. */
-export function NewPart(props: {
+export function NewPart<P extends "keypairs" | "networks">(props: {
   title: string;
   submit: string;
   /** An example of a name. */
   placeholder: string;
-  path: string;
+  path: ApiPath<P>;
   /** What the API calls the other thing; left out when it is empty. */
-  field: string;
+  field: keyof BodyOf<P, "POST"> & string;
   children(value: Value): ReactNode;
   onClose(): void;
   onDone(): void;
@@ -29,7 +31,8 @@ export function NewPart(props: {
   const { path, field, onDone } = props;
   const [fields, set] = useFields({ name: "", value: "" });
   const send = useCallback(
-    (body: object, requestId: string) => call<Meta>(path, { method: "POST", body, requestId }),
+    (body: Record<string, string>, requestId: string) =>
+      callUnchecked<Meta>(path, { method: "POST", body, requestId }),
     [path],
   );
   const done = useCallback(

@@ -1,6 +1,6 @@
 import { useCallback } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { Permission } from "~/api/types/shared";
 import type { Token } from "~/api/types/work";
 import { FormDialog } from "~/forms/FormDialog";
@@ -21,16 +21,11 @@ export function NewToken(props: {
     role: "viewer",
     lastDay: "",
   });
-  const send = useCallback(
-    (body: object, requestId: string) =>
-      call<Token & { token?: string }>(paths.tokens, { method: "POST", body, requestId }),
-    [],
-  );
   const done = useCallback(
     (made: Token & { token?: string }) => onDone(made.name, made.token),
     [onDone],
   );
-  const action = useAction(send, done);
+  const action = useAction(sender("POST", apiPath("/v1/tokens")), done);
 
   function submit() {
     const expiresAt = fromDateField(fields.lastDay);

@@ -1,5 +1,7 @@
 import { Plus, Trash2 } from "lucide-react";
 import { type ComponentType, type ReactNode, useState } from "react";
+import type { PathFor } from "~/api/operations";
+import type { ApiPath } from "~/api/paths";
 import type { Meta } from "~/api/types/shared";
 import { useWriteReason } from "~/app/useWriteReason";
 import { removeNow } from "~/forms/removeNow";
@@ -30,7 +32,7 @@ export function Parts<T extends Meta>(props: {
   empty: string;
   list: Listed<T>;
   /** The API's path of one. */
-  one(id: string): string;
+  one(id: string): ApiPath<PathFor<"DELETE">>;
   /** What is shown beside the name. */
   columns: readonly Column<T>[];
   form: ComponentType<Ends>;

@@ -1,5 +1,6 @@
 import { useEffect } from "react";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { Pool } from "~/api/types/instance";
 import { useWriteReason } from "~/app/useWriteReason";
 import { FormDialog } from "~/forms/FormDialog";
@@ -39,7 +40,7 @@ export function Pools() {
       add="New pool"
       empty="There is none yet. Workers keep volumes in their data directory."
       list={useStreamed("pools")}
-      one={paths.pool}
+      one={(id) => apiPath("pools/{pool}", id)}
       columns={COLUMNS}
       form={NewPool}
     />
@@ -50,7 +51,7 @@ function Members(props: { pool: Pool }) {
   const { id, name, nodes } = props.pool;
   const complete = useWorkers(name).every(({ reason }) => reason === undefined);
   const reason = useWriteReason() ?? (complete ? "All workers have this pool." : undefined);
-  const { run, busy, problem } = useOperation(paths.extendPool(id));
+  const { run, busy, problem } = useOperation(sender("POST", apiPath("pools/{pool}:extend", id)));
   useEffect(() => problem && warn("No worker was added", problem.detail), [problem]);
   return (
     <div className={styles["todo"]}>
@@ -71,7 +72,7 @@ function NewPool(props: Ends) {
     source: "",
     nodes: [] as readonly string[],
   });
-  const action = useOperation(paths.pools, { onStarted: props.onDone });
+  const action = useOperation(sender("POST", apiPath("pools")), props.onDone);
   const workers = useWorkers("");
   const { source, example } = DRIVERS[fields.driver];
   return (

@@ -1,6 +1,7 @@
 import { useState } from "react";
 import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import type { BodyOf } from "~/api/operations";
+import { apiPath } from "~/api/paths";
 import type { PublicCertificate as Acme } from "~/api/types/cluster";
 import { useWriteReason } from "~/app/useWriteReason";
 import { FormDialog } from "~/forms/FormDialog";
@@ -109,6 +110,12 @@ function AcmeForm({ saved, onClose }: { saved: Acme | undefined; onClose(): void
   );
 }
 
-function send(body: object | undefined, requestId: string): Promise<unknown> {
-  return call(paths.acme, { method: body ? "PUT" : "DELETE", body, requestId });
+function send(
+  body: BodyOf<"certificates/acme", "PUT"> | undefined,
+  requestId: string,
+): Promise<unknown> {
+  const path = apiPath("certificates/acme");
+  return body
+    ? call(path, { method: "PUT", body, requestId })
+    : call(path, { method: "DELETE", requestId });
 }

@@ -1,7 +1,7 @@
 import { Plus, Trash2 } from "lucide-react";
 import { useState } from "react";
 import { call, newRequestId } from "~/api/client";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
 import type { Token } from "~/api/types/work";
 import { useWriteReason } from "~/app/useWriteReason";
@@ -18,13 +18,16 @@ import { Once } from "./Once";
 import { useList } from "~/live/useList";
 
 export function Tokens() {
-  const { items, error, again } = useList<Token>(paths.tokens);
+  const { items, error, again } = useList(apiPath("/v1/tokens"));
   const [adding, setAdding] = useState(false);
   const [secret, setSecret] = useState<{ name: string; token: string } | null>(null);
   const reason = useWriteReason();
 
   function revoke(token: Token) {
-    call(paths.token(token.name), { method: "DELETE", requestId: newRequestId() }).then(
+    call(apiPath("/v1/tokens/{token}", token.name), {
+      method: "DELETE",
+      requestId: newRequestId(),
+    }).then(
       () => {
         tell(`Token ${token.name} is revoked`);
         again();

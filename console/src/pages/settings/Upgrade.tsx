@@ -1,7 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { call, sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { Upgrade as Versions } from "~/api/types/cluster";
 import type { Operation } from "~/api/types/work";
 import { useWriteReason } from "~/app/useWriteReason";
@@ -26,7 +26,7 @@ export function Upgrade() {
     .toSorted((a, b) => b.createdAt.localeCompare(a.createdAt))[0];
   const { data, error, refetch } = useQuery({
     queryKey: ["upgrade", versions, last?.id, last?.status.state],
-    queryFn: ({ signal }) => call<Versions>(paths.upgrade, { signal }),
+    queryFn: ({ signal }) => call(apiPath("upgrade"), { signal }),
     placeholderData: (before) => before,
     staleTime: 0,
   });
@@ -84,7 +84,7 @@ function Progress({ operation }: { operation: Operation }) {
 function FeatureLevel(props: { versions: Versions; reason: string | undefined; onRaised(): void }) {
   const { featureLevel, next } = props.versions;
   const [asking, setAsking] = useState(false);
-  const action = useAction(finalize, props.onRaised);
+  const action = useAction(sender("POST", apiPath("upgrade:finalize")), props.onRaised);
   const title = `Feature level ${featureLevel}`;
   if (next === undefined) {
     return (
@@ -122,8 +122,4 @@ function FeatureLevel(props: { versions: Versions; reason: string | undefined; o
       ) : null}
     </Card>
   );
-}
-
-function finalize(_: undefined, requestId: string) {
-  return call<void>(paths.upgradeFinalize, { method: "POST", requestId });
 }

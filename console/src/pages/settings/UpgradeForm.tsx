@@ -1,8 +1,8 @@
 import { type FormEvent, useState } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
-import type { UpgradePlan, UpgradeRequest } from "~/api/types/cluster";
-import type { Operation } from "~/api/types/work";
+import { sender } from "~/api/client";
+import type { BodyOf } from "~/api/operations";
+import { apiPath } from "~/api/paths";
+import type { UpgradePlan } from "~/api/types/cluster";
 import { FormDialog } from "~/forms/FormDialog";
 import { FormProblem } from "~/forms/FormProblem";
 import { fieldError, useAction } from "~/forms/useAction";
@@ -13,14 +13,16 @@ import styles from "./SettingsPage.module.css";
 
 interface Planned {
   plan: UpgradePlan;
-  request: UpgradeRequest;
+  request: BodyOf<"upgrade", "POST">;
 }
 
 /** Asks for a release, and shows the plan before anything starts. */
 export function UpgradeForm(props: { source: string; reason: string | undefined }) {
   const [source, setSource] = useState(props.source);
   const [planned, setPlanned] = useState<Planned>();
-  const action = useAction(requestPlan, (plan, request) => setPlanned({ plan, request }));
+  const action = useAction(sender("POST", apiPath("upgrade:plan")), (plan, request) =>
+    setPlanned({ plan, request }),
+  );
   const empty = source.trim() === "" ? "Enter a source first." : undefined;
 
   function submit(event: FormEvent) {
@@ -57,7 +59,7 @@ export function UpgradeForm(props: { source: string; reason: string | undefined 
 }
 
 function PlanDialog({ plan, request, onClose }: Planned & { onClose(): void }) {
-  const action = useAction(start, onClose);
+  const action = useAction(sender("POST", apiPath("upgrade")), onClose);
   const nothing = plan.steps.length === 0 ? "All nodes run this version." : undefined;
   return (
     <FormDialog
@@ -84,12 +86,4 @@ function PlanDialog({ plan, request, onClose }: Planned & { onClose(): void }) {
       ))}
     </FormDialog>
   );
-}
-
-function requestPlan(body: UpgradeRequest, requestId: string) {
-  return call<UpgradePlan>(paths.upgradePlan, { method: "POST", body, requestId });
-}
-
-function start(body: UpgradeRequest, requestId: string) {
-  return call<Operation>(paths.upgrade, { method: "POST", body, requestId });
 }

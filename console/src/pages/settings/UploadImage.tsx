@@ -1,6 +1,6 @@
 import { useState } from "react";
 import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { apiPath, type ApiPath } from "~/api/paths";
 import type { Image } from "~/api/types/instance";
 import { FormDialog } from "~/forms/FormDialog";
 import { fieldError, useAction } from "~/forms/useAction";
@@ -44,8 +44,8 @@ export function UploadImage(props: Ends) {
       };
       const image =
         images.find((each) => each.name === body.name && each.digest === body.digest) ??
-        (await call<Image>(paths.images, { method: "POST", body, requestId }));
-      await send(paths.imageContent(image.id), file, setPercent);
+        (await call(apiPath("images"), { method: "POST", body, requestId }));
+      await send(apiPath("images/{image}/content", image.id), file, setPercent);
     },
     () => {
       tell(`${fields.name} is uploaded`);
@@ -105,17 +105,15 @@ async function sha256(file: File): Promise<string> {
 }
 
 async function send(
-  path: string,
+  path: ApiPath<"images/{image}/content">,
   file: File,
   onProgress: (percent: number) => void,
 ): Promise<void> {
-  const put = (to: string, body: Blob) => call<{ arrived: number }>(to, { method: "PUT", body });
-  let { arrived } = await put(path, new Blob());
+  const put = (body: Blob, offset?: number) =>
+    call(path, { method: "PUT", query: { offset }, body });
+  let { arrived } = await put(new Blob());
   while (arrived < file.size) {
     onProgress(Math.floor((100 * arrived) / file.size));
-    ({ arrived } = await put(
-      `${path}?offset=${arrived}`,
-      file.slice(arrived, arrived + CHUNK_BYTES),
-    ));
+    ({ arrived } = await put(file.slice(arrived, arrived + CHUNK_BYTES), arrived));
   }
 }

@@ -1,7 +1,7 @@
 import { Send } from "lucide-react";
 import { type FormEvent, useCallback, useState } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { Cluster } from "~/api/types/cluster";
 import { useWriteReason } from "~/app/useWriteReason";
 import { FormProblem } from "~/forms/FormProblem";
@@ -26,7 +26,7 @@ const SEVERITIES = [
 /** Who is told of events by HTTP, and a button that tries it. */
 export function Webhook() {
   const self = useItems("clusters").items.find((c) => c.self);
-  const { run, busy, problem } = useAction(test, answered);
+  const { run, busy, problem } = useAction(sender("POST", apiPath("webhook:test")), answered);
   const reason = useWriteReason();
   const [secret, setSecret] = useState("");
   if (self === undefined) {
@@ -83,8 +83,8 @@ function WebhookForm(props: { self: Cluster; onSecret(secret: string): void }) {
     },
     [store, onSecret, secret],
   );
-  const action = useAction(save, done);
-  const removal = useAction(remove, removed);
+  const action = useAction(sender("PUT", apiPath("webhook")), done);
+  const removal = useAction(sender("DELETE", apiPath("webhook")), removed);
   const reason = useWriteReason();
   const empty = fields.url.trim() === "" ? "Give an address first." : undefined;
 
@@ -138,20 +138,8 @@ function newSecret(): string {
   return `whsec_${btoa(String.fromCharCode(...bytes))}`;
 }
 
-function save(body: object, requestId: string): Promise<Cluster> {
-  return call(paths.webhook, { method: "PUT", body, requestId });
-}
-
-function remove(_: undefined, requestId: string): Promise<void> {
-  return call(paths.webhook, { method: "DELETE", requestId });
-}
-
 function removed() {
   tell("No more events are sent");
-}
-
-function test(_: undefined, requestId: string): Promise<{ answer: string }> {
-  return call(paths.webhookTest, { method: "POST", requestId });
 }
 
 function answered({ answer }: { answer: string }) {

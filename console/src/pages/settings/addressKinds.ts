@@ -1,8 +1,9 @@
+import type { BodyOf } from "~/api/operations";
 import type { StableAddress } from "~/api/types/cluster";
 
 /** One field of a request, named as in the API. */
-export interface AddressField {
-  name: string;
+export interface AddressField<Name = string> {
+  name: Name;
   label: string;
   placeholder?: string;
   hint?: string;
@@ -10,12 +11,16 @@ export interface AddressField {
   type?: "password" | "number";
 }
 
+type Way = "virtual-ip" | "dns-name" | "dns-zone" | "balancer";
+
+export type AddressKind = { [W in Way]: KindOf<W> }[Way];
+
 /** One way to reach the cluster whichever master is active. */
-export interface AddressKind {
-  path: string;
+interface KindOf<W extends Way> {
+  path: W;
   name: string;
   text: string;
-  fields: readonly AddressField[];
+  fields: readonly AddressField<keyof BodyOf<`address/${W}`, "PUT">>[];
   /** The saved values by field; undefined if it is not set. */
   saved(address: StableAddress): Readonly<Record<string, unknown>> | undefined;
 }

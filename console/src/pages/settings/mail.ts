@@ -1,4 +1,5 @@
 import type { MailSecurity, MailSettings } from "~/api/types/cluster";
+import { notANumber } from "~/forms/useFields";
 
 export interface MailFields {
   server: string;
@@ -24,7 +25,7 @@ export function fieldsOf(mail: MailSettings | undefined): MailFields {
 }
 
 /** The request's body; what is empty is left out. */
-export function bodyOf(fields: MailFields): object {
+export function bodyOf(fields: MailFields) {
   const { port, user, password, to } = fields;
   return {
     server: fields.server.trim(),
@@ -32,7 +33,9 @@ export function bodyOf(fields: MailFields): object {
     from: fields.from.trim(),
     to: to.split(/[\s,;]+/).filter((address) => address !== ""),
     // What is no number is sent as it is, so that the refusal is the API's.
-    ...(port.trim() === "" ? {} : { port: /^\d+$/.test(port.trim()) ? Number(port) : port }),
+    ...(port.trim() === ""
+      ? {}
+      : { port: /^\d+$/.test(port.trim()) ? Number(port) : notANumber(port) }),
     ...(user.trim() === "" ? {} : { user: user.trim() }),
     ...(password === "" ? {} : { password }),
   };

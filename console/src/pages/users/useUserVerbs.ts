@@ -1,6 +1,6 @@
 import { useCallback, useState } from "react";
 import { call, newRequestId } from "~/api/client";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
 import type { User } from "~/api/types/vpn";
 import { useLive } from "~/live/hooks";
@@ -76,14 +76,14 @@ function send(user: User, verb: UserVerb): Promise<User | undefined> {
   switch (verb) {
     case "enable":
     case "disable":
-      return call(paths.user(user.id), {
+      return call(apiPath("users/{user}", user.id), {
         method: "PATCH",
         body: { enabled: verb === "enable" },
         requestId,
       });
     case "reset":
-      return call(paths.userVerb(user.id, "reset"), { method: "POST", requestId });
+      return call(apiPath("users/{user}:reset", user.id), { method: "POST", requestId });
     case "delete":
-      return call(paths.user(user.id), { method: "DELETE", requestId });
+      return call(apiPath("users/{user}", user.id), { method: "DELETE", requestId });
   }
 }

@@ -1,8 +1,7 @@
 import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
 import { useEffect, useMemo } from "react";
 import { call } from "~/api/client";
-import { paths } from "~/api/paths";
-import type { Page } from "~/api/types/shared";
+import { apiPath } from "~/api/paths";
 import type { User } from "~/api/types/vpn";
 import { useItems, useLive } from "~/live/hooks";
 import { useUsersStream } from "~/live/useUsersStream";
@@ -55,7 +54,10 @@ function usePages(sought: string, enabled: boolean) {
   const asked = useInfiniteQuery({
     queryKey: ["users", sought, opened],
     queryFn: ({ pageParam, signal }) =>
-      call<Page<User>>(paths.usersPage(sought, PAGE, pageParam), { signal }),
+      call(apiPath("users"), {
+        query: { limit: PAGE, q: sought, continue: pageParam || undefined },
+        signal,
+      }),
     initialPageParam: "",
     getNextPageParam: (page) => page.continue || undefined,
     placeholderData: keepPreviousData,

@@ -1,3 +1,5 @@
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { Volume } from "~/api/types/instance";
 import { FormDialog } from "~/forms/FormDialog";
 import { fieldError } from "~/forms/useAction";
@@ -11,7 +13,11 @@ import { useAttachment } from "./useAttachment";
 export default function AttachVolume(props: { item: Volume; onClose(): void }) {
   const { item, onClose } = props;
   const [fields, set] = useFields({ instance: "", path: "/data" });
-  const action = useAttachment(item.id, "attach", onClose);
+  const action = useAttachment(
+    sender("POST", apiPath("volumes/{volume}:attach", item.id)),
+    "attach",
+    onClose,
+  );
   const instances = useItems("instances").items.filter((each) => each.guest && each.cluster === "");
   const chosen = instances.find(({ id }) => id === fields.instance);
   const container = chosen?.guest?.vm === false;

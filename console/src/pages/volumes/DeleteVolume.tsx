@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import type { Volume } from "~/api/types/instance";
 import { RemoveDialog } from "~/forms/RemoveDialog";
 import { Check } from "~/ui/CheckList";
@@ -15,7 +15,8 @@ export default function DeleteVolume(props: { item: Volume; onClose(): void }) {
       item={item}
       title={`Delete volume ${item.name}`}
       submit="Delete volume"
-      path={`${paths.volume(item.id)}${force ? "?force=true" : ""}`}
+      path={apiPath("volumes/{volume}", item.id)}
+      query={force ? { force } : {}}
       stays={`${item.name} is being deleted`}
       reason={item.holdsData && !force ? "Confirm that its data can be deleted." : undefined}
       onClose={onClose}

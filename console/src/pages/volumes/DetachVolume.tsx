@@ -1,10 +1,16 @@
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { Volume } from "~/api/types/instance";
 import { FormDialog } from "~/forms/FormDialog";
 import { useAttachment } from "./useAttachment";
 
 export default function DetachVolume(props: { item: Volume; onClose(): void }) {
   const { item, onClose } = props;
-  const action = useAttachment(item.id, "detach", onClose);
+  const action = useAttachment(
+    sender("POST", apiPath("volumes/{volume}:detach", item.id)),
+    "detach",
+    onClose,
+  );
   return (
     <FormDialog
       title={`Detach ${item.name}`}

@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import type { Volume } from "~/api/types/instance";
 import { FormDialog } from "~/forms/FormDialog";
 import { fieldError } from "~/forms/useAction";
@@ -12,7 +12,7 @@ export default function GrowVolume(props: { item: Volume; onClose(): void }) {
   const current = binary(item.bytes);
   const [size, setSize] = useState(current);
   const [sizeError, setSizeError] = useState<string>();
-  const edit = useEdit("volumes", item, paths.volume(item.id), onClose);
+  const edit = useEdit("volumes", item, apiPath("volumes/{volume}", item.id), onClose);
 
   function submit() {
     const bytes = parseSize(size);

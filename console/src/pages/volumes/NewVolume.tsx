@@ -1,5 +1,6 @@
 import { useState } from "react";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import { FormDialog } from "~/forms/FormDialog";
 import { fieldError } from "~/forms/useAction";
 import { useCreate } from "~/forms/useCreate";
@@ -12,7 +13,7 @@ import { PoolField, useWorkers } from "./VolumeFields";
 export default function NewVolume(props: { onClose(): void }) {
   const [fields, set] = useFields({ name: "", size: "10 GiB", pool: "", node: "" });
   const [sizeError, setSizeError] = useState<string>();
-  const action = useCreate("volumes", paths.volumes, props.onClose);
+  const action = useCreate("volumes", sender("POST", apiPath("volumes")), props.onClose);
   const workers = useWorkers(fields.pool);
 
   function submit() {

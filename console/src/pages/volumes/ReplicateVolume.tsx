@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import type { Volume } from "~/api/types/instance";
 import { FormDialog } from "~/forms/FormDialog";
 import { fieldError } from "~/forms/useAction";
@@ -20,7 +20,7 @@ export default function ReplicateVolume(props: { item: Volume; onClose(): void }
     node: before.replicateTo,
     minutes: String(before.replicateEveryMinutes),
   });
-  const edit = useEdit("volumes", item, paths.volume(item.id), onClose);
+  const edit = useEdit("volumes", item, apiPath("volumes/{volume}", item.id), onClose);
   const workers = useWorkers(item.pool).filter(({ value }) => value !== item.status.nodeName);
   const minutes = fields.node === "" ? before.replicateEveryMinutes : Number(fields.minutes) || 0;
   return (

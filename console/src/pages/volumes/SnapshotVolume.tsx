@@ -1,5 +1,6 @@
 import { useState } from "react";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { Volume } from "~/api/types/instance";
 import { FormDialog } from "~/forms/FormDialog";
 import { fieldError } from "~/forms/useAction";
@@ -9,7 +10,7 @@ import { TextField } from "~/ui/Field";
 export default function SnapshotVolume(props: { item: Volume; onClose(): void }) {
   const { item, onClose } = props;
   const [name, setName] = useState("");
-  const action = useOperation(paths.volumeSnapshots(item.id));
+  const action = useOperation(sender("POST", apiPath("volumes/{volume}/snapshots", item.id)));
   return (
     <FormDialog
       title={`Take a snapshot of ${item.name}`}

@@ -1,6 +1,7 @@
 import { Camera, Trash2, Undo2 } from "lucide-react";
 import { useRef } from "react";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { Volume } from "~/api/types/instance";
 import { useDialog } from "~/app/useDialog";
 import { useWriteReason } from "~/app/useWriteReason";
@@ -100,8 +101,16 @@ function Confirm(props: {
   const reason = useWriteReason();
   const cancel = useRef<HTMLButtonElement>(null);
   const action = useOperation(
-    (rollback ? paths.volumeRollback : paths.volumeSnapshot)(volume.id, snapshot.name),
-    { method: rollback ? "POST" : "DELETE", onStarted: onClose },
+    rollback
+      ? sender(
+          "POST",
+          apiPath("volumes/{volume}/snapshots/{snapshot}:rollback", volume.id, snapshot.name),
+        )
+      : sender(
+          "DELETE",
+          apiPath("volumes/{volume}/snapshots/{snapshot}", volume.id, snapshot.name),
+        ),
+    onClose,
   );
   return (
     <Dialog

@@ -10,7 +10,8 @@ import {
   Unlink,
 } from "lucide-react";
 import { useEffect } from "react";
-import { paths } from "~/api/paths";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
 import type { Volume } from "~/api/types/instance";
 import { type DialogKind, useDialog } from "~/app/useDialog";
 import { useWriteReason } from "~/app/useWriteReason";
@@ -44,7 +45,9 @@ export function VolumeMenu(props: { volume: Volume }) {
   const { volume } = props;
   const { show } = useDialog();
   const reason = useWriteReason();
-  const { run, problem } = useOperation(paths.volumeVerb(volume.id, "replicate"));
+  const { run, problem } = useOperation(
+    sender("POST", apiPath("volumes/{volume}:replicate", volume.id)),
+  );
   useEffect(() => problem && warn("The replica was not updated", problem.detail), [problem]);
   return (
     <Menu

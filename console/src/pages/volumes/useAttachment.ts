@@ -1,23 +1,16 @@
 import { useCallback } from "react";
-import { call } from "~/api/client";
-import { paths } from "~/api/paths";
 import type { Volume } from "~/api/types/instance";
 import { type Action, useAction } from "~/forms/useAction";
 import { useLive } from "~/live/hooks";
 import { tell } from "~/ui/toasts";
 
 /** Attaches or detaches a volume, and says so. */
-export function useAttachment(
-  id: string,
+export function useAttachment<I>(
+  send: (input: I, requestId: string) => Promise<Volume>,
   verb: "attach" | "detach",
   onClose: () => void,
-): Action<object | undefined> {
+): Action<I> {
   const { store } = useLive();
-  const send = useCallback(
-    (body: object | undefined, requestId: string) =>
-      call<Volume>(paths.volumeVerb(id, verb), { method: "POST", body, requestId }),
-    [id, verb],
-  );
   const done = useCallback(
     (next: Volume) => {
       store.put("volumes", next);

@@ -1,5 +1,5 @@
 import { call, openStream } from "~/api/client";
-import { paths } from "~/api/paths";
+import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
 import { SseParser } from "~/live/sse";
 
@@ -66,7 +66,7 @@ export class ConsoleChannel {
   /** Tells a shell the size of its terminal. A serial port has none. */
   resize(columns: number, rows: number): void {
     if (this.type === "shell" && this.readyState === "open") {
-      const path = paths.instanceInput(this.instance, this.session);
+      const path = apiPath("instances/{instance}/commands/{command}", this.instance, this.session);
       call(path, { method: "POST", body: { columns, rows } }).catch(() => {});
     }
   }
@@ -82,18 +82,20 @@ export class ConsoleChannel {
     while (this.waiting !== "") {
       const body = { input: btoa(this.waiting.slice(0, MOST_BYTES_AT_ONCE)) };
       this.waiting = this.waiting.slice(MOST_BYTES_AT_ONCE);
-      const path = paths.instanceInput(this.instance, this.session);
+      const path = apiPath("instances/{instance}/commands/{command}", this.instance, this.session);
       await call(path, { method: "POST", body, signal: this.abort.signal });
     }
     this.sending = false;
   }
 
   private async read(): Promise<void> {
-    const [path, body] =
-      this.type === "shell"
-        ? [paths.instanceCommands(this.instance), { command: ["/bin/sh"], columns: 80, rows: 24 }]
-        : [paths.instanceConsole(this.instance), { type: this.type }];
-    const reader = (await openStream(path, body, this.abort.signal)).getReader();
+    const { instance, type, abort } = this;
+    const shell = { command: ["/bin/sh"], columns: 80, rows: 24 };
+    const stream =
+      type === "shell"
+        ? openStream(apiPath("instances/{instance}/commands", instance), shell, abort.signal)
+        : openStream(apiPath("instances/{instance}/console", instance), { type }, abort.signal);
+    const reader = (await stream).getReader();
     const parser = new SseParser();
     const decoder = new TextDecoder();
     for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
