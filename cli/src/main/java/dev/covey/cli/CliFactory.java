@@ -4,6 +4,7 @@ import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.AccountCommands;
 import dev.covey.cli.command.AddressCommands;
+import dev.covey.cli.command.ApplyCommand;
 import dev.covey.cli.command.BackupCommands;
 import dev.covey.cli.command.CertCommands;
 import dev.covey.cli.command.CloudCommands;
@@ -11,6 +12,7 @@ import dev.covey.cli.command.ClusterCommands;
 import dev.covey.cli.command.CompletionCommand;
 import dev.covey.cli.command.ConfigCommands;
 import dev.covey.cli.command.DomainCommands;
+import dev.covey.cli.command.ExportCommand;
 import dev.covey.cli.command.FirewallCommands;
 import dev.covey.cli.command.FlavorCommands;
 import dev.covey.cli.command.ImageCommands;
@@ -77,6 +79,8 @@ public final class CliFactory {
             commands.put(name, () -> new CommandLine(method));
         }
         commands.put("cluster", () -> new CommandLine(new ClusterCommands(clock)).addSubcommand(new DomainCommands()));
+        commands.put("apply", () -> new CommandLine(new ApplyCommand(clock)));
+        commands.put("export", () -> new CommandLine(new ExportCommand()));
         commands.put("address", () -> new CommandLine(new AddressCommands()));
         commands.put("config", () -> new CommandLine(new ConfigCommands()));
         commands.put("mail", () -> new CommandLine(new MailCommands()));

@@ -63,6 +63,18 @@ public final class ApiClient {
         return nameOrId == null ? this : withPath(cluster(nameOrId));
     }
 
+    /** Returns whether requests go to a linked cluster, as with {@code --cluster}. */
+    public boolean isForLinkedCluster() {
+        return !cluster.equals(SELF);
+    }
+
+    /** Returns the OpenAPI document of the master that this client connects to. */
+    public JsonNode openApi() {
+        return (isForLinkedCluster() ? withPath(SELF) : this)
+                .get("/v1/openapi.json")
+                .json();
+    }
+
     private ApiClient withPath(String path) {
         return new ApiClient(target, locator, path);
     }
@@ -155,6 +167,14 @@ public final class ApiClient {
         return call("PATCH", path, body);
     }
 
+    /** Sends a PATCH request that is refused with 412 unless the resource still has this revision. */
+    public ApiReply patch(String path, Object body, long revision) {
+        Request request = request("PATCH", path, body, "application/json");
+        Map<String, String> headers = new LinkedHashMap<>(request.headers());
+        headers.put("If-Match", "\"" + revision + "\"");
+        return call(new Request(request.method(), request.path(), headers, request.body()));
+    }
+
     /** Sends a DELETE request. */
     public ApiReply delete(String path) {
         return call("DELETE", path, null);
@@ -166,7 +186,10 @@ public final class ApiClient {
     }
 
     private ApiReply call(String method, String path, @Nullable Object body) {
-        Request request = request(method, path, body, "application/json");
+        return call(request(method, path, body, "application/json"));
+    }
+
+    private ApiReply call(Request request) {
         int sent = 0;
         for (int attempt = 1; ; attempt++) {
             try {
@@ -175,7 +198,7 @@ public final class ApiClient {
                 return exchange(connection, request);
             } catch (IOException e) {
                 if (attempt > 1 || sent == 0 || e instanceof SocketTimeoutException) {
-                    throw unreachable(sent > 0 && !method.equals("GET"), e);
+                    throw unreachable(sent > 0 && !request.method().equals("GET"), e);
                 }
             }
         }

@@ -1,5 +1,6 @@
 package dev.covey.cli.command;
 
+import dev.covey.cli.apply.ManifestExporter;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiTarget;
 import dev.covey.cli.client.CliException;
@@ -140,6 +141,7 @@ final class CompletionParser {
             case "ROLE" -> List.of("admin", "viewer", "worker", "master", "master,worker", "witness", "observer");
             case "PATH" -> place.isPositional() ? names(ConfigFileClient.FILES) : List.of();
             case "SHELL" -> List.of("bash", "zsh", "fish");
+            case "KIND" -> ManifestExporter.kinds();
             default -> NAMES.containsKey(label) ? names(NAMES.get(label)) : List.of();
         };
     }

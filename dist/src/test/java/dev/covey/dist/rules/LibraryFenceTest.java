@@ -32,7 +32,7 @@ final class LibraryFenceTest {
                 fence("tools.jackson.databind.ObjectMapper", 1, "model.json"),
                 fence("tools.jackson.databind.cfg.", 1, "model.json"),
                 fence("com.fasterxml.jackson.", ANY, "model.json", "master"),
-                fence("org.snakeyaml.", 2, "cli", "dist"),
+                fence("org.snakeyaml.", 2, "cli.apply", "cli.output"),
                 fence("io.grpc.", ANY, "wire", "store", "agent.driver.xray"),
                 fence("com.google.protobuf.", ANY, "wire", "store", "agent", "master.dispatch"),
                 fence("org.eclipse.jetty.", 1, "master.platform.server"),

@@ -1,0 +1,98 @@
+package dev.covey.cli.apply;
+
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.ApiReply;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.OutputPrinter;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Sends the requests of planned changes. */
+record ApplyExecutor(ClusterInventory inventory, OutputPrinter output, InstantSource clock, Duration timeout) {
+
+    private static final int ACCEPTED = 202;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+    /** Makes one change, and returns the id of the operation that goes on afterwards, if there is one. */
+    Optional<String> execute(ResourceChange change) {
+        return switch (change.action()) {
+            case ResourceChange.Create create -> create(change, create);
+            case ResourceChange.Update update -> operation(patch(change.kind(), update.view(), update.patch()));
+            // No If-Match: deleting an instance changes its volumes, and the path's id says which resource is meant.
+            case ResourceChange.Delete delete ->
+                operation(inventory.client().delete(inventory.path(change.kind(), delete.view())));
+            case ResourceChange.Unchanged _ -> Optional.empty();
+        };
+    }
+
+    private Optional<String> create(ResourceChange change, ResourceChange.Create create) {
+        DeclaredKind kind = change.kind();
+        ApiReply reply = inventory
+                .client()
+                .post(inventory.createPath(create.request(), create.values()), create.body(change.name()));
+        Optional<String> operation = operation(reply);
+        if (operation.isPresent()) {
+            inventory.invalidate(kind);
+        }
+        if (operation.isPresent() && kind.isAwaited()) {
+            output.note("Waiting for %s (operation %s).".formatted(change.title(), operation.get()));
+            await(operation.get());
+            operation = Optional.empty();
+        }
+        // Some fields can only be set by an update, and not every create request stores labels.
+        ObjectNode rest = create.values().deepCopy();
+        rest.retain(rest.propertyNames().stream()
+                .filter(field -> field.equals("labels") || !create.request().takes(field))
+                .filter(inventory.schema(kind)::isUpdatable)
+                .toList());
+        if (!rest.isEmpty()) {
+            Optional<JsonNode> view =
+                    reply.status() == ACCEPTED ? inventory.find(kind, change.name()) : Optional.of(reply.json());
+            view.filter(found -> !hasAll(found, rest)).ifPresent(found -> patch(kind, found, rest));
+        }
+        return operation;
+    }
+
+    private static boolean hasAll(JsonNode view, ObjectNode fields) {
+        return fields.propertyStream().allMatch(field -> field.getValue().equals(view.path(field.getKey())));
+    }
+
+    private ApiReply patch(DeclaredKind kind, JsonNode view, ObjectNode patch) {
+        String path = inventory.path(kind, view);
+        return inventory.schema(kind).isConditional()
+                ? inventory.client().patch(path, patch, view.path("revision").asLong(0))
+                : inventory.client().patch(path, patch);
+    }
+
+    private static Optional<String> operation(ApiReply reply) {
+        return reply.status() == ACCEPTED ? Optional.of(CellFormatter.text(reply.json().path("id"))) : Optional.empty();
+    }
+
+    private void await(String id) {
+        Instant end = clock.instant().plus(timeout);
+        String path = DeclaredKind.SETTINGS.path() + "/operations/" + ApiClient.encodeSegment(id);
+        do {
+            JsonNode status = inventory.client().get(path).json().path("status");
+            String state = status.path("state").asString("");
+            if (state.equals("Succeeded")) {
+                return;
+            }
+            if (state.equals("Failed") || state.equals("Cancelled")) {
+                throw new CliException(
+                        ExitCode.FAILED,
+                        "%s: %s (see 'covey operation show %s')."
+                                .formatted(state, CellFormatter.text(status.path("result")), id));
+            }
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        } while (clock.instant().isBefore(end));
+        throw new CliException(
+                ExitCode.UNKNOWN, "The operation is still running. See 'covey operation show %s'.".formatted(id));
+    }
+}

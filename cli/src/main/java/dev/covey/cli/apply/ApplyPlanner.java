@@ -1,0 +1,147 @@
+package dev.covey.cli.apply;
+
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.output.CellFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+
+/** Works out the changes that bring a cluster to its manifests, and has the API check them in dry runs. */
+final class ApplyPlanner {
+
+    private static final String DRY_RUN = "?plan=true";
+
+    private final ClusterInventory inventory;
+    private final ExternalValues external;
+    private final ManifestErrors errors;
+    private final Set<DeclaredKind> updated = EnumSet.noneOf(DeclaredKind.class);
+
+    ApplyPlanner(ClusterInventory inventory, ExternalValues external, ManifestErrors errors) {
+        this.inventory = inventory;
+        this.external = external;
+        this.errors = errors;
+    }
+
+    /** Returns the changes in the order of their execution: deletions come last, and dependents first. */
+    List<ResourceChange> plan(List<ResourceManifest> manifests, boolean prune, boolean resend) {
+        ReferenceCheck references = new ReferenceCheck(inventory, manifests, prune);
+        List<ResourceChange> changes = new ArrayList<>();
+        for (ResourceManifest manifest : manifests.stream()
+                .sorted(Comparator.comparing(ResourceManifest::kind))
+                .toList()) {
+            int before = errors.count();
+            boolean allExist = references.check(manifest, errors);
+            compare(manifest, resend)
+                    .map(change -> allExist && errors.count() == before ? tried(manifest, change) : change)
+                    .ifPresent(changes::add);
+        }
+        for (DeclaredKind kind : List.of(DeclaredKind.values()).reversed()) {
+            if (references.prunes(kind)) {
+                inventory.all(kind).values().stream()
+                        .filter(view -> references.isPruned(kind, view))
+                        .forEach(view -> changes.add(deletion(kind, view)));
+            }
+        }
+        return changes;
+    }
+
+    private Optional<ResourceChange> compare(ResourceManifest manifest, boolean resend) {
+        Optional<JsonNode> view = inventory.find(manifest.kind(), manifest.name());
+        Optional<String> unmanaged = view.flatMap(manifest.kind()::whyUnmanaged);
+        if (unmanaged.isPresent()) {
+            errors.add(
+                    manifest.place(),
+                    "Expected a resource that files can declare, but %s %s."
+                            .formatted(manifest.title(), unmanaged.get()),
+                    ExitCode.CONFLICT);
+            return Optional.empty();
+        }
+        var differ = new ResourceDiffer(inventory, external, errors, manifest);
+        try {
+            return view.isPresent() ? Optional.of(differ.update(view.get(), resend)) : differ.create();
+        } catch (CliException e) {
+            refused(manifest, e);
+            return Optional.empty();
+        }
+    }
+
+    /** Sends the change as a dry run, which also shows whether a difference is only one of notation. */
+    private ResourceChange tried(ResourceManifest manifest, ResourceChange change) {
+        ApiClient client = inventory.client();
+        try {
+            if (change.action() instanceof ResourceChange.Create create) {
+                client.post(
+                        inventory.createPath(create.request(), create.values()) + DRY_RUN, create.body(change.name()));
+            } else if (change.action() instanceof ResourceChange.Update update) {
+                JsonNode plan = client.patch(inventory.path(change.kind(), update.view()) + DRY_RUN, update.patch())
+                        .json();
+                if (wouldShow(change, update) && changesNothing(plan)) {
+                    return new ResourceChange(
+                            change.kind(), change.name(), new ResourceChange.Unchanged(), List.of(), change.notes());
+                }
+                updated.add(change.kind());
+            }
+        } catch (CliException e) {
+            if (e.exit() != ExitCode.FORBIDDEN && !mayPassLater(change.kind(), e)) {
+                refused(manifest, e);
+            }
+        }
+        return change;
+    }
+
+    /** A dry run reports only resources that have a revision, and only the fields that the API returns. */
+    private boolean wouldShow(ResourceChange change, ResourceChange.Update update) {
+        KindSchema schema = inventory.schema(change.kind());
+        return update.view().has("revision")
+                && update.patch().propertyNames().stream()
+                        .allMatch(field -> schema.pointer(field).isPresent() && !FieldRules.isSealed(field));
+    }
+
+    private static boolean changesNothing(JsonNode plan) {
+        return plan.path("updates").isArray()
+                && plan.path("creates").isEmpty()
+                && plan.path("removes").isEmpty()
+                && plan.path("updates")
+                        .valueStream()
+                        .allMatch(update -> update.path("fields").isEmpty());
+    }
+
+    /** A dry run does not see earlier changes, which may free a port or put a node into a zone. */
+    private boolean mayPassLater(DeclaredKind kind, CliException refusal) {
+        boolean placed = kind == DeclaredKind.INSTANCE || kind == DeclaredKind.CLUSTER;
+        return (placed && updated.contains(DeclaredKind.NODE))
+                || (refusal.exit() == ExitCode.CONFLICT && !updated.isEmpty());
+    }
+
+    private void refused(ResourceManifest manifest, CliException refusal) {
+        if (refusal.exit() == ExitCode.UNAVAILABLE || refusal.exit() == ExitCode.UNKNOWN) {
+            throw new CliException(ExitCode.UNAVAILABLE, manifest.title() + ": " + external.redacted(refusal));
+        }
+        errors.add(manifest.place(), manifest.title() + ": " + external.redacted(refusal), refusal.exit());
+    }
+
+    private ResourceChange deletion(DeclaredKind kind, JsonNode view) {
+        List<String> effects;
+        try {
+            effects = inventory
+                    .client()
+                    .delete(inventory.path(kind, view) + DRY_RUN)
+                    .json()
+                    .path("effects")
+                    .valueStream()
+                    .map(CellFormatter::text)
+                    .toList();
+        } catch (CliException e) {
+            // Not an error: an earlier change may remove the last use of the resource.
+            effects = e.exit() == ExitCode.CONFLICT ? List.of("at present: " + e.getMessage()) : List.of();
+        }
+        return new ResourceChange(
+                kind, view.path("name").asString(""), new ResourceChange.Delete(view), List.of(), effects);
+    }
+}

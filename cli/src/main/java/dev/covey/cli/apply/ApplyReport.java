@@ -1,0 +1,85 @@
+package dev.covey.cli.apply;
+
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.model.json.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Formats changes as a diff for people and as JSON for programs. */
+final class ApplyReport {
+
+    private ApplyReport() {}
+
+    /** Returns the diff. It leaves out the unchanged resources that have no note. */
+    static List<String> diff(List<ResourceChange> changes) {
+        List<String> lines = new ArrayList<>();
+        for (ResourceChange change : changes) {
+            if (change.writes() || !change.notes().isEmpty()) {
+                lines.add(sign(change) + " " + change.title());
+                change.fields().forEach(field -> lines.add("    " + line(field)));
+                change.notes().forEach(note -> lines.add("    (" + note + ")"));
+            }
+        }
+        return lines.stream().map(CellFormatter::safe).toList();
+    }
+
+    private static String sign(ResourceChange change) {
+        return switch (change.action()) {
+            case ResourceChange.Create _ -> "+";
+            case ResourceChange.Update _ -> "~";
+            case ResourceChange.Delete _ -> "-";
+            case ResourceChange.Unchanged _ -> "=";
+        };
+    }
+
+    private static String line(ResourceChange.FieldDiff diff) {
+        return diff.field() + ": " + (diff.from().isMissingNode() ? "" : text(diff.from()) + " -> ") + text(diff.to());
+    }
+
+    private static String text(JsonNode value) {
+        return value.isString() && value.asString().equals(ExternalValues.HIDDEN) ? value.asString() : value.toString();
+    }
+
+    /** Returns the line that says that a change was made. */
+    static String result(ResourceChange change, Optional<String> operation) {
+        List<String> notes = new ArrayList<>(change.action() instanceof ResourceChange.Delete ? List.of() : change.notes());
+        operation.ifPresent(id -> notes.add("operation " + id + " is running"));
+        return change.title() + " " + change.verb() + (change.writes() ? "d" : "")
+                + (notes.isEmpty() ? "" : " (" + String.join("; ", notes) + ")");
+    }
+
+    static String summary(List<ResourceChange> changes, boolean planned) {
+        String format = planned
+                ? "Plan: %d to create, %d to update, %d to delete, %d unchanged."
+                : "%d created, %d updated, %d deleted, %d unchanged.";
+        return format.formatted(
+                count(changes, "create"),
+                count(changes, "update"),
+                count(changes, "delete"),
+                count(changes, "unchanged"));
+    }
+
+    static long count(List<ResourceChange> changes, String verb) {
+        return changes.stream().filter(change -> change.verb().equals(verb)).count();
+    }
+
+    static ObjectNode json(ResourceChange change, Optional<String> operation) {
+        ObjectNode json = Json.object()
+                .put("kind", change.kind().word())
+                .put("name", change.name())
+                .put("action", change.verb());
+        ArrayNode fields = json.putArray("fields");
+        for (ResourceChange.FieldDiff diff : change.fields()) {
+            ObjectNode field = fields.addObject().put("field", diff.field());
+            field.set("from", diff.from().isMissingNode() ? field.nullNode() : diff.from());
+            field.set("to", diff.to());
+        }
+        change.notes().forEach(json.putArray("notes")::add);
+        operation.ifPresent(id -> json.put("operation", id));
+        return json;
+    }
+}

@@ -1,0 +1,164 @@
+package dev.covey.cli.apply;
+
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
+import dev.covey.model.DisplayNames;
+import dev.covey.model.VolumeMount;
+import dev.covey.model.json.Json;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The resources that a cluster has. Lists each kind once, when it is first needed. */
+final class ClusterInventory {
+
+    private record Listing(Map<String, JsonNode> byName, Map<String, String> namesById) {}
+
+    private final ApiClient client;
+    private final JsonNode document;
+    private final Map<DeclaredKind, KindSchema> schemas = new EnumMap<>(DeclaredKind.class);
+    private final Map<DeclaredKind, Listing> listings = new EnumMap<>(DeclaredKind.class);
+
+    ClusterInventory(ApiClient client) {
+        this.client = client;
+        this.document = client.openApi();
+    }
+
+    ApiClient client() {
+        return client;
+    }
+
+    KindSchema schema(DeclaredKind kind) {
+        return schemas.computeIfAbsent(kind, _ -> new KindSchema(document, kind));
+    }
+
+    boolean reaches(DeclaredKind kind) {
+        return kind.isForwarded() || !client.isForLinkedCluster();
+    }
+
+    /** Returns the resources of a kind by name. The settings have the empty name. */
+    Map<String, JsonNode> all(DeclaredKind kind) {
+        return listing(kind).byName();
+    }
+
+    Optional<JsonNode> find(DeclaredKind kind, String name) {
+        return Optional.ofNullable(all(kind).get(name));
+    }
+
+    /** Makes the next use of a kind list it again. */
+    void invalidate(DeclaredKind kind) {
+        listings.remove(kind);
+    }
+
+    private Listing listing(DeclaredKind kind) {
+        Listing known = listings.get(kind);
+        if (known != null) {
+            return known;
+        }
+        Listing listing = new Listing(new LinkedHashMap<>(), new HashMap<>());
+        for (JsonNode view : list(kind)) {
+            String name = kind == DeclaredKind.SETTINGS ? "" : view.path("name").asString("");
+            listing.byName().put(name, view);
+            listing.namesById().put(view.path("id").asString(name), name);
+        }
+        listings.put(kind, listing);
+        return listing;
+    }
+
+    private Iterable<JsonNode> list(DeclaredKind kind) {
+        if (!reaches(kind)) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "Expected no --cluster with the kind '%s'. Use --server to connect to that cluster directly."
+                            .formatted(kind.word()));
+        }
+        return switch (kind) {
+            case SETTINGS -> List.of(client.get(kind.path()).json());
+            case DOMAIN ->
+                all(DeclaredKind.CLUSTER).values().stream()
+                        .flatMap(cluster -> cluster.at("/elastic/domains").valueStream())
+                        .toList();
+            default -> client.list(kind.path()).path("items");
+        };
+    }
+
+    /** Returns the path of one resource. It has the id, so it never leads to a successor of the same name. */
+    String path(DeclaredKind kind, JsonNode view) {
+        String id = ApiClient.encodeSegment(view.path("id").asString(view.path("name").asString("")));
+        return switch (kind) {
+            case SETTINGS -> kind.path();
+            case CLUSTER -> clusterPath(id);
+            case DOMAIN -> clusterPath(view.path("cluster").asString("")) + "/domains/" + id;
+            default -> kind.path() + "/" + id;
+        };
+    }
+
+    /** Returns the path at which a manifest's resource is created. */
+    String createPath(KindSchema.WriteRequest request, ObjectNode fields) {
+        if (!request.path().equals(DeclaredKind.DOMAIN.path())) {
+            return request.path();
+        }
+        String name = named("cluster", fields.path("cluster")).asString("");
+        JsonNode cluster = find(DeclaredKind.CLUSTER, name)
+                .orElseThrow(() -> new CliException(
+                        ExitCode.NOT_FOUND, "There is no %s.".formatted(DeclaredKind.CLUSTER.title(name))));
+        return path(DeclaredKind.CLUSTER, cluster) + "/domains";
+    }
+
+    private static String clusterPath(String id) {
+        // Only the id decides; the name stays out of the path because it may be "self".
+        return ApiClient.CLUSTERS + "/elastic/" + id;
+    }
+
+    /** Returns a field of a resource as a manifest writes it, or nothing if the API does not return the field. */
+    Optional<JsonNode> value(DeclaredKind kind, JsonNode view, String field) {
+        return schema(kind)
+                .pointer(field)
+                .map(view::at)
+                .map(value -> field.equals("volumes") ? mounts(value) : named(field, value));
+    }
+
+    private static JsonNode mounts(JsonNode shown) {
+        ArrayNode mounts = JsonNodeFactory.instance.arrayNode();
+        for (JsonNode each : shown) {
+            String path = each.path("path").asString("");
+            ObjectNode mount = Json.object().put("volume", each.path("name").asString(""));
+            if (!path.equals(VolumeMount.ROOT)) {
+                mounts.add(path.isEmpty() ? mount : mount.put("path", path));
+            }
+        }
+        return mounts;
+    }
+
+    /** Replaces the ids in a field's value with names. */
+    JsonNode named(String field, JsonNode value) {
+        Optional<DeclaredKind> target = FieldRules.target(field);
+        if (target.isEmpty() || FieldComparison.isEmpty(value)) {
+            return value;
+        }
+        if (value.isArray()) {
+            ArrayNode names = JsonNodeFactory.instance.arrayNode();
+            value.forEach(each -> names.add(named(field, each)));
+            return names;
+        }
+        if (value.isObject()) {
+            ObjectNode names = Json.object();
+            value.forEachEntry((key, each) -> names.set(key, named(key, each)));
+            return names;
+        }
+        if (!value.isString()) {
+            return value;
+        }
+        String text = DisplayNames.normalized(value.asString());
+        return JsonNodeFactory.instance.stringNode(
+                listing(target.get()).namesById().getOrDefault(text, text));
+    }
+}

@@ -1,0 +1,129 @@
+package dev.covey.cli.apply;
+
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.output.OutputPrinter;
+import dev.covey.model.json.Json;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Plans and applies manifests for {@code covey apply}. The constructor only reads. Every method throws a
+ * {@link CliException} if the manifests are wrong or the API refuses. For one thread.
+ */
+public final class ManifestApplier {
+
+    /**
+     * How to read and compare manifests.
+     *
+     * @param prune whether to delete undeclared resources of the declared kinds
+     * @param resend whether to send the updatable fields that the API does not return
+     * @param environment the variables that {@code fromEnv} reads
+     * @param sizes converts a size such as 2GiB to bytes
+     */
+    public record ApplyOptions(
+            boolean prune, boolean resend, Map<String, String> environment, ToLongFunction<String> sizes) {
+
+        @Override
+        public String toString() {
+            return "ApplyOptions[redacted]";
+        }
+    }
+
+    private final ClusterInventory inventory;
+    private final OutputPrinter output;
+    private final ExternalValues external;
+    private final List<ResourceChange> changes;
+
+    /** Checks all manifests and compares them with the cluster. */
+    public ManifestApplier(ManifestReader files, ApiClient client, OutputPrinter output, ApplyOptions options) {
+        this.inventory = new ClusterInventory(client);
+        this.output = output;
+        this.external = new ExternalValues(options.environment());
+        ManifestErrors errors = new ManifestErrors();
+        Map<List<String>, ResourceManifest> manifests = new LinkedHashMap<>();
+        for (ManifestReader.YamlDocument document : files.documents()) {
+            new ManifestBinder(document, errors, options.sizes())
+                    .bind(inventory::schema)
+                    .ifPresent(manifest -> add(manifests, manifest, errors));
+        }
+        errors.requireNone(output);
+        this.changes = new ApplyPlanner(inventory, external, errors)
+                .plan(List.copyOf(manifests.values()), options.prune(), options.resend());
+        errors.requireNone(output);
+    }
+
+    private static void add(Map<List<String>, ResourceManifest> all, ResourceManifest manifest, ManifestErrors errors) {
+        ResourceManifest first = all.putIfAbsent(List.of(manifest.kind().word(), manifest.name()), manifest);
+        if (first != null) {
+            errors.add(
+                    manifest.place(),
+                    "Expected %s once, but %s declares it too.".formatted(manifest.title(), first.place()));
+        }
+    }
+
+    /** Prints what {@link #apply} would do. */
+    public void printPlan() {
+        if (!output.isMachineReadable()) {
+            output.lines(ApplyReport.diff(changes));
+        }
+        List<ObjectNode> all = changes.stream()
+                .map(change -> ApplyReport.json(change, Optional.empty()))
+                .toList();
+        finish(all, true);
+    }
+
+    /** Lists the deletions, if there are any, and passes a question to {@code confirm}, which throws to refuse. */
+    public void confirmDeletions(Consumer<String> confirm) {
+        List<ResourceChange> deletions = changes.stream()
+                .filter(change -> change.action() instanceof ResourceChange.Delete)
+                .toList();
+        if (!deletions.isEmpty()) {
+            ApplyReport.diff(deletions).forEach(output::note);
+            confirm.accept(
+                    deletions.size() == 1 ? "Delete 1 resource" : "Delete %d resources".formatted(deletions.size()));
+        }
+    }
+
+    /** Makes the changes in order, and stops at the first that fails. The timeout applies to each awaited operation. */
+    public void apply(InstantSource clock, Duration timeout) {
+        ApplyExecutor executor = new ApplyExecutor(inventory, output, clock, timeout);
+        List<ObjectNode> done = new ArrayList<>();
+        for (ResourceChange change : changes) {
+            Optional<String> operation;
+            try {
+                operation = executor.execute(change);
+            } catch (CliException e) {
+                throw stopped(change, e, done.size());
+            }
+            done.add(ApplyReport.json(change, operation));
+            if (!output.isMachineReadable()) {
+                output.value(ApplyReport.result(change, operation));
+            }
+        }
+        finish(done, false);
+    }
+
+    private CliException stopped(ResourceChange change, CliException cause, int position) {
+        long made = changes.stream().limit(position).filter(ResourceChange::writes).count();
+        long all = changes.stream().filter(ResourceChange::writes).count();
+        return new CliException(
+                cause.exit(),
+                "%s: %s Made %d of %d changes. Apply again to continue."
+                        .formatted(change.title(), external.redacted(cause), made, all));
+    }
+
+    private void finish(List<ObjectNode> all, boolean planned) {
+        ObjectNode answer = Json.object().put("plan", planned);
+        answer.putArray("changes").addAll(all);
+        output.done(answer, ApplyReport.summary(changes, planned));
+    }
+}

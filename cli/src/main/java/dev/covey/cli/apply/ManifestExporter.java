@@ -1,0 +1,135 @@
+package dev.covey.cli.apply;
+
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.YamlWriter;
+import dev.covey.model.json.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Writes a cluster's resources as manifests for {@code covey export}. It reads no secret. For one thread. */
+public final class ManifestExporter {
+
+    private static final List<String> SIZE_FIELDS = List.of("cpuMillis", "memoryBytes", "diskBytes");
+
+    private final ClusterInventory inventory;
+
+    private ManifestExporter(ApiClient client) {
+        this.inventory = new ClusterInventory(client);
+    }
+
+    /** Returns the names of the kinds, in the order in which they are applied. */
+    public static List<String> kinds() {
+        return DeclaredKind.words();
+    }
+
+    /**
+     * Returns one manifest for each resource of these kinds, or of all kinds if none is named.
+     *
+     * @throws CliException if a kind is unknown or the API refuses
+     */
+    public static ArrayNode export(ApiClient client, List<String> words) {
+        List<DeclaredKind> named = words.stream().map(ManifestExporter::kind).toList();
+        ManifestExporter exporter = new ManifestExporter(client);
+        ArrayNode manifests = JsonNodeFactory.instance.arrayNode();
+        Stream.of(DeclaredKind.values())
+                .filter(kind -> named.isEmpty() ? exporter.inventory.reaches(kind) : named.contains(kind))
+                .forEach(kind -> manifests.addAll(exporter.manifests(kind)));
+        return manifests;
+    }
+
+    private static DeclaredKind kind(String word) {
+        String all = "Expected one of: " + String.join(", ", kinds()) + ".";
+        return DeclaredKind.of(word)
+                .orElseThrow(() -> new CliException(
+                        ExitCode.USAGE,
+                        "There is no kind '%s'. %s"
+                                .formatted(CellFormatter.quoted(word), ManifestErrors.suggestion(word, kinds(), all))));
+    }
+
+    /** Returns the lines of a YAML stream of exported manifests. */
+    public static List<String> yaml(ArrayNode manifests) {
+        List<String> lines = new ArrayList<>();
+        for (JsonNode manifest : manifests) {
+            lines.add("---");
+            lines.addAll(YamlWriter.plainLines(manifest));
+            omission(manifest).ifPresent(text -> lines.add("# " + text));
+        }
+        return lines;
+    }
+
+    /** Says what a person must add before the manifest can create its resource. */
+    private static Optional<String> omission(JsonNode manifest) {
+        return Optional.ofNullable(
+                switch (kind(manifest.path("kind").asString(""))) {
+                    case IMAGE -> "To create it, add reference, or url and checksum.";
+                    case DOMAIN -> "To create it, add agree, or certificate and key.";
+                    case REPOSITORY ->
+                        manifest.path("to").asString("").startsWith("s3://")
+                                ? "To create it, add endpoint, region, accessKey and secretKey."
+                                : null;
+                    default -> null;
+                });
+    }
+
+    private List<ObjectNode> manifests(DeclaredKind kind) {
+        return inventory.all(kind).entrySet().stream()
+                .filter(each -> kind.whyUnmanaged(each.getValue()).isEmpty())
+                .sorted(Map.Entry.comparingByKey())
+                .map(each -> manifest(kind, each.getKey(), each.getValue()))
+                .toList();
+    }
+
+    private ObjectNode manifest(DeclaredKind kind, String name, JsonNode view) {
+        ObjectNode manifest = Json.object().put("kind", kind.word());
+        if (kind != DeclaredKind.SETTINGS) {
+            manifest.put("name", name);
+        }
+        KindSchema schema = inventory.schema(kind);
+        for (String field : schema.fields().keySet()) {
+            JsonNode value = inventory.value(kind, view, field).orElseGet(MissingNode::getInstance);
+            String prefix = "COVEY_" + kind.word() + "_" + name + "_";
+            if (FieldRules.isSealed(field) && value.isArray()) {
+                value.forEach(key ->
+                        manifest.withObjectProperty(field).set(key.asString(), fromEnv(prefix + key.asString())));
+            } else if (FieldRules.isSealed(field) || FieldRules.isSecret(field)) {
+                if (value.asBoolean(false) || schema.isRequired(field)) {
+                    manifest.set(field, fromEnv(prefix + field));
+                }
+            } else if (!FieldComparison.isEmpty(value)) {
+                manifest.set(field, value);
+            }
+        }
+        removeDerived(kind, manifest);
+        return manifest;
+    }
+
+    /** Removes the fields that the API shows although they follow from others, and that it would not take back. */
+    private static void removeDerived(DeclaredKind kind, ObjectNode manifest) {
+        if (kind == DeclaredKind.INSTANCE && manifest.has("flavor")) {
+            manifest.remove(SIZE_FIELDS);
+        }
+        if (manifest.path("vm").asBoolean(false)) {
+            manifest.remove("maxProcesses");
+        }
+        if (manifest.has("vpnRoute")) {
+            manifest.remove("command");
+        }
+    }
+
+    private static ObjectNode fromEnv(String name) {
+        return Json.object()
+                .put(ExternalValues.FROM_ENV, name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_"));
+    }
+}

@@ -1,0 +1,164 @@
+package dev.covey.cli.apply;
+
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.output.CellFormatter;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.snakeyaml.engine.v2.nodes.Tag;
+import org.snakeyaml.engine.v2.schema.CoreSchema;
+
+/** Parses YAML files into documents. It builds no objects from tags, and bounds size, depth and aliases. */
+public final class ManifestReader {
+
+    /** One parsed document, with the file that it came from. */
+    record YamlDocument(Path file, Node root) {
+
+        String place(Node node) {
+            return ManifestReader.place(file, node.getStartMark());
+        }
+    }
+
+    private static final int MAX_BYTES = 16 << 20;
+    private static final int MAX_FILES = 10_000;
+    private static final int MAX_DEPTH = 16;
+    private static final int MAX_ALIASES = 1000;
+
+    private final List<YamlDocument> documents = new ArrayList<>();
+
+    /**
+     * Reads files, the YAML files of directories, and for {@code -} the given stream.
+     *
+     * @throws CliException if a file is unreadable or is not YAML, or if there is no document at all
+     */
+    public ManifestReader(List<Path> sources, InputStream standardInput) {
+        for (Path source : sources) {
+            for (Path file : files(source)) {
+                parse(file, text(file, standardInput));
+            }
+        }
+        if (documents.isEmpty()) {
+            throw usage("Expected at least one YAML document, but found none.");
+        }
+    }
+
+    List<YamlDocument> documents() {
+        return documents;
+    }
+
+    private static boolean isStandardInput(Path file) {
+        return file.toString().equals("-");
+    }
+
+    private static List<Path> files(Path source) {
+        if (isStandardInput(source) || !Files.isDirectory(source)) {
+            return List.of(source);
+        }
+        try (Stream<Path> entries = Files.list(source)) {
+            List<Path> files = entries.filter(
+                            file -> String.valueOf(file.getFileName()).matches("[^.].*\\.ya?ml"))
+                    .limit(MAX_FILES + 1L)
+                    .sorted()
+                    .toList();
+            if (files.size() <= MAX_FILES) {
+                return files;
+            }
+        } catch (IOException e) {
+            // reported below, like a directory that is too large
+        }
+        throw usage("Expected '%s' to be a readable directory of at most %d YAML files, but it is not."
+                .formatted(source, MAX_FILES));
+    }
+
+    private static String text(Path file, InputStream standardInput) {
+        try {
+            if (isStandardInput(file)) {
+                return text(standardInput, MAX_BYTES);
+            }
+            try (InputStream in = Files.newInputStream(file)) {
+                return text(in, MAX_BYTES);
+            }
+        } catch (IOException e) {
+            throw usage("Expected '%s' to be a readable text file of at most 16 MiB, but it is not."
+                    .formatted(CellFormatter.quoted(file.toString())));
+        }
+    }
+
+    /** Reads UTF-8 text, and fails if it is longer than the limit or malformed. */
+    static String text(InputStream in, int maxBytes) throws IOException {
+        byte[] bytes = in.readNBytes(maxBytes + 1);
+        if (bytes.length > maxBytes) {
+            throw new IOException("too long");
+        }
+        return StandardCharsets.UTF_8
+                .newDecoder()
+                .decode(ByteBuffer.wrap(bytes))
+                .toString();
+    }
+
+    private void parse(Path file, String text) {
+        LoadSettings settings = LoadSettings.builder()
+                .setSchema(new CoreSchema())
+                .setCodePointLimit(MAX_BYTES)
+                .setMaxAliasesForCollections(MAX_ALIASES)
+                .build();
+        try {
+            checkDepth(file, new Parse(settings).parseString(text));
+            for (Node root : new Compose(settings).composeAllFromString(text)) {
+                List<Node> all = root instanceof SequenceNode list ? list.getValue() : List.of(root);
+                all.stream()
+                        .filter(node -> !node.getTag().equals(Tag.NULL))
+                        .forEach(node -> documents.add(new YamlDocument(file, node)));
+            }
+        } catch (MarkedYamlEngineException e) {
+            // The exception's own message quotes the line, which may hold a secret.
+            throw usage("%s: Expected valid YAML: %s.".formatted(place(file, e.getProblemMark()), e.getProblem()));
+        } catch (YamlEngineException e) {
+            throw usage("%s: Expected valid YAML: %s.".formatted(place(file, Optional.empty()), e.getMessage()));
+        }
+    }
+
+    /** The parser does not recurse, but the composer does. */
+    private static void checkDepth(Path file, Iterable<Event> events) {
+        int depth = 0;
+        for (Event event : events) {
+            if (event instanceof CollectionStartEvent) {
+                depth++;
+            } else if (event instanceof CollectionEndEvent) {
+                depth--;
+            }
+            if (depth > MAX_DEPTH) {
+                throw usage("%s: Expected at most %d levels of nesting, but found more."
+                        .formatted(place(file, event.getStartMark()), MAX_DEPTH));
+            }
+        }
+    }
+
+    private static String place(Path file, Optional<Mark> mark) {
+        return (isStandardInput(file) ? "standard input" : file.toString())
+                + mark.map(at -> ":" + (at.getLine() + 1)).orElse("");
+    }
+
+    private static CliException usage(String message) {
+        return new CliException(ExitCode.USAGE, message);
+    }
+}

@@ -1,0 +1,87 @@
+package dev.covey.cli.apply;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Checks that every name in the manifests leads to a resource that exists once they are applied. */
+final class ReferenceCheck {
+
+    private record NamedReference(String field, DeclaredKind kind, String name) {}
+
+    private final ClusterInventory inventory;
+    private final Map<DeclaredKind, Set<String>> declared = new EnumMap<>(DeclaredKind.class);
+    private final boolean prune;
+
+    ReferenceCheck(ClusterInventory inventory, List<ResourceManifest> manifests, boolean prune) {
+        this.inventory = inventory;
+        this.prune = prune;
+        manifests.forEach(each ->
+                declared.computeIfAbsent(each.kind(), _ -> new HashSet<>()).add(each.name()));
+    }
+
+    /** Returns whether {@code --prune} deletes this resource. */
+    boolean isPruned(DeclaredKind kind, JsonNode view) {
+        return prunes(kind)
+                && !declared(kind).contains(view.path("name").asString(""))
+                && kind.whyUnmanaged(view).isEmpty();
+    }
+
+    boolean prunes(DeclaredKind kind) {
+        return prune && declared.containsKey(kind) && !kind.createPaths().isEmpty();
+    }
+
+    private Set<String> declared(DeclaredKind kind) {
+        return declared.getOrDefault(kind, Set.of());
+    }
+
+    /** Reports wrong references, and returns whether all resources that the manifest names exist already. */
+    boolean check(ResourceManifest manifest, ManifestErrors errors) {
+        boolean allExist = true;
+        for (NamedReference reference : references(manifest)) {
+            DeclaredKind kind = reference.kind();
+            String title = kind.title(reference.name());
+            Optional<JsonNode> found = inventory.find(kind, reference.name());
+            allExist &= found.isPresent();
+            if (found.isEmpty() && !declared(kind).contains(reference.name())) {
+                Set<String> names = new HashSet<>(declared(kind));
+                names.addAll(inventory.all(kind).keySet());
+                String hint = ManifestErrors.suggestion(reference.name(), names, "It is not in the files either.");
+                errors.add(manifest.place(reference.field()), "There is no %s. %s".formatted(title, hint));
+            } else if (found.filter(view -> isPruned(kind, view)).isPresent()) {
+                errors.add(
+                        manifest.place(reference.field()),
+                        "Expected %s to stay, but --prune would delete it. Declare it.".formatted(title));
+            }
+        }
+        return allExist;
+    }
+
+    private List<NamedReference> references(ResourceManifest manifest) {
+        boolean inCloud = !FieldComparison.isEmpty(manifest.fields().path("cloud"))
+                || inventory
+                        .find(manifest.kind(), manifest.name())
+                        .filter(view -> !FieldComparison.isEmpty(view.at("/elastic/cloud")))
+                        .isPresent();
+        List<NamedReference> found = new ArrayList<>();
+        manifest.fields()
+                .forEachEntry((field, value) -> FieldRules.target(field)
+                        .filter(_ -> !(inCloud && FieldRules.isOfCloud(field)))
+                        .ifPresent(kind -> names(inventory.named(field, value))
+                                .forEach(name -> found.add(new NamedReference(field, kind, name)))));
+        return found;
+    }
+
+    private static Stream<String> names(JsonNode value) {
+        return (value.isArray() ? value.valueStream() : Stream.of(value))
+                .map(each -> each.isObject() ? each.path("volume") : each)
+                .filter(each -> each.isString() && !each.asString().isEmpty())
+                .map(JsonNode::asString);
+    }
+}

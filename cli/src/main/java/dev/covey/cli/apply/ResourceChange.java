@@ -1,0 +1,66 @@
+package dev.covey.cli.apply;
+
+import dev.covey.model.json.Json;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * What applying does to one resource.
+ *
+ * @param fields the differences, fit to be printed
+ * @param notes what else a reader of the plan must know
+ */
+record ResourceChange(DeclaredKind kind, String name, Action action, List<FieldDiff> fields, List<String> notes) {
+
+    /** A changed field. {@code from} is missing for a new resource. */
+    record FieldDiff(String field, JsonNode from, JsonNode to) {}
+
+    /** The write that a change needs. Its values may hold secrets. */
+    sealed interface Action {}
+
+    record Create(KindSchema.WriteRequest request, ObjectNode values) implements Action {
+
+        ObjectNode body(String name) {
+            ObjectNode body = Json.object().put("name", name);
+            values.propertyStream()
+                    .filter(each -> request.takes(each.getKey()))
+                    .forEach(each -> body.set(each.getKey(), each.getValue()));
+            return body;
+        }
+
+        @Override
+        public String toString() {
+            return "Create[redacted]";
+        }
+    }
+
+    record Update(JsonNode view, ObjectNode patch) implements Action {
+
+        @Override
+        public String toString() {
+            return "Update[redacted]";
+        }
+    }
+
+    record Delete(JsonNode view) implements Action {}
+
+    record Unchanged() implements Action {}
+
+    String title() {
+        return kind.title(name);
+    }
+
+    String verb() {
+        return switch (action) {
+            case Create _ -> "create";
+            case Update _ -> "update";
+            case Delete _ -> "delete";
+            case Unchanged _ -> "unchanged";
+        };
+    }
+
+    boolean writes() {
+        return !(action instanceof Unchanged);
+    }
+}

@@ -1,0 +1,160 @@
+package dev.covey.cli.apply;
+
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.model.json.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Compares one manifest with the resource of its name, and builds the request that closes the gap. */
+record ResourceDiffer(
+        ClusterInventory inventory, ExternalValues external, ManifestErrors errors, ResourceManifest manifest) {
+
+    private KindSchema schema() {
+        return inventory.schema(manifest.kind());
+    }
+
+    Optional<ResourceChange> create() {
+        ObjectNode declared = manifest.fields();
+        List<KindSchema.WriteRequest> requests = schema().creates();
+        if (requests.isEmpty()) {
+            String hint = ManifestErrors.suggestion(
+                    manifest.name(), inventory.all(manifest.kind()).keySet(), "Join it to the cluster first.");
+            errors.add(manifest.place(), "There is no %s. %s".formatted(manifest.title(), hint));
+            return Optional.empty();
+        }
+        Optional<KindSchema.WriteRequest> request =
+                requests.stream().filter(each -> missing(each).isEmpty()).findFirst();
+        if (request.isEmpty()) {
+            String needed = requests.stream()
+                    .map(each -> "'" + String.join("' and '", missing(each)) + "'")
+                    .collect(Collectors.joining(", or "));
+            errors.add(manifest.place(), "Expected %s to create %s.".formatted(needed, manifest.title()));
+            return Optional.empty();
+        }
+        ObjectNode values = Json.object();
+        List<ResourceChange.FieldDiff> diffs = new ArrayList<>();
+        declared.deepCopy().removeNulls().forEachEntry((field, value) -> {
+            if (!request.get().takes(field) && !schema().isUpdatable(field) && !field.equals("cluster")) {
+                String other = request.get().body().required().getLast();
+                errors.add(manifest.place(field), "Expected no '%s' together with '%s'.".formatted(field, other));
+            }
+            values.set(field, resolved(field));
+            diffs.add(new ResourceChange.FieldDiff(field, MissingNode.getInstance(), shown(field, value)));
+        });
+        return Optional.of(change(new ResourceChange.Create(request.get(), values), diffs, List.of()));
+    }
+
+    private List<String> missing(KindSchema.WriteRequest request) {
+        List<String> missing = new ArrayList<>(request.missing(manifest.fields()));
+        if (manifest.kind() == DeclaredKind.DOMAIN
+                && FieldComparison.isEmpty(manifest.fields().path("cluster"))) {
+            missing.add("cluster");
+        }
+        return missing;
+    }
+
+    /**
+     * Compares with an existing resource. The patch has all declared fields that can be compared and updated, because
+     * some depend on each other: a flavor alone would reset the memory that the manifest overrides.
+     *
+     * @param resend whether to send the fields that the API does not return
+     */
+    ResourceChange update(JsonNode view, boolean resend) {
+        ObjectNode patch = Json.object();
+        List<ResourceChange.FieldDiff> diffs = new ArrayList<>();
+        List<String> skipped = new ArrayList<>();
+        for (String field : manifest.fields().propertyNames()) {
+            Optional<JsonNode> actual = inventory.value(manifest.kind(), view, field);
+            boolean readable = actual.isPresent() && !FieldRules.isSealed(field);
+            boolean updatable = schema().isUpdatable(field);
+            boolean differs = actual.filter(value -> differs(field, value)).isPresent();
+            if (differs && !updatable) {
+                refuse(field, actual.orElseThrow());
+            } else if (updatable && (readable || differs || resend)) {
+                JsonNode from = actual.orElseGet(MissingNode::getInstance);
+                patch.set(field, withRemovals(field, from));
+                if (differs || !readable) {
+                    JsonNode to = manifest.fields().path(field);
+                    diffs.add(new ResourceChange.FieldDiff(
+                            field, ExternalValues.occurIn(to) && readable ? hidden() : from, shown(field, to)));
+                }
+            } else if (!readable) {
+                skipped.add(field);
+            }
+        }
+        List<String> notes = skipped.isEmpty() ? List.of() : List.of("not compared: " + String.join(", ", skipped));
+        return change(
+                diffs.isEmpty() ? new ResourceChange.Unchanged() : new ResourceChange.Update(view, patch),
+                diffs,
+                notes);
+    }
+
+    private boolean differs(String field, JsonNode actual) {
+        if (FieldRules.isSealed(field)) {
+            return !FieldComparison.outline(manifest.fields().path(field)).equals(actual);
+        }
+        return !manifest.kind().isInitial(field)
+                && !FieldComparison.matches(field, fieldSchema(field), inventory.named(field, resolved(field)), actual);
+    }
+
+    private OpenApiSchema fieldSchema(String field) {
+        return Objects.requireNonNull(schema().fields().get(field));
+    }
+
+    /** A declared map is the whole map, but a patch removes only the keys that it sets to null. */
+    private JsonNode withRemovals(String field, JsonNode actual) {
+        JsonNode value = resolved(field);
+        if (value instanceof ObjectNode map && fieldSchema(field).isMap()) {
+            Stream<String> keys = actual.isArray()
+                    ? actual.valueStream().map(JsonNode::asString)
+                    : actual.propertyNames().stream();
+            keys.filter(key -> !map.has(key)).forEach(map::putNull);
+        }
+        return value;
+    }
+
+    private JsonNode resolved(String field) {
+        try {
+            return external.resolve(manifest.fields().path(field));
+        } catch (CliException e) {
+            throw new CliException(e.exit(), "'%s': %s".formatted(field, e.getMessage()));
+        }
+    }
+
+    private void refuse(String field, JsonNode actual) {
+        boolean hidden = ExternalValues.occurIn(manifest.fields().path(field));
+        String now = hidden ? "its value" : CellFormatter.quoted(actual.isMissingNode() ? "null" : actual.toString());
+        errors.add(
+                manifest.place(field),
+                "Expected '%s' of %s to keep %s, because it cannot be updated. Use a new name, or delete the %s first."
+                        .formatted(field, manifest.title(), now, manifest.kind().word()),
+                ExitCode.CONFLICT);
+    }
+
+    private static JsonNode shown(String field, JsonNode value) {
+        if (FieldRules.isSealed(field) && !FieldComparison.isEmpty(value)) {
+            return value.isObject() ? FieldComparison.outline(value) : hidden();
+        }
+        boolean signedUrl = field.equals("url") && value.toString().matches(".*[?@].*");
+        return ExternalValues.occurIn(value) || signedUrl ? hidden() : value;
+    }
+
+    private static JsonNode hidden() {
+        return JsonNodeFactory.instance.stringNode(ExternalValues.HIDDEN);
+    }
+
+    private ResourceChange change(
+            ResourceChange.Action action, List<ResourceChange.FieldDiff> diffs, List<String> notes) {
+        return new ResourceChange(manifest.kind(), manifest.name(), action, diffs, notes);
+    }
+}

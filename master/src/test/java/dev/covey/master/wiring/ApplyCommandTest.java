@@ -1,0 +1,378 @@
+package dev.covey.master.wiring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.covey.cli.CliFactory;
+import dev.covey.cli.apply.ManifestApplier;
+import dev.covey.cli.apply.ManifestReader;
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.ApiTarget;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.output.OutputFormat;
+import dev.covey.cli.output.OutputPrinter;
+import dev.covey.master.openstack.CloudStub;
+import dev.covey.master.platform.server.EmbeddedHttpServer;
+import dev.covey.master.platform.server.HttpLimits;
+import dev.covey.model.ImageSpec;
+import dev.covey.model.Kind;
+import dev.covey.model.NodeRole;
+import dev.covey.model.OperationStatus;
+import dev.covey.model.PoolSpec;
+import dev.covey.model.Type;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.Resources;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** Runs {@code covey apply} and {@code covey export} against the API of an in-memory cluster. */
+@Timeout(120)
+final class ApplyCommandTest {
+
+    private static final String SECRET = "hush-hush-hush-hush";
+
+    /** In reverse order of dependency. */
+    private static final String EVERYTHING = """
+            - {kind: repository, name: vault, to: /srv/backups, node: master-1, passphrase: {fromFile: secret},
+               everyHours: 24, instances: [blog]}
+            - {kind: domain, name: shop.example.org, cluster: shop, agree: true}
+            - {kind: cluster, name: shop, image: web, flavor: small, port: 80, minSize: 2, maxSize: 0,
+               labels: {team: sales}, rollout: {maxSurge: 2}, environment: {KEY: {fromFile: secret}}}
+            - {kind: cluster, name: relay, image: web, flavor: small, vpnRoute: europe, masquerade: www.example.org}
+            - {kind: instance, name: blog, image: web, flavor: small, memoryBytes: 2GiB, backendNetwork: back,
+               keypair: ops, command: [serve, -v], environment: {PORT: 8080, KEY: {fromFile: secret}},
+               ports: [{outside: 8080, inside: 80}], volumes: [{volume: data, path: /data}], labels: {a: b}}
+            - {kind: instance, name: box, image: debian, flavor: small, node: master-1, userData: {fromFile: secret}}
+            - {kind: volume, name: data, bytes: 1GB, node: master-1}
+            - {kind: network, name: back}
+            - {kind: keypair, name: ops, publicKey: {fromFile: key.pub}}
+            - {kind: flavor, name: small, memoryBytes: 512MiB}
+            - {kind: user, name: "no", routes: [europe, asia], expiresAt: 2040-01-31, dataLimitBytes: 50GB,
+               note: "a: b # c 💥"}
+            - {kind: inbound, name: front, node: master-1, route: europe, masquerade: www.example.org, port: 4443}
+            - {kind: route, name: europe, labels: {tier: "1"}}
+            - {kind: route, name: asia, algorithm: roundRobin}
+            - {kind: admin, name: olga, role: viewer, password: {fromFile: secret}}
+            - {kind: node, name: master-1, zone: berlin, coefficientMilli: 2000}
+            - {kind: settings, profileTitle: Village, nodeTimeoutMillis: 20000}
+            """;
+
+    private record Ended(int exit, String out, String err) {
+
+        String succeeded() {
+            assertThat(exit).as(out + err).isZero();
+            return out + err;
+        }
+    }
+
+    /** A cluster with two images, whose API listens on the socket of a data directory. */
+    private static final class LocalCluster implements AutoCloseable {
+
+        final ApiFixture fixture = new ApiFixture();
+        final ResourceSeeder seed = new ResourceSeeder(fixture.store);
+        final Path data;
+        final MasterApi api;
+
+        LocalCluster(Path data) throws IOException {
+            this.data = data;
+            Path run = Files.createDirectories(data.resolve("run"));
+            Files.writeString(
+                    run.resolve("local.json"),
+                    Json.text(Map.of("server", "https://127.0.0.1:1", "token", ApiFixture.ROOT)));
+            seed.create("web", new ImageSpec("a".repeat(64), 1, ImageSpec.Layout.ROOT, true));
+            seed.create("debian", new ImageSpec("b".repeat(64), 1, ImageSpec.Layout.QCOW2, true));
+            var listen = new EmbeddedHttpServer.Listen("127.0.0.1", 0, Optional.empty(), HttpLimits.PUBLIC);
+            api = new MasterApi(fixture.ports(), listen, Optional.of(run.resolve("api.sock")));
+        }
+
+        Ended covey(String... words) {
+            return covey(InstantSource.system(), words);
+        }
+
+        Ended covey(InstantSource clock, String... words) {
+            List<String> all = new ArrayList<>(List.of(words));
+            all.add("--data-dir=" + data);
+            StringWriter out = new StringWriter();
+            StringWriter err = new StringWriter();
+            int exit = CliFactory.commandLine("test", CliFactory.commands(clock), words)
+                    .setOut(new PrintWriter(out, true))
+                    .setErr(new PrintWriter(err, true))
+                    .execute(all.toArray(String[]::new));
+            return new Ended(exit, out.toString(), err.toString());
+        }
+
+        ApiClient client() {
+            return new ApiClient(ApiTarget.local(data).orElseThrow());
+        }
+
+        JsonNode get(String path) {
+            return client().get("/v1/clusters/self/" + path).json();
+        }
+
+        long revision() {
+            return fixture.store.view().revision();
+        }
+
+        @Override
+        public void close() {
+            api.close();
+            fixture.close();
+        }
+    }
+
+    @TempDir
+    Path directory;
+
+    private LocalCluster cluster;
+
+    @BeforeEach
+    void start() throws IOException {
+        cluster = new LocalCluster(directory.resolve("a"));
+        Files.writeString(directory.resolve("secret"), SECRET + "\n");
+        Files.writeString(directory.resolve("key.pub"), "ssh-ed25519 " + "A".repeat(68) + " ops\n");
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    private String file(String yaml) throws IOException {
+        return Files.writeString(directory.resolve("cluster.yaml"), yaml).toString();
+    }
+
+    private Ended apply(String yaml, String... options) throws IOException {
+        List<String> words = new ArrayList<>(List.of("apply", "-f", file(yaml)));
+        words.addAll(List.of(options));
+        return cluster.covey(words.toArray(String[]::new));
+    }
+
+    /** Applies, expects no write, and returns the outcome. */
+    private Ended withoutWrite(String yaml, String... options) throws IOException {
+        long before = cluster.revision();
+        Ended ended = apply(yaml, options);
+        assertThat(cluster.revision()).as(ended.toString()).isEqualTo(before);
+        return ended;
+    }
+
+    private String refused(int exit, String yaml, String... options) throws IOException {
+        Ended ended = withoutWrite(yaml, options);
+        assertThat(ended.exit()).as(ended.toString()).isEqualTo(exit);
+        return ended.err();
+    }
+
+    @Test
+    void aWholeSetUpIsCreatedInOrderAndASecondApplyWritesNothing() throws IOException {
+        assertThat(withoutWrite(EVERYTHING, "--plan").succeeded())
+                .contains("+ route 'europe'", "~ node 'master-1'", "zone: \"zone-a\" -> \"berlin\"")
+                .contains("passphrase: (hidden)", "Plan: 15 to create, 2 to update")
+                .doesNotContain(SECRET);
+        assertThat(withoutWrite(EVERYTHING, "--plan", "-o", "json").succeeded()).doesNotContain(SECRET);
+        assertThat(apply(EVERYTHING).succeeded()).contains("15 created, 2 updated").doesNotContain(SECRET);
+        assertThat(withoutWrite(EVERYTHING).succeeded()).contains("0 created, 0 updated, 0 deleted, 17 unchanged.");
+        assertThat(cluster.get("instances/blog").at("/guest/memoryBytes").asLong())
+                .isEqualTo(2L << 30);
+    }
+
+    @Test
+    void anExportChangesNothingAndRebuildsAnEmptyCluster() throws IOException {
+        apply(EVERYTHING).succeeded();
+        String exported = cluster.covey("export").succeeded();
+        assertThat(exported)
+                .contains("kind: route\nname: asia\n", "fromEnv: COVEY_REPOSITORY_VAULT_PASSPHRASE")
+                .doesNotContain(SECRET, "box-root");
+        assertThat(withoutWrite(exported, "--prune").succeeded()).contains("0 created, 0 updated, 0 deleted");
+        withoutWrite(cluster.covey("export", "-o", "json").succeeded()).succeeded();
+        try (LocalCluster empty = new LocalCluster(directory.resolve("b"))) {
+            String completed = exported.replaceAll("fromEnv: \\w+", "fromFile: secret")
+                    .replace("# To create it, add agree, or certificate and key.", "agree: true");
+            empty.covey("apply", "-f", file(completed)).succeeded();
+            assertThat(empty.covey("export").succeeded()).isEqualTo(exported);
+        }
+    }
+
+    @Test
+    void anUpdateChangesTheDeclaredFieldsAndKeepsTheOthers() throws IOException {
+        apply(EVERYTHING).succeeded();
+        String changed = """
+                - {kind: user, name: "no", expiresAt: null, labels: {paid: "yes"}}
+                - {kind: route, name: europe, labels: {}}
+                - {kind: inbound, name: front, port: 4444}
+                - {kind: volume, name: data, bytes: 2GiB}
+                - {kind: instance, name: blog, environment: {OTHER: x}}
+                - {kind: cluster, name: shop, maxSize: 5}
+                - {kind: repository, name: vault, keepLast: 9}
+                - {kind: admin, name: olga, role: admin}
+                - {kind: settings, electionTimeoutMillis: 3000}
+                """;
+        assertThat(apply(changed).succeeded()).contains("0 created, 9 updated");
+        assertThat(withoutWrite(changed).succeeded()).contains("9 unchanged", "not compared: environment");
+        assertThat(cluster.get("users/no").has("expiresAt")).isFalse();
+        assertThat(cluster.get("users/no").path("routes")).hasSize(2);
+        assertThat(cluster.get("instances/blog").path("environment")).hasToString("[\"OTHER\"]");
+        long before = cluster.revision();
+        apply("{kind: instance, name: blog, environment: {OTHER: y}}", "--resend").succeeded();
+        assertThat(cluster.revision()).isGreaterThan(before);
+    }
+
+    @Test
+    void aCloudIsAppliedWithoutItsSecretOnceItExists() throws IOException {
+        try (CloudStub stub = new CloudStub()) {
+            Files.writeString(directory.resolve("secret"), "right");
+            apply("""
+                    - {kind: cluster, name: shop, cloud: north, image: app-v1, flavor: small, port: 80}
+                    - {kind: cloud, name: north, authUrl: "%s", user: "%s", domain: Default, project: demo,
+                       secret: {fromFile: secret}, network: backend}
+                    """.formatted(stub.login().authUrl(), stub.login().user())).succeeded();
+            String exported = cluster.covey("export", "cloud", "cluster").succeeded();
+            assertThat(withoutWrite(exported).succeeded()).contains("2 unchanged");
+        }
+    }
+
+    @Test
+    void everyMistakeIsReportedWithItsLineBeforeTheFirstWrite() throws IOException {
+        assertThat(refused(2, """
+                kind: route
+                name: fine
+                ---
+                kind: rout
+                name: a
+                ---
+                kind: user
+                name: ben
+                enabeld: true
+                dataLimitBytes: much
+                note: a
+                note: b
+                ---
+                kind: route
+                name: fine
+                ---
+                kind: admin
+                name: olga
+                password: %s
+                """.formatted(SECRET)))
+                .contains("cluster.yaml:4: There is no kind 'rout'. Did you mean 'route'?")
+                .contains("cluster.yaml:9: There is no field 'enabeld'. Did you mean 'enabled'?")
+                .contains(":10: Expected 'dataLimitBytes'", ":12: Expected 'note' once", ":14: Expected route 'fine'")
+                .contains(":19: Expected 'password' to be {fromEnv", "Found 6 errors.")
+                .doesNotContain(SECRET);
+        assertThat(refused(2, """
+                - {kind: route, name: europe}
+                - {kind: user, name: ben, routes: [europa]}
+                - {kind: admin, name: olga, password: {fromEnv: COVEY_TEST_UNSET}}
+                - {kind: keypair, name: ops, publicKey: {fromFile: secret}}
+                - {kind: image, name: app}
+                - {kind: node, name: master-2}
+                """))
+                .contains(":2: There is no route 'europa'. Did you mean 'europe'?", "COVEY_TEST_UNSET")
+                .contains(":4: keypair 'ops'", ":5: Expected 'reference', or 'url' and 'checksum'")
+                .contains(":6: There is no node 'master-2'")
+                .doesNotContain(SECRET);
+    }
+
+    @Test
+    void hostileYamlIsRefused() throws IOException {
+        assertThat(refused(2, "[".repeat(100_000))).contains("nesting");
+        assertThat(refused(2, "kind: user\nname: a\nroutes: &r [*r]")).contains(":3:");
+        assertThat(refused(2, "kind: user\nname: a\nnote: !!java.io.File x")).contains(":3:");
+        assertThat(refused(2, "password: \"" + SECRET)).contains("valid YAML").doesNotContain(SECRET);
+        assertThat(refused(2, "# nothing\n---\n")).contains("at least one");
+    }
+
+    @Test
+    void aFieldThatCannotBeUpdatedIsRefused() throws IOException {
+        apply("{kind: flavor, name: small, memoryBytes: 1GiB}").succeeded();
+        assertThat(refused(4, "kind: route\nname: a\n---\nkind: flavor\nname: small\nmemoryBytes: 2GiB"))
+                .contains(":6: Expected 'memoryBytes' of flavor 'small' to keep 1073741824");
+    }
+
+    @Test
+    void pruningNeedsConsentAndSparesOtherKindsAndWhatOthersOwn() throws IOException {
+        apply(EVERYTHING).succeeded();
+        cluster.seed.node("worker", NodeRole.WORKER).inbound("member", "worker", "");
+        cluster.client().patch("/v1/clusters/self/inbounds/member", Map.of("labels", Map.of("instance", "i")));
+        String kept = """
+                - {kind: node, name: master-1}
+                - {kind: inbound, name: front}
+                - {kind: volume, name: data}
+                - {kind: cluster, name: shop}
+                - {kind: user, name: ben}
+                """;
+        assertThat(refused(2, kept, "--prune")).contains("- user 'no'", "--yes");
+        assertThat(apply(kept, "--prune", "--yes").succeeded())
+                .contains("user 'no' deleted", "cluster 'relay' deleted", "1 created, 0 updated, 2 deleted");
+        assertThat(refused(4, "{kind: volume, name: box-root}")).contains("root disk");
+        assertThat(refused(2, "[{kind: route, name: asia}, {kind: user, name: ben, routes: [europe]}]", "--prune"))
+                .contains("--prune would delete it");
+    }
+
+    @Test
+    void aChangeBetweenPlanAndWriteIsNotOverwritten() throws IOException {
+        apply("{kind: user, name: ben}").succeeded();
+        Path file = Path.of(file("{kind: user, name: ben, note: {fromEnv: NOTE}}"));
+        PrintWriter ignored = new PrintWriter(new StringWriter());
+        var applier = new ManifestApplier(
+                new ManifestReader(List.of(Path.of("-")), Files.newInputStream(file)),
+                cluster.client(),
+                new OutputPrinter(OutputFormat.TABLE, ignored, ignored),
+                new ManifestApplier.ApplyOptions(false, false, Map.of("NOTE", "mine"), Long::parseLong));
+        cluster.client().patch("/v1/clusters/self/users/ben", Map.of("note", "theirs"));
+        assertThatThrownBy(() -> applier.apply(InstantSource.system(), Duration.ZERO))
+                .isInstanceOf(CliException.class)
+                .hasMessageContaining("Made 0 of 1 changes");
+        assertThat(cluster.get("users/ben").path("note").asString()).isEqualTo("theirs");
+    }
+
+    @Test
+    void allPagesOfAListAreCompared() throws IOException {
+        int size = 1001;
+        IntStream.rangeClosed(1, size).forEach(number -> cluster.seed.user("u" + number, number));
+        assertThat(cluster.get("users").has("continue")).isTrue();
+        String all = IntStream.rangeClosed(1, size)
+                .mapToObj("- {kind: user, name: u%d}\n"::formatted)
+                .collect(Collectors.joining());
+        assertThat(withoutWrite(all).succeeded()).contains("1001 unchanged");
+    }
+
+    @Test
+    void aPoolIsAwaitedBeforeItsVolumeIsCreated() throws IOException {
+        Files.writeString(directory.resolve("a.yml"), "{kind: volume, name: data, bytes: 1GiB, pool: fast}");
+        file("{kind: pool, name: fast, driver: directory, source: /srv/fast}");
+        // The fixture runs no jobs, so the pool's operation ends when the command starts to wait for it.
+        InstantSource finishing = () -> {
+            Resources resources = new Resources(cluster.fixture.store.view());
+            if (resources.list(Type.POOL).isEmpty()) {
+                var done = new OperationStatus(OperationStatus.State.SUCCEEDED, 1, List.of(), List.of(), "");
+                cluster.seed
+                        .create("fast", new PoolSpec(PoolSpec.Driver.DIRECTORY, "/srv/fast", List.of(ApiFixture.NODE)))
+                        .status(Kind.OPERATION, resources.list(Type.OPERATION).getFirst().id(), done);
+            }
+            return cluster.fixture.time.instant();
+        };
+        assertThat(cluster.covey(finishing, "apply", "-f", directory.toString()).succeeded())
+                .contains("2 created");
+        assertThat(cluster.covey("apply", "-f", directory.toString()).succeeded())
+                .contains("2 unchanged");
+        Ended late = apply("{kind: image, name: app, reference: docker.io/library/nginx}", "--timeout", "0s");
+        assertThat(late.exit()).as(late.err()).isEqualTo(7);
+    }
+}
