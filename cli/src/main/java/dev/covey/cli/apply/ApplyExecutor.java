@@ -19,6 +19,7 @@ record ApplyExecutor(ClusterInventory inventory, OutputPrinter output, InstantSo
 
     private static final int ACCEPTED = 202;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final Duration PLACEMENT_TIMEOUT = Duration.ofSeconds(30);
 
     /** Makes one change, and returns the id of the operation that goes on afterwards, if there is one. */
     Optional<String> execute(ResourceChange change) {
@@ -65,10 +66,30 @@ record ApplyExecutor(ClusterInventory inventory, OutputPrinter output, InstantSo
     }
 
     private ApiReply patch(DeclaredKind kind, JsonNode view, ObjectNode patch) {
+        if (kind == DeclaredKind.REPOSITORY && !patch.path("instances").isEmpty()) {
+            awaitPlacement(patch.path("instances"));
+        }
         String path = inventory.path(kind, view);
         return inventory.schema(kind).isConditional()
                 ? inventory.client().patch(path, patch, view.path("revision").asLong(0))
                 : inventory.client().patch(path, patch);
+    }
+
+    /** A backup schedule takes an instance only once it has a worker. After the timeout, the API refuses. */
+    private void awaitPlacement(JsonNode names) {
+        Instant end = clock.instant().plus(PLACEMENT_TIMEOUT);
+        while (isAnyUnplaced(names) && clock.instant().isBefore(end)) {
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
+    }
+
+    private boolean isAnyUnplaced(JsonNode names) {
+        inventory.invalidate(DeclaredKind.INSTANCE);
+        return inventory
+                .named("instances", names)
+                .valueStream()
+                .flatMap(name -> inventory.find(DeclaredKind.INSTANCE, name.asString("")).stream())
+                .anyMatch(view -> FieldComparison.isEmpty(view.at("/status/node")));
     }
 
     private static Optional<String> operation(ApiReply reply) {

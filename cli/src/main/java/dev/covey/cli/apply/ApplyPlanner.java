@@ -116,7 +116,7 @@ final class ApplyPlanner {
     private boolean mayPassLater(DeclaredKind kind, CliException refusal) {
         boolean placed = kind == DeclaredKind.INSTANCE || kind == DeclaredKind.CLUSTER;
         return (placed && updated.contains(DeclaredKind.NODE))
-                || (refusal.exit() == ExitCode.CONFLICT && !updated.isEmpty());
+                || (refusal.exit() == ExitCode.CONFLICT && updated.contains(kind));
     }
 
     private void refused(ResourceManifest manifest, CliException refusal) {

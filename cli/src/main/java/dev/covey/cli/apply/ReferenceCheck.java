@@ -49,7 +49,7 @@ final class ReferenceCheck {
             String title = kind.title(reference.name());
             Optional<JsonNode> found = inventory.find(kind, reference.name());
             allExist &= found.isPresent();
-            if (found.isEmpty() && !declared(kind).contains(reference.name())) {
+            if (found.isEmpty() && !declared(kind).contains(reference.name()) && !isKept(manifest, reference)) {
                 Set<String> names = new HashSet<>(declared(kind));
                 names.addAll(inventory.all(kind).keySet());
                 String hint = ManifestErrors.suggestion(reference.name(), names, "It is not in the files either.");
@@ -61,6 +61,16 @@ final class ReferenceCheck {
             }
         }
         return allExist;
+    }
+
+    /** A resource may go on naming a deleted one, as a backup schedule does. */
+    private boolean isKept(ResourceManifest manifest, NamedReference reference) {
+        return inventory
+                .find(manifest.kind(), manifest.name())
+                .flatMap(view -> inventory.value(manifest.kind(), view, reference.field()))
+                .stream()
+                .flatMap(ReferenceCheck::names)
+                .anyMatch(reference.name()::equals);
     }
 
     private List<NamedReference> references(ResourceManifest manifest) {

@@ -11,24 +11,30 @@ import dev.covey.cli.client.ApiTarget;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.output.OutputFormat;
 import dev.covey.cli.output.OutputPrinter;
+import dev.covey.master.membership.ObservedNode;
 import dev.covey.master.openstack.CloudStub;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.model.ImageSpec;
+import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeRole;
+import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationStatus;
 import dev.covey.model.PoolSpec;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.wire.v1.NodeReply;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,12 +105,29 @@ final class ApplyCommandTest {
                     Json.text(Map.of("server", "https://127.0.0.1:1", "token", ApiFixture.ROOT)));
             seed.create("web", new ImageSpec("a".repeat(64), 1, ImageSpec.Layout.ROOT, true));
             seed.create("debian", new ImageSpec("b".repeat(64), 1, ImageSpec.Layout.QCOW2, true));
+            var room = new ObservedNode.Capacity(8000, 1L << 35, 1L << 40, true, true, true, "", Optional.empty());
+            var observed = new ObservedNode("1", List.of(), Optional.of(room));
+            seed.commit(new TransactionBuilder(fixture.store.view())
+                    .put(ObservedNode.row(ApiFixture.NODE), Json.bytes(observed)));
+            var ready = new NodeStatus(NodeStatus.State.READY, fixture.time.instant(), "", "1", List.of());
+            seed.status(Kind.NODE, ApiFixture.NODE, ready);
+            fixture.worker.says = _ -> List.of(NodeReply.newBuilder().setExitCode(0));
             var listen = new EmbeddedHttpServer.Listen("127.0.0.1", 0, Optional.empty(), HttpLimits.PUBLIC);
             api = new MasterApi(fixture.ports(), listen, Optional.of(run.resolve("api.sock")));
         }
 
         Ended covey(String... words) {
-            return covey(InstantSource.system(), words);
+            return covey(this::placeBlog, words);
+        }
+
+        /** The fixture has no scheduler, so the instance gets its worker when a command starts to wait for that. */
+        private Instant placeBlog() {
+            var placed = new InstanceStatus(InstanceStatus.State.RUNNING, ApiFixture.NODE, "");
+            new Resources(fixture.store.view())
+                    .named(Type.INSTANCE, "blog")
+                    .filter(blog -> blog.status().isEmpty())
+                    .ifPresent(blog -> seed.status(Kind.INSTANCE, blog.id(), placed));
+            return fixture.time.instant();
         }
 
         Ended covey(InstantSource clock, String... words) {
@@ -231,6 +254,8 @@ final class ApplyCommandTest {
         long before = cluster.revision();
         apply("{kind: instance, name: blog, environment: {OTHER: y}}", "--resend").succeeded();
         assertThat(cluster.revision()).isGreaterThan(before);
+        cluster.client().delete("/v1/clusters/self/instances/blog");
+        withoutWrite("{kind: repository, name: vault, instances: [blog]}").succeeded();
     }
 
     @Test
